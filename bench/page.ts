@@ -2,7 +2,7 @@
  * npm run --silent bench -- page
  *
  * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
- * to the course's opening. Prints a table, then one line of JSON.
+ * to the course's opening, and what a link to a puzzle or a class costs. Prints a table, then one line of JSON.
  */
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
@@ -28,6 +28,8 @@ interface Visit {
   /** Cumulative layout shift. 0 means none. */
   readonly shift: number;
 }
+
+type LinkVisit = Pick<Visit, 'inCourse' | 'kilobytes'>;
 
 type Noted = typeof globalThis & { readonly notes?: Partial<Visit> };
 
@@ -99,18 +101,27 @@ async function visit(context: BrowserContext, readsMs = 0): Promise<Visit> {
   return { ...times, kilobytes };
 }
 
-/** A first visit by a link to the first puzzle, until its first button is there. */
-async function puzzleVisit(context: BrowserContext): Promise<Pick<Visit, 'inCourse' | 'kilobytes'>> {
+/** A first visit by a link, until `ready` matches. */
+async function linkVisit(context: BrowserContext, link: string, ready: string): Promise<LinkVisit> {
   const { page, received } = await slowPage(context);
-  await page.addInitScript(watch(0, 'main button'));
-  await page.goto(`http://127.0.0.1:${server.port}/puzzles/accept-everything`, { waitUntil: 'commit' });
+  await page.addInitScript(watch(0, ready));
+  await page.goto(`http://127.0.0.1:${server.port}${link}`, { waitUntil: 'commit' });
   await page.waitForFunction(() => (globalThis as Noted).notes?.inCourse);
-  const figures = {
-    inCourse: Math.round(await page.evaluate<number>('notes.inCourse')),
-    kilobytes: Math.round(received()),
-  };
+  const kilobytes = Math.round(received());
+  const figures = { inCourse: Math.round(await page.evaluate<number>('notes.inCourse')), kilobytes };
   await context.close();
   return figures;
+}
+
+/** Opens a class as an instructor does, and returns the students' link. */
+async function classLink(context: BrowserContext): Promise<string> {
+  const page = await context.newPage();
+  await page.goto(`http://127.0.0.1:${server.port}/`);
+  await page.getByRole('button', { name: 'Start a class' }).click();
+  await page.waitForURL(/\/desk\//);
+  const { pathname } = new URL(page.url());
+  await context.close();
+  return pathname.replace('/desk/', '/class/');
 }
 
 /** The best value of each metric. Other work on this machine can only make the values worse. */
@@ -129,8 +140,10 @@ const cold: Visit[] = [];
 const warm: Visit[] = [];
 const reader: Visit[] = [];
 const bare: number[] = [];
-const puzzles: Pick<Visit, 'inCourse' | 'kilobytes'>[] = [];
+const puzzles: LinkVisit[] = [];
+const joins: LinkVisit[] = [];
 const newPhone = () => browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
+const toClass = await classLink(await newPhone());
 for (let round = 0; round < ROUNDS; round += 1) {
   const context = await newPhone();
   cold.push(await visit(context));
@@ -138,16 +151,18 @@ for (let round = 0; round < ROUNDS; round += 1) {
   reader.push(await visit(context, READS_MS));
   bare.push(await bareVisit(context));
   await context.close();
-  puzzles.push(await puzzleVisit(await newPhone()));
+  puzzles.push(await linkVisit(await newPhone(), '/puzzles/accept-everything', 'main button'));
+  joins.push(await linkVisit(await newPhone(), toClass, 'input#name'));
 }
 await browser.close();
 await server.stop();
-const [puzzle] = puzzles.toSorted((a, b) => a.inCourse - b.inCourse);
+const quickest = (visits: readonly LinkVisit[]) => visits.toSorted((a, b) => a.inCourse - b.inCourse)[0];
 const figures = {
   cold: best(cold),
   warm: best(warm),
   reader: best(reader),
-  puzzle,
+  puzzle: quickest(puzzles),
+  join: quickest(joins),
   bare: { painted: Math.min(...bare) },
 };
 console.table(figures);

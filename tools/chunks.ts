@@ -13,8 +13,9 @@ const FIRST_VISIT = {
   LessonsPage: ['pages/LessonsPage.svelte'],
   'paxos-table': ['protocols/paxos/table.ts'],
   LessonPage: ['pages/LessonPage.svelte'],
-  RoomPage: ['pages/RoomPage.svelte'],
-  ClassPage: ['pages/ClassPage.svelte'],
+  join: ['pages/RoomPage.svelte', 'pages/ClassPage.svelte'],
+  InRoom: ['pages/InRoom.svelte'],
+  InClass: ['pages/InClass.svelte'],
   PuzzlePage: ['pages/PuzzlePage.svelte'],
   StudentPages: ['pages/StudentPages.svelte'],
   'paxos-puzzles': ['protocols/paxos/puzzles.ts'],
@@ -23,15 +24,20 @@ const FIRST_VISIT = {
 };
 
 const OF_GAMES = {
+  join: 'first',
   LessonsPage: 'first',
   'paxos-table': 'game',
   LessonPage: 'game',
-  RoomPage: 'game',
-  ClassPage: 'game',
+  InRoom: 'game',
+  InClass: 'game',
 };
 
-/** The march, a replay and a puzzle skip that order, so what they need from a bundle moves to the first one named here. */
+/** A join form, the march, a replay and a puzzle skip that order. What they need from a bundle moves as first named here. */
 const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: Readonly<Record<string, string>> }[] = [
+  {
+    files: FIRST_VISIT.join,
+    moves: { start: 'first', LessonsPage: 'first', 'paxos-table': 'first', LessonPage: 'first' },
+  },
   {
     files: ['protocols/paxos/march/table.ts'],
     moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' },
@@ -87,7 +93,7 @@ export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string
   `assets/${moduleIds.some((id) => OF_RAFT.test(id)) ? 'raft-' : ''}[name]-[hash].js`;
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'start', 'paxos-table', 'RoomPage', 'ReplayPage'];
+const RUNS_AT_ONCE = ['index', 'start', 'paxos-table', 'InRoom', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({

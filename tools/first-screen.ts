@@ -61,6 +61,8 @@ function keepForever(name: string): string {
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
   '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-table'],
   '^/course/(replicas|last-seat)/?$': ['start'],
+  // `esm` is socket.io's client.
+  '^/(room|class)/[^/]+/?$': ['join', 'esm'],
   '^/puzzles/': ['PuzzlePage', 'paxos-puzzles'],
   '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'paxos-viewer'],
 };

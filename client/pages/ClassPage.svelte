@@ -1,12 +1,17 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../platform/net/credentials.ts';
+  import { codeFrom, formatCode } from '../platform/net/credentials.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';
   import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
-  import InClass from './InClass.svelte';
+  import { playableProtocols } from '../protocol.ts';
+  import { inClass, prefetchAfterJoining } from './after-joining.ts';
+  import Joined from './Joined.svelte';
+
+  const protocols = playableProtocols();
+  const prefetch = (): void => prefetchAfterJoining('class', protocols);
 
   const code = $derived(codeFrom(route.params.code ?? ''));
 </script>
@@ -20,9 +25,13 @@
     <StudentIdentity {code}>
       {#snippet children({ place, refresh, release, signOut }: Identity)}
         {#if place === null}
-          <EnterByCode {code} of="class" onentered={refresh} />
+          <EnterByCode {code} of="class" onform={prefetch} onentered={refresh} />
         {:else}
-          <InClass {place} onsignout={signOut} onswitch={release} />
+          <Joined title={m.class_title({ code: formatCode(code) })} screen={inClass} {prefetch}>
+            {#snippet children(InClass)}
+              <InClass {place} onsignout={signOut} onswitch={release} />
+            {/snippet}
+          </Joined>
         {/if}
       {/snippet}
     </StudentIdentity>

@@ -17,6 +17,7 @@
   import { HAS_SERVER, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
+  import { readyAlone } from '../platform/net/alone-worker-socket.ts';
   import { goToRoom, readyRoom } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';
@@ -74,7 +75,8 @@
     else failure = reply;
   }
 
-  const play = (): Promise<void> => go(() => openRoom(name.trim() || m.home_player(), settings(), 'browser'));
+  const play = (): Promise<void> =>
+    go(() => readyAlone().then(() => openRoom(name.trim() || m.home_player(), settings(), 'browser')));
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();

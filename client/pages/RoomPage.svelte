@@ -1,15 +1,27 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom, forgetPlace, recallPlace, roomCredentials, type Credential } from '../platform/net/credentials.ts';
+  import {
+    codeFrom,
+    formatCode,
+    forgetPlace,
+    recallPlace,
+    roomCredentials,
+    type Credential,
+  } from '../platform/net/credentials.ts';
   import Page from '../ui/parts/Page.svelte';
   import { route, searchOf, showInRoom } from '../platform/browser/navigation.ts';
   import { HAS_SERVER } from '../platform/browser/base.ts';
   import { isAlone } from '../platform/net/alone-room-code.ts';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
-  import InRoom from './InRoom.svelte';
+  import { playableProtocols } from '../protocol.ts';
+  import { inRoom, prefetchAfterJoining } from './after-joining.ts';
+  import Joined from './Joined.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import NeedsServerPage from './NeedsServerPage.svelte';
+
+  const protocols = playableProtocols();
+  const prefetch = (): void => prefetchAfterJoining('room', protocols);
 
   const code = $derived(codeFrom(route.params.code ?? ''));
   let place = $derived<Credential | null>(code === null ? null : recallPlace(code));
@@ -42,8 +54,16 @@
   <NeedsServerPage />
 {:else if place === null}
   {#key code}
-    <EnterByCode {code} of="room" onentered={() => (place = recallPlace(code))} />
+    <EnterByCode {code} of="room" onform={prefetch} onentered={() => (place = recallPlace(code))} />
   {/key}
 {:else}
-  {#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}
+  <Joined
+    title={isAlone(code) ? m.library_solo() : m.room_title({ code: formatCode(code) })}
+    screen={inRoom}
+    {prefetch}
+  >
+    {#snippet children(InRoom)}
+      {#if place !== null}{#key place}<InRoom {place} onlost={lose} onswitch={switchMember} />{/key}{/if}
+    {/snippet}
+  </Joined>
 {/if}

@@ -12,7 +12,7 @@ let waiting: ReturnType<typeof setTimeout> | undefined;
 
 /** Loads the code early, to avoid a wait later. Failures are ignored: the component that shows a part reports them. */
 async function fetchAll(): Promise<void> {
-  readyAlone();
+  void readyAlone();
   readyRoom();
   if (HAS_SERVER) await Promise.allSettled([import('socket.io-client')]);
 }

@@ -1,10 +1,12 @@
 /** Which page each address shows, and which protocols load with it. */
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import { BASE } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';
 import type { Pages } from '../platform/browser/navigation.ts';
 import { hasTable } from '../protocol.ts';
 import { OFFERED } from '../protocols/registry.ts';
+import { inClass, inRoom, prefetchAfterJoining } from './after-joining.ts';
 
 type Code = Pages['*'];
 
@@ -19,6 +21,13 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
 function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code: Code): ReturnType<Code> {
   protocolIn(PLAYABLE, {})[bundle]?.prefetch();
   return page(code);
+}
+
+/** Somebody who opens a link gets the join form first. Somebody who comes from another page has usually joined there. */
+function pageToJoin(of: 'room' | 'class', joined: Lazy<unknown>, code: Code): ReturnType<Code> {
+  if (location.pathname.startsWith(`${BASE}/${of}/`)) return page(code);
+  prefetchAfterJoining(of, PLAYABLE);
+  return page(code, joined);
 }
 
 /** A class can hold games of every playable protocol. */
@@ -45,11 +54,11 @@ export const PAGES: Pages = {
   '/replay/:id': () => pageExpecting('viewer', () => import('./ReplayPage.svelte')),
   '/replay/:id/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
   '/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
-  '/room/:code': () => pageExpecting('table', () => import('./RoomPage.svelte')),
+  '/room/:code': () => pageToJoin('room', inRoom, () => import('./RoomPage.svelte')),
   '/desk': () => page(() => import('./OwnClassesPage.svelte')),
   '/desk/:code': () => page(() => import('./DashboardPage.svelte'), ...ALL),
   '/desk/:code/wall': () => page(() => import('./WallPage.svelte'), ...ALL),
-  '/class/:code': () => pageExpecting('table', () => import('./ClassPage.svelte')),
+  '/class/:code': () => pageToJoin('class', inClass, () => import('./ClassPage.svelte')),
   '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
   '*': () => page(() => import('./NotFoundPage.svelte')),
 };

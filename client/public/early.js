@@ -36,6 +36,40 @@
     tapped.classList.add('tapped');
   });
 
+  // Many browsers never retry a module that has failed, so only a new document can start the first page. Nothing has been
+  // typed by then. The count prevents an endless loop.
+  const restart = () => {
+    try {
+      const count = Number(sessionStorage.getItem('restarts')) + 1;
+      sessionStorage.setItem('restarts', count);
+      if (count <= 5) location.reload();
+    } catch {
+      // Without storage, the reader has to reload.
+    }
+  };
+  addEventListener('unstartable', restart);
+
+  // Requests the document's own script or stylesheet again, once the line is back.
+  const retry = async (failed) => {
+    if (!failed.isConnected) return;
+    const answer = await fetch(failed.src ?? failed.href, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
+    if (answer === null || answer.status >= 500) return void setTimeout(retry, 1000, failed);
+    if (!answer.ok) return;
+    if ('again' in failed.dataset && failed.src) return restart();
+    const again = document.createElement(failed.tagName);
+    for (const { name, value } of failed.attributes) again.setAttribute(name, value);
+    again.dataset.again = '';
+    failed.replaceWith(again);
+  };
+
+  // client/platform/browser/assets.ts looks after all other files.
+  const onFailure = ({ target }) => {
+    if (!target.matches?.('link, script[type=module]')) return;
+    target.dataset.failed = '';
+    if (target.matches('script, [rel=stylesheet]')) setTimeout(retry, 300, target);
+  };
+  addEventListener('error', onFailure, { capture: true });
+
   const HINTS = {
     js: { rel: 'modulepreload' },
     css: { rel: 'preload', as: 'style' },

@@ -94,15 +94,16 @@ test('the first script begins with the hint that lets Chromium compile it while 
 });
 
 test.each([
-  ['start', ['game', 'paxos-table', 'RoomPage']],
-  ['PuzzlePage', ['paxos-table', 'RoomPage', 'StudentPages']],
-  ['paxos-puzzles', ['paxos-table', 'RoomPage', 'StudentPages', 'paxos-viewer', 'paxos-index']],
+  ['start', ['game', 'paxos-table', 'InRoom']],
+  ['PuzzlePage', ['paxos-table', 'InRoom', 'StudentPages']],
+  ['paxos-puzzles', ['paxos-table', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
   ['ReplayPage', ['start', 'paxos-table', 'paxos-index']],
   ['paxos-viewer', ['start', 'paxos-table', 'paxos-index']],
   ['viewer', ['start', 'table', 'paxos-table', 'paxos-index']],
-  ['table', ['ClassPage', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
-  ['LessonPage', ['RoomPage', 'paxos-index']],
-  ['RoomPage', ['ClassPage', 'paxos-index']],
+  ['table', ['InClass', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
+  ['join', ['start', 'game', 'paxos-table', 'InRoom', 'InClass']],
+  ['LessonPage', ['join', 'InRoom', 'paxos-index']],
+  ['InRoom', ['InClass', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],
 ])('%s does not wait for %s', (page, later) => {
   expect(scripts().map(stem)).toEqual(expect.arrayContaining([page, ...later]));

@@ -35,8 +35,10 @@
     opening = true;
     refusal = null;
     readyRoom();
-    readyAlone();
-    const protocol = await loadWithRetry(() => protocolIn(protocols, lesson).table.load());
+    const [protocol] = await Promise.all([
+      loadWithRetry(() => protocolIn(protocols, lesson).table.load()),
+      readyAlone(),
+    ]);
     const seat = role ?? lesson.seats[0] ?? 'red';
     const name = recallName().trim() || m.home_player();
     const reply = await playWithBots(name, seat === 'red' ? null : seat, settingsOf(protocol, lesson, own));

@@ -41,8 +41,8 @@ export interface Prediction {
 /** How a protocol shows its puzzles. */
 export interface Kit<T extends Types = Types> {
   readonly model: Model<T>;
-  /** Starts a worker that calls `serveSearches` with the model. */
-  readonly newWorker: () => Worker;
+  /** The URL of a worker that calls `serveSearches` with the model. */
+  readonly searchScript: string;
   /** Describes the last position of a game. */
   readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene | OwnScene;
   /** A few words beside the heading on how things stand. */

@@ -1,8 +1,8 @@
 /** A search that runs in the worker, as the page sees it. */
-import { createBirpc, type BirpcReturn } from 'birpc';
+import type { BirpcReturn } from 'birpc';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { Analysis, Progress } from '../../../shared/learning/puzzles/search.ts';
-import { channelTo } from '../../platform/browser/worker-channel.ts';
+import { callsToWorker } from '../../platform/browser/worker-calls.ts';
 import type { Kit } from './kit.ts';
 import type { SearchListener, SearchWorker } from './search-server.ts';
 
@@ -10,23 +10,17 @@ type Calls = BirpcReturn<SearchWorker, SearchListener>;
 
 const listeners: Partial<Record<number, (progress: Progress) => void>> = {};
 /** One worker for each protocol. */
-const workers = new WeakMap<Kit['newWorker'], Calls>();
+const workers = new Map<string, Calls>();
 let lastId = 0;
 
 /** If the worker dies, its open calls fail, and the next call starts a new one. */
-function connect(newWorker: Kit['newWorker']): Calls {
-  const calls = workers.get(newWorker);
+function connect(script: string): Calls {
+  const calls = workers.get(script);
   if (calls?.$closed === false) return calls;
-  const worker = newWorker();
-  const opened = createBirpc<SearchWorker, SearchListener>(
-    { progress: (id, progress) => listeners[id]?.(progress) },
-    channelTo(worker),
-  );
-  worker.addEventListener('error', () => {
-    worker.terminate();
-    opened.$close();
+  const opened = callsToWorker<SearchWorker, SearchListener>(script, {
+    progress: (id, progress) => listeners[id]?.(progress),
   });
-  workers.set(newWorker, opened);
+  workers.set(script, opened);
   return opened;
 }
 
@@ -37,10 +31,10 @@ export class Search<T extends Types = Types> {
   /** True if the worker couldn't be loaded, or died. */
   failed = $state(false);
   #id: number | null = null;
-  readonly #newWorker: Kit['newWorker'];
+  readonly #script: string;
 
-  constructor({ newWorker }: Kit<T>) {
-    this.#newWorker = newWorker;
+  constructor({ searchScript }: Kit<T>) {
+    this.#script = searchScript;
   }
 
   /** Searches from the position after these moves, in place of any earlier search. Returns `stop`, for an effect. */
@@ -55,7 +49,7 @@ export class Search<T extends Types = Types> {
       this.result = result;
       this.failed = result === null;
     };
-    connect(this.#newWorker)
+    connect(this.#script)
       .analyse(id, challenge, moves)
       .then(end, () => end(null));
     return () => this.stop();
@@ -65,7 +59,7 @@ export class Search<T extends Types = Types> {
   stop(): void {
     if (this.#id !== null) {
       Reflect.deleteProperty(listeners, this.#id);
-      const calls = workers.get(this.#newWorker);
+      const calls = workers.get(this.#script);
       if (calls?.$closed === false) void calls.stop.asEvent(this.#id);
     }
     this.#id = null;

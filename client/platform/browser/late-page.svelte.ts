@@ -1,4 +1,6 @@
 /** Retries loading a page's code until it succeeds. The router alone would wait forever and show no error. */
+import { downloads } from './download.svelte.ts';
+
 const AGAIN_MS = 2000;
 
 /** Loads the awaited page as a new document. Null while the user waits for no page. */
@@ -8,7 +10,7 @@ let failing = $state(false);
 export const latePage = {
   /** True if the user is waiting for a page and loading fails. */
   get missed(): boolean {
-    return loadWhole !== null && failing;
+    return loadWhole !== null && (failing || downloads.areInterrupted);
   },
   /** Call it when a page is requested, and with null when that page is shown. */
   want(load: typeof loadWhole): void {

@@ -2,7 +2,7 @@ import type { ChannelOptions } from 'birpc';
 
 /** A worker as its page sees it, or the page as its worker sees it. */
 interface OtherSide {
-  postMessage(message: unknown): void;
+  postMessage(message: unknown): unknown;
   addEventListener(type: 'message', listener: (event: MessageEvent<unknown>) => void): void;
 }
 

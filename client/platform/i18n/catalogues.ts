@@ -1,5 +1,6 @@
 /** The messages of the code that has been loaded, in the languages that have been used. See tools/message-chunks.ts. */
 import type { CompiledMessage } from 'icu-minify/format';
+import { download } from '../browser/download.svelte.ts';
 import { onceEach } from '../browser/once-each.ts';
 
 export type Locale = 'en' | 'zh';
@@ -23,16 +24,9 @@ const chunks = new Set([import.meta.env.DEV ? '/platform/i18n/generated/' : impo
 /** One for each edition in use. It fetches a chunk's messages, unless it has them already. */
 const loaders = new Set<(chunk: string) => Promise<void>>();
 
-/** Uses fetch rather than import(), because browsers never retry a failed import. */
-async function fetchJson(url: string): Promise<unknown> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
-  return response.json();
-}
-
 /** Fetches an edition for the chunks so far, and from then on for each new chunk. */
 async function follow(edition: Locale | 'textbook', add: (file: unknown) => void): Promise<void> {
-  const load = onceEach(async (chunk) => add(await fetchJson(`${chunk}${edition}.json`)));
+  const load = onceEach(async (chunk) => add(await (await download(`${chunk}${edition}.json`)).json()));
   loaders.add(load);
   try {
     await Promise.all([...chunks].map(load));

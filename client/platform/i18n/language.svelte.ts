@@ -1,4 +1,5 @@
 /** The page's language: the stored choice, or else the browser's. Messages read it, so switching redraws them. */
+import { downloads } from '../browser/download.svelte.ts';
 import { recall, remember } from '../browser/storage.ts';
 import { catalogues, loadCatalogue, type Locale } from './catalogues.ts';
 
@@ -14,7 +15,7 @@ export function firstLanguage(remembered: string | null, preferred: readonly str
 class Language {
   #locale = $state<Locale>(firstLanguage(recall('language'), navigator.languages));
   /** The most recently chosen language. It may still be loading. */
-  #wanted: Locale | null = null;
+  #wanted = $state<Locale | null>(null);
   /** True if the chosen language could not be fetched. */
   lost = $state(false);
 
@@ -22,11 +23,16 @@ class Language {
     return this.#locale;
   }
 
+  /** True while the chosen language waits for the line to return. */
+  get late(): boolean {
+    return this.#wanted !== null && this.#wanted !== this.#locale && downloads.areInterrupted;
+  }
+
   get tag(): string {
     return TAGS[this.#locale];
   }
 
-  /** If the catalogue cannot be fetched, the page keeps its language and shows an error. */
+  /** The page keeps its language until the catalogue has arrived. */
   choose(locale: Locale): void {
     this.#wanted = locale;
     this.lost = false;

@@ -2,6 +2,7 @@
  * The page's vocabulary: the story's words with the textbook's beside them, or the textbook's alone. Messages and lesson
  * texts read it, so switching redraws them. See docs/contributors/words.md.
  */
+import { downloads } from '../browser/download.svelte.ts';
 import { recall, remember } from '../browser/storage.ts';
 import { loadTextbook, textbook, type Locale, type Wording } from './catalogues.ts';
 
@@ -14,6 +15,11 @@ class Terms {
   /** True while the page shows the textbook's words alone. */
   get textbook(): boolean {
     return this.#chosen && (this.#loaded || textbook.en !== undefined);
+  }
+
+  /** True while the textbook's words wait for the line to return. */
+  get late(): boolean {
+    return this.#chosen && !this.textbook && downloads.areInterrupted;
   }
 
   /** The texts that replace the story's, if any do. */

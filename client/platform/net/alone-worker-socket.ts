@@ -2,20 +2,22 @@
 import { sessionStream } from '../../../shared/host/base/stream-names.ts';
 import type { Fork, Opened } from '../../../shared/host/room/fork.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
+import { loadWorker } from '../browser/assets.ts';
 import { saveFile, FILE_TYPES } from '../browser/save-file.ts';
 import { unsaved } from '../browser/unsaved.svelte.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
+import script from './alone/alone-host.worker.ts?worker&url';
 import type { ClientSocket, SocketEvents } from './socket-interface.ts';
 import { OFFLINE, type Offline, type Reply } from './response.ts';
 import type { WorkerRequest, WorkerMessage, WorkerUnsaved } from './alone-worker-messages.ts';
 
-let worker: Worker | null = null;
+let worker: Promise<Worker> | null = null;
 
-function startWorker(): Worker {
-  const started = new Worker(new URL('./alone/alone-host.worker.ts', import.meta.url), { type: 'module' });
+async function startWorker(): Promise<Worker> {
+  const started = await loadWorker(script);
   started.addEventListener('error', () => {
     // The next socket starts a new worker. The games are kept in the browser's storage.
-    if (worker === started) worker = null;
+    worker = null;
     started.terminate();
     // After an upgrade, the worker's script is gone.
     void reloadIfUpgraded();
@@ -33,9 +35,9 @@ function reportUnsaved({ stream }: WorkerUnsaved): void {
   unsaved.report(`alone/${stream}`, false, stream.startsWith(prefix) ? { kind: 'game', download } : undefined);
 }
 
-/** Starts the worker early, so that the first socket does not wait for it. */
-export function readyAlone(): void {
-  worker ??= startWorker();
+/** Starts the worker, and resolves once its script is here. A request made before that could time out. */
+export function readyAlone(): Promise<Worker> {
+  return (worker ??= startWorker());
 }
 
 type Listener = (...args: readonly unknown[]) => void;
@@ -77,10 +79,6 @@ export function aloneSocket(): AloneSocket {
     if (port !== null) return;
     const { port1, port2 } = new MessageChannel();
     port = port1;
-    const mine = (worker ??= startWorker());
-    mine.addEventListener('error', () => {
-      if (port === port1) disconnect();
-    });
     port1.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
       if ('frame' in data) tell(data.frame, ...data.args);
       else {
@@ -88,10 +86,12 @@ export function aloneSocket(): AloneSocket {
         waiting.delete(data.id);
       }
     };
-    mine.postMessage({ port: port2 }, [port2]);
-    // Defers the event, because the caller has not added its listeners yet.
-    queueMicrotask(() => {
+    void readyAlone().then((mine) => {
       if (port !== port1) return;
+      mine.addEventListener('error', () => {
+        if (port === port1) disconnect();
+      });
+      mine.postMessage({ port: port2 }, [port2]);
       connected = true;
       tell('connect');
     });

@@ -1,25 +1,26 @@
-import { createBirpc, type BirpcReturn } from 'birpc';
-import { channelTo } from '../../platform/browser/worker-channel.ts';
+import type { BirpcReturn } from 'birpc';
+import { untilReachable } from '../../platform/browser/reachable.ts';
+import { callsToWorker } from '../../platform/browser/worker-calls.ts';
 import type { JudgeWorker } from './judge.worker.ts';
+import script from './judge.worker.ts?worker&url';
 import type { JudgeElsewhere } from './judged-files.svelte.ts';
 
-function startWorker(): BirpcReturn<JudgeWorker> {
-  const worker = new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' });
-  const calls = createBirpc<JudgeWorker>({}, channelTo(worker));
-  worker.addEventListener('error', () => {
-    worker.terminate();
-    calls.$close();
-  });
-  return calls;
-}
+const ATTEMPTS = 3;
 
 /** Judges in a worker. If the worker dies, its open calls fail, and the next call starts a new one. */
 export function judgeInWorker(): JudgeElsewhere {
-  let worker: BirpcReturn<JudgeWorker> | null = null;
+  let current: BirpcReturn<JudgeWorker> | null = null;
   return async (content) => {
-    if (worker === null || worker.$closed) worker = startWorker();
-    const judged = await worker.judgeFile(content);
-    if (judged === null) throw new Error('the judge failed');
-    return judged;
+    for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
+      if (current === null || current.$closed) current = callsToWorker<JudgeWorker>(script, {});
+      const worker = current;
+      const judged = await worker.judgeFile(content);
+      if (judged === null) break;
+      if (judged !== 'unloaded') return judged;
+      // That worker may never retry the import. It is left to finish its other calls.
+      if (current === worker) current = null;
+      await untilReachable();
+    }
+    throw new Error('the judge failed');
   };
 }

@@ -15,10 +15,13 @@ const PROTOCOLS = [
   { outline: march, load: () => import('../../../shared/protocols/paxos/march/protocol.ts') },
 ];
 
-async function judgeFile(content: Blob | string): Promise<Judged> {
+/** `unloaded`: the protocol's code couldn't be fetched. */
+async function judgeFile(content: Blob | string): Promise<Judged | 'unloaded'> {
   const file = await readText(content, 'record');
   const named = file.ok ? protocolOfRecord(PROTOCOLS, file.text) : undefined;
-  const protocols = named === undefined ? [] : [(await named.load()).protocol];
+  const loaded = await named?.load().catch(() => null);
+  if (loaded === null) return 'unloaded';
+  const protocols = loaded === undefined ? [] : [loaded.protocol];
   return judge(protocols, readRecordFile(protocols, file));
 }
 

@@ -1,5 +1,6 @@
 /** Fetches records that the library lacks. A room decides who may have its records, here as everywhere. */
 import { exampleUrl } from '../judge/examples.ts';
+import { download } from '../../platform/browser/download.svelte.ts';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
 import { roomCredentials } from '../../platform/net/credentials.ts';
@@ -22,7 +23,7 @@ const judge = judgeInWorker();
 export async function fetchExample(name: string): Promise<string | null> {
   const url = exampleUrl(name);
   if (url === undefined) return null;
-  const text = await (await fetch(url)).text();
+  const text = await (await download(url)).text();
   const judged = await judge(text);
   if (!judged.ok) throw new Error(`The example ${name} didn't load`);
   return keepRecord(library, text, judged, { origin: 'example', name, codes: [] });

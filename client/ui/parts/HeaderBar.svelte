@@ -30,11 +30,13 @@
   >
     <Icon name="cap" /><span class:hidden={bar && !seat}>{m.terms_switch()}</span>
   </button>
-  {#if terms.lost}<p class="lost floating small fault-text" role="alert">{m.terms_lost()}</p>{/if}
+  {#if terms.lost}<p class="lost floating small fault-text" role="alert">{m.terms_lost()}</p>
+  {:else if terms.late}<p class="lost floating small" role="alert">{m.part_late()}</p>{/if}
   <button class="button plain" lang={other === 'zh' ? 'zh-CN' : 'en'} onclick={() => language.choose(other)}>
     {m.language_other()}
   </button>
-  {#if language.lost}<p class="lost floating small fault-text" role="alert">{m.language_lost()}</p>{/if}
+  {#if language.lost}<p class="lost floating small fault-text" role="alert">{m.language_lost()}</p>
+  {:else if language.late}<p class="lost floating small" role="alert">{m.part_late()}</p>{/if}
   <button
     class="button plain square"
     aria-label={theme.other === 'dark' ? m.theme_to_dark() : m.theme_to_light()}

@@ -1,5 +1,6 @@
 <script lang="ts" generics="Part">
   import { tick, untrack, type Snippet } from 'svelte';
+  import { downloads } from '../../platform/browser/download.svelte.ts';
   import { reloadIfUpgraded } from '../../platform/browser/update.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
@@ -15,7 +16,7 @@
   let asked = $state.raw(untrack(() => part()));
 
   $effect(() => {
-    // If loading fails, the markup below reports it. After an upgrade, the file is gone for good.
+    // Loading outlasts a cut in the line. It fails if the file is gone, as after an upgrade.
     Promise.resolve(asked)
       .then(tick)
       .then(onshown, () => reloadIfUpgraded());
@@ -23,7 +24,7 @@
 </script>
 
 {#await asked}
-  <p class="muted waiting-note" role="status">{m.part_coming()}</p>
+  <p class="muted waiting-note" role="status">{downloads.areInterrupted ? m.part_late() : m.part_coming()}</p>
 {:then { default: here }}
   {@render children?.(here)}
 {:catch}

@@ -1,6 +1,7 @@
 /** KaTeX and its styles. Only `Formula.svelte` loads this, so a page without formulas fetches neither. */
 import katex from 'katex';
 import styles from 'katex/dist/katex.min.css?url';
+import { loadStyles } from '../../platform/browser/assets.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
 /** KaTeX limits the number of expansions but not their size, so a macro that doubles its argument would hang the page. */
@@ -26,10 +27,7 @@ export default function typeset(into: HTMLElement, tex: string, displayMode: boo
   into.replaceChildren();
   if (DEFINITION.test(tex)) return m.formula_macro();
   if (MANY_COLUMNS.test(tex)) return m.formula_too_complex();
-  if (document.querySelector('link#katex') === null)
-    document.head.append(
-      Object.assign(document.createElement('link'), { id: 'katex', rel: 'stylesheet', href: styles }),
-    );
+  loadStyles(styles).catch(() => undefined);
   try {
     katex.render(tex, into, { displayMode, macros: { ...MACROS }, maxSize: 10, strict: false, trust: false });
     separateNumbers(into);

@@ -20,7 +20,14 @@
   import { isAlone } from '../../../platform/net/alone-room-code.ts';
 
   /** The page on which somebody without a credential joins a room or a class. */
-  let { code, of, onentered }: { code: string; of: 'class' | 'room'; onentered: () => void } = $props();
+  interface Props {
+    code: string;
+    of: 'class' | 'room';
+    /** Called when the form appears. The line is idle from then on. */
+    onform?: () => void;
+    onentered: () => void;
+  }
+  let { code, of, onform, onentered }: Props = $props();
 
   const WORDS = {
     room: {
@@ -111,6 +118,10 @@
   }
 
   onMount(() => void look());
+
+  $effect(() => {
+    if (looked?.ok === true) untrack(() => onform?.());
+  });
 </script>
 
 <Page title={words.title(shown)}>

@@ -2,6 +2,7 @@ import type { RoomSettings } from '../../../../shared/engine/room/settings.ts';
 import { goToRoom, readyRoom } from '../../../platform/browser/navigation.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { recallName } from '../../../platform/net/credentials.ts';
+import { readyAlone } from '../../../platform/net/alone-worker-socket.ts';
 import { playWithBots } from '../../../platform/net/join-requests.ts';
 import type { Reply } from '../../../platform/net/response.ts';
 
@@ -15,6 +16,7 @@ export class OfficerGame {
     this.isOpening = true;
     this.refusal = null;
     readyRoom();
+    await readyAlone();
     const reply = await playWithBots(recallName().trim() || m.home_player(), 'P1', settings);
     if (reply.ok) await goToRoom(reply.code);
     else this.refusal = reply;

@@ -15,6 +15,7 @@ import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+import searchScript from './search.worker.ts?worker&url';
 
 const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
   ask_majority: Overlap,
@@ -48,7 +49,7 @@ function isChosenOpen({ plan, cast, goal }: Challenge, position?: Position): boo
 
 const kit: Kit<Types> = {
   model: puzzles,
-  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  searchScript,
   sceneOf,
   Status: ChosenTimes,
   planOf: (challenge, positions) => planSections(challenge.plan, isChosenOpen(challenge, positions?.at(-1))),

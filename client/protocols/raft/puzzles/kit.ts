@@ -20,6 +20,7 @@ import Limits from './Limits.svelte';
 import { faultyLine, linesRun, planOf } from './plan.ts';
 import { viewOf } from './view.ts';
 import { highlight, lastTurn, milestone, moveWords, outcomeFor, pileWords, sentences, turnWords } from './words.ts';
+import searchScript from './search.worker.ts?worker&url';
 
 const textOf = (id: string, part: string): string => messageFor(`raft_puzzle_${id}_${part}`) ?? '';
 
@@ -89,7 +90,7 @@ function lossWords(challenge: Challenge, positions: readonly Position[]): string
 
 const kit: Kit<Types> = {
   model: puzzles,
-  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  searchScript,
   sceneOf: (challenge, positions) => sceneFor(viewOf(challenge, positions)),
   Status: Limits,
   planOf,

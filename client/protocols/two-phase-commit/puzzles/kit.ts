@@ -11,6 +11,7 @@ import { highlight, predictionOf } from './film.ts';
 import { remark, sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
+import searchScript from './search.worker.ts?worker&url';
 
 const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
   'majority-commit': () => ({
@@ -46,7 +47,7 @@ const FAILURES: Readonly<Partial<Record<RepairId, () => string>>> = {
 
 const kit: Kit<Types> = {
   model: puzzles,
-  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  searchScript,
   sceneOf,
   Status: Standing,
   planOf,

@@ -1,6 +1,7 @@
 /** Formulas and pictures in an instructor's text. */
 import { cleanup, render } from '../../support/render.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
+import * as assets from '../../../../client/platform/browser/assets.ts';
 import OwnResults from '../../../../client/class/results/OwnResults.svelte';
 import Markdown from '../../../../client/ui/parts/markdown/Markdown.svelte';
 import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
@@ -11,7 +12,7 @@ import { eventually } from '../../../support/eventually.ts';
 
 // KaTeX refuses a page without a doctype, and this one has no server to fetch styles from.
 Object.defineProperty(document, 'compatMode', { value: 'CSS1Compat', configurable: true });
-document.head.insertAdjacentHTML('beforeend', '<link id="katex">');
+vi.spyOn(assets, 'loadStyles').mockResolvedValue();
 
 afterEach(cleanup);
 

@@ -39,11 +39,16 @@ test('a catalogue is fetched once, when its language is first chosen', async () 
   expect([language.locale, fetching.mock.calls.length]).toEqual(['zh', 1]);
 });
 
-test.each([
-  ['the network is down', () => Promise.reject(new TypeError('offline'))],
-  ['the file is gone', () => Promise.resolve(new Response('', { status: 404 }))],
-])('if %s, the page keeps its language, and the reader can try again', async (_, failure) => {
-  fetching.mockImplementationOnce(failure);
+test('a language that was chosen during a cut arrives by itself', async () => {
+  fetching.mockRejectedValue(new TypeError('offline'));
+  language.choose('zh');
+  await waitFor(() => expect(language.late).toBe(true));
+  fetching.mockImplementation(() => Promise.resolve(Response.json(CHINESE)));
+  await expect.poll(() => [language.locale, language.late]).toEqual(['zh', false]);
+});
+
+test('if the file is gone, the page keeps its language, and the reader can try again', async () => {
+  fetching.mockResolvedValueOnce(new Response('', { status: 404 }));
   language.choose('zh');
   await waitFor(() => expect(language.lost).toBe(true));
   expect(language.locale).toBe('en');
@@ -67,11 +72,11 @@ test('code that loads later brings its messages, and a failure can be retried', 
     loadMessages,
   } = await import('../../../../client/platform/i18n/catalogues.ts?copy');
   await loadCatalogue('zh');
-  fetching.mockRejectedValue(new TypeError('offline'));
-  await expect(loadMessages('/assets/Page.')).rejects.toThrow('offline');
+  fetching.mockResolvedValue(new Response('', { status: 404 }));
+  await expect(loadMessages('/assets/Page.')).rejects.toThrow('404');
   fetching.mockImplementation(() => Promise.resolve(Response.json({ bye: '再见' })));
   await loadMessages('/assets/Page.');
-  expect(fetching).toHaveBeenCalledWith('/assets/Page.zh.json');
+  expect(fetching).toHaveBeenCalledWith('/assets/Page.zh.json', expect.anything());
   expect(loaded.zh).toEqual({ ...CHINESE, bye: '再见' });
 });
 

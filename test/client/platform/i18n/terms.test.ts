@@ -54,7 +54,7 @@ describe('the switch', () => {
   test('reports a failed download, keeps the story’s words, and tries again at the next press', async () => {
     const saved = { ...textbook };
     delete textbook.en;
-    const fetched = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('offline'));
+    const fetched = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response('', { status: 404 }));
     render(HeaderBar);
     await tap(toggle());
     expect((await screen.findByRole('alert')).textContent).toContain('couldn’t be loaded');

@@ -1,0 +1,15 @@
+/** The code that follows a join form. The form doesn't wait for it: it loads while the visitor types. */
+import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
+import type { Playable } from '../protocol.ts';
+import { Lazy } from '../platform/browser/lazy.svelte.ts';
+
+export const inRoom = new Lazy(() => import('./InRoom.svelte'));
+export const inClass = new Lazy(() => import('./InClass.svelte'));
+const studentPages = new Lazy(() => import('./StudentPages.svelte'));
+
+const PARTS = { room: [inRoom], class: [inClass, studentPages] };
+
+/** The server names the protocol only later, so this takes the usual one. */
+export function prefetchAfterJoining(of: 'room' | 'class', protocols: readonly Playable[]): void {
+  for (const part of [protocolIn(protocols, {}).table, ...PARTS[of]]) part.prefetch();
+}

@@ -1,0 +1,84 @@
+/** Downloads the app's own files over a line that may be cut or stall at any time. */
+import { pause, untilReachable } from './reachable.ts';
+
+/** A silence this long may mean a dead connection. */
+const SUSPECT_MS = 1500;
+/** Dead connections may fill the browser's pool, so that no probe gets out. After this silence, they are closed anyway. */
+const GIVE_UP_MS = 6000;
+/** Once the line is back, a connection that was only held up gets this long to resume. */
+const RESUME_MS = 500;
+const RETRY_MS = 1000;
+
+let interrupted = $state(0);
+/** Told whenever any download receives something. A request that is queued behind others is silent, but not stalled. */
+const progress = new EventTarget();
+
+export const downloads = {
+  /** Reactive. True while a file is waiting for the line to return. */
+  get areInterrupted(): boolean {
+    return interrupted > 0;
+  },
+};
+
+/** Aborts a request that stays silent although the server answers others. `patience` multiplies the waits. */
+function abortIfStalled(request: AbortController, patience: number): void {
+  let silence: ReturnType<typeof setTimeout> | undefined;
+  const check = async (): Promise<void> => {
+    const suspected = silence;
+    await Promise.race([untilReachable().then(() => pause(RESUME_MS)), pause((GIVE_UP_MS - SUSPECT_MS) * patience)]);
+    if (silence === suspected) request.abort();
+  };
+  const restart = (): void => {
+    clearTimeout(silence);
+    silence = setTimeout(() => void check(), SUSPECT_MS * patience);
+  };
+  restart();
+  progress.addEventListener('progress', restart, { signal: request.signal });
+  request.signal.addEventListener('abort', () => clearTimeout(silence));
+}
+
+/** Null if another attempt may do better. */
+async function attempt(url: string, request: AbortController): Promise<Response | null> {
+  try {
+    const response = await fetch(url, { signal: request.signal });
+    if (response.status >= 500 || response.status === 408 || response.status === 429) return null;
+    const reader = response.body?.getReader();
+    const parts: Uint8Array<ArrayBuffer>[] = [];
+    for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
+      progress.dispatchEvent(new Event('progress'));
+      parts.push(part.value);
+    }
+    return new Response(new Blob(parts), { status: response.status });
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Resolves once the whole file is here, however long the line is away. That also puts it in the browser's cache. Rejects
+ * only if the server refuses it, as it does after an upgrade.
+ */
+export async function download(url: string): Promise<Response> {
+  let patience = 1;
+  const watchedAttempt = (): Promise<Response | null> => {
+    const request = new AbortController();
+    abortIfStalled(request, patience);
+    return attempt(url, request).finally(() => {
+      // A very slow line looks like a stall, and must get through in the end.
+      if (request.signal.aborted) patience *= 2;
+      request.abort();
+    });
+  };
+
+  let response = await watchedAttempt();
+  if (response === null) {
+    interrupted += 1;
+    for (let wait = 0; response === null; wait = RETRY_MS) {
+      await Promise.all([untilReachable(), pause(wait)]);
+      response = await watchedAttempt();
+    }
+    interrupted -= 1;
+  }
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  return response;
+}

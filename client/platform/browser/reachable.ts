@@ -1,0 +1,38 @@
+/** Finds out when the server can be reached. The browser's `online` event knows nothing of a cut beyond the device. */
+const PROBE_MS = 1000;
+/** One probe at a time gets this long, for a line that is only slow. The others make way for the next. */
+const SLOWEST_MS = 15_000;
+
+export const pause = (milliseconds: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+function probeUntilAnswered(): Promise<void> {
+  return new Promise((resolve) => {
+    let patient: AbortController | undefined;
+    const timer = setInterval(probe, PROBE_MS);
+    probe();
+
+    function probe(): void {
+      const request = new AbortController();
+      patient ??= request;
+      setTimeout(() => request.abort(), request === patient ? SLOWEST_MS : PROBE_MS);
+      fetch(import.meta.url, { method: 'HEAD', cache: 'no-store', signal: request.signal }).then(
+        () => {
+          clearInterval(timer);
+          patient?.abort();
+          resolve();
+        },
+        () => {
+          if (request === patient) patient = undefined;
+        },
+      );
+    }
+  });
+}
+
+let probing: Promise<void> | undefined;
+
+/** Resolves once the server has answered a request. Callers who wait at the same time share the requests. */
+export function untilReachable(): Promise<void> {
+  return (probing ??= probeUntilAnswered().finally(() => (probing = undefined)));
+}

@@ -1,0 +1,72 @@
+/** Downloads over a faulty line, in simulated time. test/e2e/late-files.spec.ts has the browser's part. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { download, downloads } from '../../../../client/platform/browser/download.svelte.ts';
+import { pause } from '../../../../client/platform/browser/reachable.ts';
+
+const whole = () => new Response('content');
+const never = () => new Promise(() => undefined);
+
+const FAULTS = {
+  'a cut': () => Promise.reject(new TypeError('offline')),
+  'a dead connection': never,
+  'a proxy without its server': () => new Response('', { status: 502 }),
+  'a stall in the middle of the file': (signal) =>
+    new Response(
+      new ReadableStream({
+        start(body) {
+          body.enqueue(new TextEncoder().encode('con'));
+          signal.addEventListener('abort', () => body.error(signal.reason));
+        },
+      }),
+    ),
+};
+
+let answer, gets, received;
+const start = () => void download('/file').then(async (response) => (received = await response.text()));
+
+beforeEach(() => {
+  [gets, received] = [0, null];
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  vi.stubGlobal('fetch', (_, { method, signal }) => {
+    if (method !== 'HEAD') gets += 1;
+    const aborted = new Promise((_resolve, reject) => signal.addEventListener('abort', reject));
+    return Promise.race([answer(signal), aborted]);
+  });
+});
+afterEach(async () => {
+  answer = whole;
+  await vi.advanceTimersByTimeAsync(60_000);
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+describe.each(Object.keys(FAULTS))('after %s', (fault) => {
+  test.each([100, 1600, 4000, 6100, 20_000, 600_000])('of %i ms, the file is here within 3 s', async (length) => {
+    answer = FAULTS[fault];
+    start();
+    if (fault.includes('stall')) answer = never;
+    await vi.advanceTimersByTimeAsync(length);
+    expect(received).toBeNull();
+    answer = whole;
+    await vi.advanceTimersByTimeAsync(2500);
+    expect([received, downloads.areInterrupted]).toEqual(['content', false]);
+  });
+});
+
+test.each([
+  [2700, 1],
+  [5400, 1],
+  [10_000, 2],
+])('a line that answers after %i ms takes %i request(s)', async (delay, requests) => {
+  answer = () => pause(delay).then(whole);
+  start();
+  await vi.advanceTimersByTimeAsync(3 * delay);
+  expect([received, gets]).toEqual(['content', requests]);
+});
+
+test('a file that is gone is not asked for again', async () => {
+  answer = () => new Response('', { status: 404 });
+  await expect(download('/file')).rejects.toThrow('404');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(gets).toBe(1);
+});
