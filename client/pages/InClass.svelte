@@ -4,8 +4,7 @@
   import OwnTerm from '../class/student/OwnTerm.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
-  import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openSocket } from '../platform/net/open-socket.ts';
+  import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
@@ -26,7 +25,7 @@
 
   const protocols = playableProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(protocols, new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(protocols, connectTo(place.code), place));
   onDestroy(() => model.close());
 
   let showsMarks = $state(false);

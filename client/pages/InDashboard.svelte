@@ -126,6 +126,12 @@
     });
   });
 
+  const tab = $derived(address.tab);
+  $effect(() => {
+    void tab;
+    model.refusal = null;
+  });
+
   const name = $derived(view?.name ?? '');
   const keptDays = $derived(
     view?.rehearsal === undefined ? (view?.keeping.scheduled ?? view?.keeping.whole) : undefined,
@@ -154,7 +160,7 @@
   <NoLink code={place.code} replaced onrecovered={onplace} />
 {:else}
   <Page {title}>
-    {#snippet bar()}<CodeAndStatus code={place.code} status={model.status} />{/snippet}
+    {#snippet bar()}<CodeAndStatus code={place.code} {model} />{/snippet}
     <NoticeBoard {model} offline={m.desk_reconnecting}>
       {#if unreadable.length > 0}
         <Notice icon="warn" kind="bad">

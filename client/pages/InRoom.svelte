@@ -5,8 +5,7 @@
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
   import Later from '../ui/parts/Later.svelte';
   import { isAlone } from '../platform/net/alone-room-code.ts';
-  import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openSocket } from '../platform/net/open-socket.ts';
+  import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, roomCredentials, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import HostControls from '../game/room/HostControls.svelte';
@@ -28,7 +27,7 @@
 
   const protocols = playableProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new RoomModel(protocols, new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new RoomModel(protocols, connectTo(place.code), place));
   onDestroy(() => model.close());
 
   const title = $derived(isAlone(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
@@ -68,7 +67,7 @@
   {#snippet bar()}
     {#if item !== null}<CourseBar item={hasSeatBar(model) ? null : item} />
     {:else if isAlone(place.code)}<span class="small quiet">{m.alone_here()}</span>
-    {:else}<CodeAndStatus code={place.code} status={model.status} />{/if}
+    {:else}<CodeAndStatus code={place.code} {model} />{/if}
     <!-- During play the header bar is a menu, which has room for these controls. -->
     {#if view !== null && hasSeatBar(model)}
       <SoundSwitch {view} />

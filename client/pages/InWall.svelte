@@ -58,6 +58,7 @@
 
   /** What the footer says. There is none while the class code fills the screen. */
   const foot = $derived.by(() => {
+    if (pace.isWaiting || model.status.state === 'offline') return m.plan_waiting();
     if (pace.held !== null) return m.wall_held({ seconds: pace.held.seconds });
     if (cursor !== null) return m.wall_look();
     const held = view?.agenda.held ?? null;

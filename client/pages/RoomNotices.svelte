@@ -74,6 +74,9 @@
       {/snippet}
     </Notice>
   {/if}
+  {#if model.wasOvertaken}
+    <Notice icon="wait" onclose={() => (model.wasOvertaken = false)}>{m.refusal_overtaken()}</Notice>
+  {/if}
   {#each view?.claims ?? [] as knock (knock.claim)}<AdmissionNotice {model} {knock} />{/each}
   {@render children?.()}
   {#if view && view.you.tabs > 1}

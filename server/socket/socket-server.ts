@@ -2,7 +2,7 @@
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type Socket } from 'socket.io';
 import { every, type Clock } from '../../shared/host/base/clock.ts';
-import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
+import { OLDEST_WIRE_VERSION, PING_MS, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
@@ -30,10 +30,8 @@ interface EngineConnection extends Connection {
   readonly request: IncomingMessage;
 }
 
-/** A connection can die silently. Both sides notice within this time plus `pongMs`. The browser is told both values. */
-const PING_MS = 2500;
 /**
- * A load balancer must detect a dead server sooner. So each socket gets a heartbeat at this interval, however slow its
+ * A load balancer must detect a dead server sooner than a ping can. So each socket gets a heartbeat at this interval, however slow its
  * connection is. The page ignores it.
  */
 const HEARTBEAT_MS = 700;
@@ -47,6 +45,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     serveClient: false,
     parser,
     wsEngine: BatchingServer,
+    // A connection can die silently. Both sides notice within the sum of these two times, which the browser is told.
     pingInterval: PING_MS,
     pingTimeout: limits.pongMs,
     maxHttpBufferSize: limits.messageBytes,
@@ -81,6 +80,9 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.on('connection', (socket) => {
     // Socket.IO keeps a room of its own for each socket. Nothing is sent to it.
     void socket.leave(socket.id);
+    // A client often knows before the server that its last connection is dead. Nobody else has been told that one's id.
+    const replaced: unknown = socket.handshake.auth['replaces'];
+    if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
     const session = new Session(socket, options);
     connections.attach(session.throttle.address, socket.conn, session);
   });

@@ -203,7 +203,12 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
     ...workCommands,
     v.strictObject({ type: v.literal('try'), ...puzzleMoves }),
-    v.strictObject({ type: v.literal('vote'), discussion: number, option: v.pipe(v.string(), v.maxLength(200)) }),
+    v.strictObject({
+      type: v.literal('vote'),
+      discussion: number,
+      round: v.exactOptional(v.picklist(['first', 'second'])),
+      option: v.pipe(v.string(), v.maxLength(200)),
+    }),
   ] as const;
 
   return { classSettings, classCommands, studentCommands, worksheetCommands, puzzleMoves };

@@ -43,6 +43,10 @@ export type WireRefusal =
   | 'moved'
   /** The game that the request targets is not running. */
   | 'no-game'
+  /** The game or step that the request names is no longer the current one. */
+  | 'too-late'
+  /** The seat has moved or been raided since the events that the sender had seen. */
+  | 'overtaken'
   /** Only a seat's player may act for it. */
   | 'no-seat'
   /** A partner can see a seat's log but cannot act. */

@@ -47,6 +47,13 @@ export const session = v.pipe(v.string(), v.maxLength(40));
 /** Chosen by the client and unique among its commands. A command that is sent twice has one effect. */
 const commandId = v.pipe(v.string(), v.regex(/^[\w-]{8,40}$/));
 
+/** What was on the sender's screen: the room's current or last game, and how many events of their own log of it. */
+const seen = v.strictObject({ session: v.nullable(session), have: v.exactOptional(numberOrNone) });
+export type Seen = v.InferOutput<typeof seen>;
+
+/** `room`: the target room, if the socket has entered several. */
+const TO_ROOM = { room: v.exactOptional(code), seen: v.exactOptional(seen) };
+
 const messenger = { letter: letterId, copy: number };
 
 export const ENGINE_COMMANDS = v.variant('type', [
@@ -187,9 +194,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       /** The socket also stays in the rooms that it entered before. */
       beside: v.exactOptional(v.boolean()),
     }),
-    /** `room`: the target room, if the socket has entered several. */
-    act: v.strictObject({ id: commandId, command: gameCommand, room: v.exactOptional(code) }),
-    arrange: v.strictObject({ id: commandId, command: roomCommand(settings), room: v.exactOptional(code) }),
+    act: v.strictObject({ id: commandId, command: gameCommand, ...TO_ROOM }),
+    arrange: v.strictObject({ id: commandId, command: roomCommand(settings), ...TO_ROOM }),
     record: v.strictObject({ room: v.exactOptional(code), session: v.exactOptional(session) }),
     ending: v.strictObject({ room: v.exactOptional(code) }),
     openClass: v.strictObject({
@@ -224,8 +230,12 @@ export function requestSchemas(protocols: BaseProtocols) {
       sitIn: v.exactOptional(v.boolean()),
       attended: v.exactOptional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     }),
-    /** A command from the instructor. */
-    teach: v.strictObject({ id: commandId, command: classCommand }),
+    /** A command from the instructor. `step`: the id of the only step at which it applies. */
+    teach: v.strictObject({
+      id: commandId,
+      command: classCommand,
+      step: v.exactOptional(v.pipe(v.string(), v.maxLength(100))),
+    }),
     /** A command from a student. */
     study: v.strictObject({ id: commandId, command: studentCommand }),
     /** From a student: the position on their board in the meeting's puzzle. */

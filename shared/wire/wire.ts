@@ -33,7 +33,7 @@ import type { MeetingView } from './meeting-view.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 8;
+export const WIRE_VERSION = 9;
 export const OLDEST_WIRE_VERSION = 1;
 /** The default limit on the size of one message. */
 export const MESSAGE_BYTES = 192 * 1024;
@@ -71,6 +71,9 @@ export const LONG_LETTERS_SINCE = 8;
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */
 export const RAFT_SINCE = 7;
+
+/** The pause between a client's answer to one ping and the server's next. */
+export const PING_MS = 2500;
 
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;

@@ -4,12 +4,14 @@
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
 import type { ClassCommand, StudentCommand } from '../../../shared/class/model/commands.ts';
+import { roundOf } from '../../../shared/class/state/discussion.ts';
+import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
 import type { ClassView, SittingView } from '../../../shared/wire/class-view.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
 import type { RoomProtocols } from '../../replay/library/room-games.ts';
-import type { Connection, Status } from '../../platform/net/connection.svelte.ts';
+import type { Connection, Requester, Status } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';
 import type { QueuedCommand } from '../../platform/net/queued-command.ts';
@@ -33,6 +35,12 @@ const ARRIVAL_MS = 3_600_000;
 /** After these, students can earn marks, and so those who are expected can be absent. */
 const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'discuss', 'open-moment'];
 
+/** These act on the current step without naming it, so they would act on another if they arrived late. */
+const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
+  ...(['slide', 'hold-wall', 'hold-nights', 'show-solution', 'show-attempt'] as const),
+  ...(['discuss', 'show-shortlist', 'open-moment'] as const),
+]);
+
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);
   /** When `view` came, by performance.now(). */
@@ -40,7 +48,7 @@ export class ClassModel {
   trouble = $state.raw<Trouble | null>(null);
   /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
-  /** Why the last command or `ask` was refused. */
+  /** Why the last command or `ask` was refused, until the class moves on. */
   refusal = $state.raw<Refused | Offline | null>(null);
   /** Rooms by code. The instructor has every room of the class. A student has only their own. */
   rooms = $state.raw<Rooms>(new Map());
@@ -59,6 +67,8 @@ export class ClassModel {
   #arrival: 'asked' | { readonly meeting: number; readonly at: number } = wasOpenedByUser()
     ? 'asked'
     : { meeting: 0, at: 0 };
+  /** The pending request to enter counts as attending. */
+  #isArriving = false;
 
   /** The model takes ownership of the connection. */
   constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
@@ -66,11 +76,13 @@ export class ClassModel {
     this.#connection = connection;
     this.#place = place;
     this.debrief = new DebriefFollow(this.request);
-    this.#rejoin = new Rejoin(connection, {
-      ask: () => this.#enter(),
+    this.#rejoin = new Rejoin(connection, 'enterClass', {
+      payload: () => this.#entry(),
       entered: (answer) => {
+        const meeting = answer.class.role === 'student' ? answer.class.marks.meeting : 0;
+        if (this.#isArriving) this.#arrival = { meeting, at: Date.now() };
         this.#show(answer.class);
-        this.#outbox.open(voteIn(answer.class));
+        this.#outbox.open();
         this.debrief.entered(answer.led);
       },
       refused: (refusal) => this.#end(refusal),
@@ -78,7 +90,6 @@ export class ClassModel {
     this.#outbox = new Outbox<ClassOrder>(outboxStorage(place), {
       send: (queued) => this.#send(queued),
       enterAgain: () => this.#enterAgain(),
-      late: 'vote-closed',
     });
     connection.listen({
       class: (view) => this.#show(view),
@@ -92,13 +103,10 @@ export class ClassModel {
       nudged: () => (this.nudges += 1),
       led: (frame) => this.debrief.take(frame),
       followers: (frame) => this.debrief.count(frame),
-      online: () => this.#enterAgain(),
       offline: () => this.#outbox.close(),
       // A student's view has no running times.
-      woke: () => {
-        if (this.view?.role !== 'instructor') return;
-        this.#outbox.close();
-        this.#rejoin.refresh();
+      lagged: () => {
+        if (this.view?.role === 'instructor') this.#rejoin.refresh();
       },
     });
     if (connection.status.state === 'online') this.#enterAgain();
@@ -106,6 +114,10 @@ export class ClassModel {
 
   get status(): Status {
     return this.#connection.status;
+  }
+
+  get isSlow(): boolean {
+    return this.#connection.isSlow;
   }
 
   /** Whether the user has at least this role in the teaching team. The page hides what the server would refuse. */
@@ -116,6 +128,12 @@ export class ClassModel {
   /** Commands that wait to be acknowledged. */
   get pending(): readonly (ClassOrder & QueuedCommand)[] {
     return this.#outbox.waiting;
+  }
+
+  /** The option that is on its way to the server in this round of voting. */
+  get pendingVote(): string | undefined {
+    const last = this.pending.findLast(({ session }) => session !== null && session === voteIn(this.view))?.command;
+    return last?.type === 'vote' ? last.option : undefined;
   }
 
   get #sitting(): SittingView | undefined {
@@ -136,17 +154,24 @@ export class ClassModel {
         (await new Promise<boolean>((resolve) => (this.resume = resolve)).finally(() => (this.resume = null)));
       if (!sends) return refused('unknown-section');
     }
-    return this.#noting(this.#outbox.add({ kind: 'teach', command }, null));
+    const step = WITHIN_STEP.has(command.type) ? stepIn(this.view) : null;
+    return this.#noting(this.#outbox.add({ kind: 'teach', command }, step), step !== null);
   };
 
   readonly study = (command: StudentCommand): Promise<Refused | null> =>
-    this.#noting(this.#outbox.add({ kind: 'study', command }, command.type === 'vote' ? voteIn(this.view) : null));
+    this.#noting(
+      this.#outbox.add({ kind: 'study', command }, command.type === 'vote' ? voteIn(this.view) : null),
+      command.type !== 'leave',
+    );
 
-  readonly request: Connection['request'] = (name, request) => this.#connection.request(name, request);
+  readonly request: Requester = (name, request, take) => this.#rejoin.request(name, request, take);
 
   /** Sends a request whose only answer is success or a refusal, and notes the refusal as a command does. */
   ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Refused | Offline | null> {
-    return this.#noting(this.request(name, request).then((reply) => (reply.ok ? null : reply)));
+    return this.#noting(
+      this.request(name, request).then((reply) => (reply.ok ? null : reply)),
+      false,
+    );
   }
 
   /** Enters the class again. This also retries a room that refused this member. */
@@ -157,7 +182,7 @@ export class ClassModel {
   /** Makes an absent student attend the current meeting. */
   attend(): void {
     this.#arrival = 'asked';
-    this.#enterAgain();
+    this.#rejoin.refresh();
   }
 
   close(): void {
@@ -167,33 +192,33 @@ export class ClassModel {
     this.#connection.close();
   }
 
-  async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>): Promise<Why | null> {
+  /** `isOfScreen`: the command belongs to this step or round, so its refusal means nothing on the next screen. */
+  async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>, isOfScreen: boolean): Promise<Why | null> {
+    const screen = screenOf(this.view);
     this.refusal = null;
     const refusal = await asked;
-    this.refusal = refusal;
+    if (!isOfScreen || screen === screenOf(this.view)) this.refusal = refusal;
     return refusal;
   }
 
-  #send(queued: ClassOrder & QueuedCommand): Promise<Reply<'teach' | 'study'>> {
-    const { id } = queued;
-    return queued.kind === 'teach'
-      ? this.#connection.request('teach', { id, command: queued.command })
-      : this.#connection.request('study', { id, command: queued.command });
+  #send({ id, kind, command, session }: ClassOrder & QueuedCommand): Promise<Reply<'teach' | 'study'>> {
+    if (kind === 'teach')
+      return this.#connection.request('teach', { id, command, ...(session !== null && { step: session }) });
+    const round = session === null ? null : roundIn(session);
+    return this.#connection.request('study', { id, command: { ...command, ...(round !== null && { round }) } });
   }
 
   /** Only an act of the student's counts as attending. A reconnect doesn't. */
-  async #enter(): Promise<Reply<'enterClass'>> {
+  #entry(): Requests['enterClass'] {
     const arrival = this.#arrival;
+    this.#isArriving = arrival === 'asked';
     if (arrival !== 'asked') {
       const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
-      return this.request('enterClass', { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) });
+      return { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) };
     }
     // They have been told whose meeting it is only if the page has a view.
     const sitIn = this.view?.role === 'student' && this.view.guestOf !== undefined;
-    const reply = await this.request('enterClass', { ...this.#place, ...(sitIn && { sitIn }) });
-    if (reply.ok)
-      this.#arrival = { meeting: reply.class.role === 'student' ? reply.class.marks.meeting : 0, at: Date.now() };
-    return reply;
+    return { ...this.#place, ...(sitIn && { sitIn }) };
   }
 
   #enterAgain(): void {
@@ -207,6 +232,7 @@ export class ClassModel {
   }
 
   #show(view: ClassView): void {
+    if (screenOf(view) !== screenOf(this.view)) this.refusal = null;
     this.view = view;
     this.seenAt = performance.now();
     const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];
@@ -233,4 +259,16 @@ export class ClassModel {
 function voteIn(view: ClassView | null): string | null {
   const discussion = view?.discussion ?? null;
   return discussion && `${discussion.number} ${discussion.stage}`;
+}
+
+const roundIn = (vote: string): ReturnType<typeof roundOf> => roundOf(vote.split(' ')[1] as DiscussionStage);
+
+function stepIn(view: ClassView | null): string | null {
+  return view?.role === 'instructor' ? (view.agenda.steps[view.agenda.at]?.id ?? null) : null;
+}
+
+/** Changes whenever the class moves this page on to another screen. */
+function screenOf(view: ClassView | null): string {
+  const step = view?.role === 'student' ? [view.marks.meeting, view.activity] : [view?.meeting, stepIn(view)];
+  return JSON.stringify([step, voteIn(view)]);
 }

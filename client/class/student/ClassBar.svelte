@@ -30,7 +30,7 @@
   }
 </script>
 
-<CodeAndStatus {code} status={model.status} crowded={view !== null} />
+<CodeAndStatus {code} {model} crowded={view !== null} />
 {#if view !== null}
   <button class="button opener" popovertarget="{uid}-sheet"><Icon name="person" /><span>{m.class_menu()}</span></button>
   <div class="sheet floating" id="{uid}-sheet" popover>

@@ -1,7 +1,10 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lookAtAssignment } from '../../platform/net/student-requests.ts';
   import type { Reply } from '../../platform/net/response.ts';
+  import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
+  import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
   import Page from '../../ui/parts/Page.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -12,16 +15,21 @@
   let { code, number, identity }: { code: string; number: number; identity: Identity } = $props();
 
   let looked = $state.raw<Reply<'assignment'> | null>(null);
+  const backoff = new JoinBackoff();
+  onDestroy(() => backoff.close());
 
   async function look(): Promise<void> {
     looked = null;
-    looked = await lookAtAssignment(code, number, identity.place?.token ?? null);
+    looked = await backoff.ask(() => lookAtAssignment(code, number, identity.place?.token ?? null));
   }
   void look();
 </script>
 
 {#if looked === null}
-  <Page title={m.assignment_title()}><p class="muted waiting-note" role="status">{m.assignment_looking()}</p></Page>
+  <Page title={m.assignment_title()}>
+    <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
+    {#if backoff.again !== null}<div class="page-body"><JoinRetryNotice again={backoff.again} /></div>{/if}
+  </Page>
 {:else if looked.ok}
   <AssignmentStart {code} card={looked.assignment} {identity} onstale={() => void look()} />
 {:else if looked.code === 'unknown-assignment' || looked.code === 'unknown-class'}

@@ -13,7 +13,7 @@
 </script>
 
 <script lang="ts">
-  import { onMount, untrack, type Snippet } from 'svelte';
+  import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
   import { onStored } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
@@ -26,6 +26,8 @@
     keepPersonalLink,
     signOut,
   } from '../../platform/net/student-credentials.ts';
+  import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
+  import JoinRetryNotice from '../../ui/parts/JoinRetryNotice.svelte';
   import Page from '../../ui/parts/Page.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -59,6 +61,9 @@
     },
   };
 
+  const backoff = new JoinBackoff();
+  onDestroy(() => backoff.close());
+
   function close(): void {
     forgetLink('class', code);
     refresh();
@@ -68,8 +73,8 @@
   async function preview(secret: string | null): Promise<void> {
     const asked = (link = { secret });
     if (secret === null) return;
-    const reply = await withRetry(() => previewLink(code, secret));
-    if (link !== asked) return;
+    const reply = await backoff.ask(() => withRetry(() => previewLink(code, secret)));
+    if (reply === null || link !== asked) return;
     if (!reply.ok) link = { secret, refusal: reply };
     else if (reply.in === true && isPersonalLink(reply)) {
       keepPersonalLink({ code, token: reply.token });
@@ -79,8 +84,8 @@
 
   async function confirm(secret: string): Promise<void> {
     const asked = (link = { secret });
-    const reply = await withRetry(() => signIn(code, secret));
-    if (link !== asked) return;
+    const reply = await backoff.ask(() => withRetry(() => signIn(code, secret)));
+    if (reply === null || link !== asked) return;
     if (reply.ok) close();
     else link = { secret, refusal: reply };
   }
@@ -114,6 +119,7 @@
       </RoomNote>
     {:else if secret !== null && refusal === undefined}
       <p class="muted waiting-note" role="status">{m.link_checking()}</p>
+      {#if backoff.again !== null}<div class="page-body"><JoinRetryNotice again={backoff.again} /></div>{/if}
     {:else}
       <RoomNote heading={m.link_failed()} words={refusal === undefined ? m.link_damaged() : refusalWords(refusal)}>
         {#if refusal !== undefined && refusal.code !== 'bad-personal-link'}

@@ -8,9 +8,8 @@
   import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Connection } from '../../platform/net/connection.svelte.ts';
   import { rememberPerson } from '../../platform/net/credentials.ts';
-  import { openSocket } from '../../platform/net/open-socket.ts';
+  import { connectTo } from '../../platform/net/kept-connections.ts';
   import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
   import { beginAttempt } from '../../platform/net/student-requests.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -39,7 +38,7 @@
 
   const protocols = offeredProtocols();
 
-  const connection = untrack(() => new Connection(openSocket(code)));
+  const connection = untrack(() => connectTo(code));
   onDestroy(() => connection.close());
 
   let sheet = $state.raw<WorksheetView | null>(null);

@@ -2,13 +2,14 @@
  * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
  * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
  */
+import { isEngineCommand } from '../../../shared/engine/game/commands.ts';
 import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { Aid } from '../../../shared/engine/room/events.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { WireCommand } from '../../../shared/wire/schemas.ts';
+import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
 import type { Answer, Ending, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
 import { RoomGames, type RoomProtocols } from '../../replay/library/room-games.ts';
@@ -31,10 +32,17 @@ import { lessonAt } from './room-view.ts';
 /** Why this browser has no access to the room, or has lost it. */
 export type Trouble = 'removed' | Refused;
 
-type RoomOrder =
+/** `have`: how many events of the own log the player had seen when they chose the move. */
+type RoomOrder = { readonly have?: number } & (
   | { readonly kind: 'act'; readonly command: WireCommand }
-  | { readonly kind: 'arrange'; readonly command: RoomCommand };
+  | { readonly kind: 'arrange'; readonly command: RoomCommand }
+);
 type RoomParcel = RoomOrder & QueuedCommand;
+
+/** These mean the same whenever they arrive. Any other command is for the game, or the pause after it, that was on screen. */
+const TIMELESS: ReadonlySet<RoomCommand['type']> = new Set(['sit', 'leave', 'remove', 'take-over', 'speed'] as const);
+/** Stands for the session in a queued command, before the room's first game. */
+const NO_GAME = '';
 
 /** Between the two views, no game has begun or ended, and the member has not been given a seat in a running one. */
 export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
@@ -50,7 +58,9 @@ export class RoomModel {
   trouble = $state.raw<Trouble | null>(null);
   /** The trouble is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);
-  /** The refusal of the last room command. Buttons have no space of their own to show it. */
+  /** The player's last move was dropped, because their seat had changed before it arrived. */
+  wasOvertaken = $state(false);
+  /** The refusal of the last room command, until its screen goes. Buttons have no space of their own to show it. */
   refusal = $state.raw<Refused | null>(null);
   /** The library's id for this player's log of the last game. Null until that log is saved. */
   ownSession = $state.raw<string | null>(null);
@@ -86,25 +96,21 @@ export class RoomModel {
     this.#connection = connection;
     this.#place = place;
     this.#beside = beside;
-    this.debrief = new DebriefFollow((name, request) => connection.request(name, request), place.code, beside);
-    this.#rejoin = new Rejoin(connection, {
-      ask: () => this.#ask(),
+    this.#rejoin = new Rejoin(connection, 'enter', {
+      payload: () => this.#entry(),
       entered: (answer) => this.#entered(answer),
       refused: (refusal) => this.#end(refusal),
     });
+    this.debrief = new DebriefFollow(this.#rejoin.request, place.code, beside);
     this.#outbox = new Outbox<RoomOrder>(outboxStorage(place), {
       send: (queued) => this.#send(queued),
       enterAgain: () => this.#enterAgain(),
-      late: 'no-game',
     });
     this.#stopListening = connection.listen({
       room: (room) => {
         if (room.code === place.code && this.#show(room)) this.#enterAgain();
       },
-      log: (frame) => {
-        // Ignores frames of another room, or of a game that the room view does not show yet.
-        if (frame.session === this.view?.game?.session && !this.#take(frame)) this.#enterAgain();
-      },
+      log: (frame) => this.#follow(frame),
       verdict: (frame) => this.#judge(frame),
       led: (frame) => this.debrief.take(frame),
       followers: (frame) => this.debrief.count(frame),
@@ -116,18 +122,18 @@ export class RoomModel {
           this.#end('removed');
         }
       },
-      online: () => this.#enterAgain(),
       offline: () => this.#outbox.close(),
-      woke: () => {
-        this.#outbox.close();
-        this.#rejoin.refresh();
-      },
+      lagged: () => this.#rejoin.refresh(),
     });
     if (connection.status.state === 'online') this.#enterAgain();
   }
 
   get status(): Status {
     return this.#connection.status;
+  }
+
+  get isSlow(): boolean {
+    return this.#connection.isSlow;
   }
 
   /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
@@ -160,27 +166,29 @@ export class RoomModel {
     return this.#outbox.waiting;
   }
 
-  readonly act = (command: WireCommand): Promise<Refused | null> =>
-    this.#outbox.add({ kind: 'act', command }, this.view?.game?.session ?? null);
+  readonly act = (command: WireCommand): Promise<Refused | null> => {
+    this.wasOvertaken = false;
+    return this.#outbox.add({ kind: 'act', command, ...(!isEngineCommand(command) && this.#have) }, this.#session);
+  };
 
   readonly arrange = (command: RoomCommand): Promise<Refused | null> =>
-    this.#noting(this.#outbox.add({ kind: 'arrange', command }, null));
+    this.#noting(this.#outbox.add({ kind: 'arrange', command }, TIMELESS.has(command.type) ? null : this.#session));
 
   /** Queued with the moves, so that it reaches the server before the move that it is about, and never in a later game. */
   readonly report = (command: Aid): void =>
-    void this.#outbox.add({ kind: 'arrange', command }, this.view?.game?.session ?? null);
+    void this.#outbox.add({ kind: 'arrange', command, ...(command.type === 'stopped' && this.#have) }, this.#session);
 
   /** A command of the host to the referee. */
   readonly rule = (command: WireCommand): Promise<Refused | null> => this.#noting(this.act(command));
 
   /** Admits or rejects a person who is waiting for admission. */
   answerKnock(answer: { readonly claim: number; readonly admit: boolean }): Promise<Reply<'answerClaim'>> {
-    return this.#connection.request('answerClaim', { ...answer, room: this.#place.code });
+    return this.#rejoin.request('answerClaim', { ...answer, room: this.#place.code });
   }
 
   /** The marks for this room's attempt at an assignment of this class. */
   attemptEvidence(code: string): Promise<Reply<'attemptEvidence'>> {
-    return this.#connection.request('attemptEvidence', { code, token: this.#place.token });
+    return this.#rejoin.request('attemptEvidence', { code, token: this.#place.token });
   }
 
   /** The record of the last game, or of an earlier night. */
@@ -188,7 +196,7 @@ export class RoomModel {
     const key = session ?? this.view?.game?.session;
     const reply =
       this.#records.get(key) ??
-      this.#connection
+      this.#rejoin
         .request('record', { ...this.#named, ...(session !== undefined && { session }) })
         .finally(() => this.#records.delete(key));
     this.#records.set(key, reply);
@@ -197,7 +205,7 @@ export class RoomModel {
 
   /** Sets `ending`, unless the game has more left than closing questions. */
   async fetchEnding(): Promise<void> {
-    const reply = await this.#connection.request('ending', this.#named);
+    const reply = await this.#rejoin.request('ending', this.#named);
     if (reply.ok && reply.session === this.view?.game?.session) this.ending = reply;
   }
 
@@ -226,22 +234,35 @@ export class RoomModel {
     return this.#beside ? { room: this.#place.code } : {};
   }
 
+  get #session(): string {
+    return this.view?.game?.session ?? NO_GAME;
+  }
+
+  get #have(): { readonly have: number } {
+    return { have: this.#log?.have ?? 0 };
+  }
+
   async #noting(asked: Promise<Refused | null>): Promise<Refused | null> {
+    const { view } = this;
     this.refusal = null;
     const refusal = await asked;
-    this.refusal = refusal;
+    if (isSameStage(view, this.view)) this.refusal = refusal;
     return refusal;
   }
 
-  async #send(queued: RoomParcel): Promise<Reply<'act' | 'arrange'>> {
-    const { id } = queued;
-    if (queued.kind === 'arrange') {
-      return this.#connection.request('arrange', { id, command: queued.command, ...this.#named });
-    }
-    const reply = await this.#connection.request('act', { id, command: queued.command, ...this.#named });
-    // Applies the command's events before the caller gets the response.
-    if (reply.ok && reply.log !== null && !this.#take(reply.log)) this.#enterAgain();
-    return reply;
+  #send({ id, kind, command, session, have }: RoomParcel): Promise<Reply<'act' | 'arrange'>> {
+    const seen = { session: session === NO_GAME ? null : session, ...(have !== undefined && { have }) };
+    const envelope = { id, ...this.#named, ...(session !== null && { seen }) };
+    if (kind === 'arrange') return this.#connection.request('arrange', { ...envelope, command });
+    return this.#connection.request('act', { ...envelope, command }, (reply) => {
+      if (!reply.ok) this.wasOvertaken = reply.code === 'overtaken' && this.view?.phase === 'playing';
+      else if (reply.log !== null) this.#follow(reply.log);
+    });
+  }
+
+  /** Ignores frames of another room, or of a game that the room view does not show yet. */
+  #follow(frame: LogFrame): void {
+    if (frame.session === this.view?.game?.session && !this.#take(frame)) this.#enterAgain();
   }
 
   #enterAgain(): void {
@@ -249,11 +270,11 @@ export class RoomModel {
     this.#rejoin.again();
   }
 
-  #ask(): Promise<Reply<'enter'>> {
+  #entry(): Requests['enter'] {
     this.#asked = this.#log;
     const { session, have } = this.#log ?? { session: null, have: 0 };
     const beside = this.#beside ? { beside: true } : {};
-    return this.#connection.request('enter', { ...this.#place, session, have, ...beside });
+    return { ...this.#place, session, have, ...beside };
   }
 
   #entered({ room, log, verdict, led }: Extract<Answer<'enter'>, { ok: true }>): void {
@@ -261,7 +282,7 @@ export class RoomModel {
     this.#show(room);
     if (verdict !== null) this.#judge(verdict);
     this.debrief.entered(led);
-    if (this.#continues(log)) this.#outbox.open(room.game?.session ?? null);
+    if (this.#continues(log)) this.#outbox.open();
     // The request was for another seat, role or game. The next response starts from the beginning of the log.
     else if (this.#log !== before) this.#enterAgain();
     else this.#rejoin.soon();
@@ -282,7 +303,7 @@ export class RoomModel {
   #show(room: RoomView): boolean {
     if (room.phase === 'playing') this.seated = room.seats;
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
-    if (!isSameStage(room, this.view)) this.replay = null;
+    if (!isSameStage(room, this.view)) [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];
     this.view = room;
     this.#load(room);
     this.#seenAt = performance.now();
@@ -323,8 +344,6 @@ export class RoomModel {
 
   /** Returns false if the room has to be entered again. */
   #take(frame: LogFrame): boolean {
-    // Events that arrive before the response to `enter` are also in that response.
-    if (this.#rejoin.entering) return true;
     const before = this.#log?.ended ?? false;
     const taken = this.#log?.take(frame) ?? false;
     if (!before) void this.#keepOwn();

@@ -116,7 +116,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
   }
 
   async #send(moves: readonly Command[]): Promise<boolean> {
-    const { act } = this.#desk.props();
+    const { act, play } = this.#desk.props();
     this.obstacle = null;
     this.pending = true;
     this.stamped += 1;
@@ -124,10 +124,13 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     for (const command of moves) {
       refused ??= await act(command);
       if (refused === null) this.#desk.onsent(command);
+      // While that move was under way, a raid has burnt the letters on which the next one rests.
+      if (play.view.mishap === 'raid') break;
     }
     this.pending = false;
     if (refused === null) this.made += 1;
-    else this.obstacle = { kind: 'refusal', refused };
+    // The room's notices explain an overtaken move, because the desk that sent it shows another position by now.
+    else if (refused.code !== 'overtaken') this.obstacle = { kind: 'refusal', refused };
     return refused === null;
   }
 }

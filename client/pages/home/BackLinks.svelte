@@ -35,7 +35,7 @@
   });
 
   async function dropIfGone(code: string): Promise<void> {
-    const reply = await lookAt(code);
+    const reply = await lookAt(code, true);
     if (reply.ok || reply.code !== 'unknown-room') return;
     forgetVisit(code);
     recent = recent.filter((place) => place.code !== code);

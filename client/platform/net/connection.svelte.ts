@@ -1,5 +1,7 @@
 /** The page's connection to the server, and its status. Every request resolves, with a response or with `offline`. */
+import { untrack } from 'svelte';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
+import { PING_MS } from '../../../shared/wire/wire.ts';
 import { onWaking } from '../browser/waking.ts';
 import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';
@@ -15,42 +17,73 @@ export type Frames = ServerFrames & {
   /** Connected, for the first time or again. */
   readonly online: () => void;
   readonly offline: () => void;
-  /** The device may have slept without losing the connection, and its countdowns may be behind. */
-  readonly woke: () => void;
+  /** The device has slept or the line has stalled without losing the connection, so countdowns may be behind. */
+  readonly lagged: () => void;
 };
+
+/**
+ * Sends a request. `take` gets the reply in its turn among the frames. Code that awaits the reply may run only after the
+ * frames that arrived with it, so it must not change anything that frames change too.
+ */
+export type Requester = <Name extends RequestName>(
+  name: Name,
+  request: Requests[Name],
+  take?: (reply: Reply<Name>) => void,
+) => Promise<Reply<Name>>;
 
 interface Waiting {
   readonly send: () => void;
+  /** Tells the request that there is no connection. */
+  readonly interrupt: () => void;
   readonly giveUp: () => void;
-  sent: boolean;
 }
 
-const TIMEOUT_MS = 10_000;
+/** These need no room or class to be entered, and have one effect however often they are sent. */
+const RESENT: ReadonlySet<RequestName> = new Set([
+  ...(['look', 'join', 'attend', 'signIn', 'openClass'] as const),
+  ...(['assignment', 'attempt', 'beginWorksheet', 'worksheet'] as const),
+]);
+
+/** How long a request waits for a lost connection. A slow one has no limit, because the pings find out if it is dead. */
+export const OFFLINE_MS = 10_000;
+/** A delay that a person notices. */
+const LAG_MS = 1500;
 /** The pause before connecting again, where the server has disconnected and the socket does not retry. */
 const PAUSE_MS = 2000;
 
 export class Connection {
   status = $state.raw<Status>({ state: 'connecting' });
+  /** The number of requests whose answer is noticeably late. */
+  #overdue = $state(0);
   readonly #socket: ClientSocket;
   #waiting: readonly Waiting[] = [];
   #listeners: readonly Partial<Frames>[] = [];
   #again: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
+  /** When the last ping came, and how long after the one before. */
+  #ping = { at: 0, gap: PING_MS };
   readonly #stopWatching = onWaking(() => {
-    if (this.status.state === 'online') this.#notify(({ woke }) => woke?.());
+    if (this.status.state === 'online') this.#notify(({ lagged }) => lagged?.());
   });
 
   constructor(socket: ClientSocket) {
     this.#socket = socket;
     socket.on('connect', () => {
       this.status = { state: 'online' };
+      this.#ping = { at: performance.now(), gap: PING_MS };
       for (const waiting of this.#waiting) waiting.send();
       this.#notify(({ online }) => online?.());
     });
     socket.on('disconnect', () => this.#lost());
     socket.on('connect_error', ({ message }) => {
-      if (message === 'old-version') this.status = { state: 'outdated' };
-      else this.#lost();
+      if (message !== 'old-version') return this.#lost();
+      this.status = { state: 'outdated' };
+      for (const waiting of this.#waiting) waiting.interrupt();
+    });
+    socket.on('ping', () => {
+      const { at, gap } = this.#ping;
+      this.#ping = { at: performance.now(), gap: performance.now() - at };
+      if (this.#ping.gap > gap + LAG_MS) this.#notify(({ lagged }) => lagged?.());
     });
     socket.on('room', (room) => this.#notify((one) => one.room?.(room)));
     socket.on('log', (frame) => this.#notify((one) => one.log?.(frame)));
@@ -65,6 +98,11 @@ export class Connection {
     document.addEventListener('visibilitychange', this.#reconnectNow);
   }
 
+  /** The connection seems to be up, but the server's answer to a request is noticeably late. */
+  get isSlow(): boolean {
+    return this.status.state === 'online' && this.#overdue > 0;
+  }
+
   /** Adds a listener for frames from the server. Returns a function that removes it. */
   listen(frames: Partial<Frames>): () => void {
     this.#listeners = [...this.#listeners, frames];
@@ -72,27 +110,40 @@ export class Connection {
   }
 
   /** Sent as soon as there is a connection. */
-  request<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Reply<Name>> {
-    return new Promise((resolve) => {
-      const settle = (reply: Reply<Name>): void => {
-        clearTimeout(timeout);
+  readonly request: Requester = (name, request, take) =>
+    new Promise((resolve) => {
+      let [isSent, isOverdue] = [false, false];
+      let timeout: ReturnType<typeof setTimeout> | undefined;
+      const lag = setTimeout(() => {
+        isOverdue = true;
+        this.#overdue += 1;
+      }, LAG_MS);
+      const settle = (reply: Reply<typeof name>): void => {
+        if (!this.#waiting.includes(waiting)) return;
         this.#waiting = this.#waiting.filter((one) => one !== waiting);
+        clearTimeout(timeout);
+        clearTimeout(lag);
+        if (isOverdue) this.#overdue -= 1;
         resolve(reply);
+        take?.(reply);
       };
       const waiting: Waiting = {
-        sent: false,
         send: () => {
-          waiting.sent = true;
+          clearTimeout(timeout);
+          [isSent, timeout] = [true, undefined];
           this.#socket.emit(name, request, settle);
+        },
+        interrupt: () => {
+          if (isSent && !RESENT.has(name)) waiting.giveUp();
+          else timeout ??= setTimeout(waiting.giveUp, OFFLINE_MS);
         },
         giveUp: () => settle(OFFLINE),
       };
-      const timeout = setTimeout(waiting.giveUp, TIMEOUT_MS);
       this.#waiting = [...this.#waiting, waiting];
       if (this.#closed) waiting.giveUp();
       else if (this.#socket.connected) waiting.send();
+      else if (untrack(() => this.status.state) !== 'connecting') waiting.interrupt();
     });
-  }
 
   close(): void {
     this.#closed = true;
@@ -111,7 +162,7 @@ export class Connection {
   #lost(): void {
     if (this.#closed) return;
     if (this.status.state !== 'offline') this.status = { state: 'offline', since: performance.now() };
-    for (const waiting of this.#waiting) if (waiting.sent) waiting.giveUp();
+    for (const waiting of this.#waiting) waiting.interrupt();
     this.#notify(({ offline }) => offline?.());
     clearTimeout(this.#again);
     if (this.#socket.active) return;

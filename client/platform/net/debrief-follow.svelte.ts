@@ -13,7 +13,7 @@ import {
   type DebriefPlace,
   type Stance,
 } from '../../../shared/wire/debrief.ts';
-import type { Connection } from './connection.svelte.ts';
+import type { Requester } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
 
 const GAP_MS = 100;
@@ -31,7 +31,7 @@ export class DebriefFollow {
   refusal = $state.raw<Refused | null>(null);
   /** The turning points, in ascending order. They are known once this page has judged the game. */
   halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
-  readonly #request: Connection['request'];
+  readonly #request: Requester;
   /** Null for the class. */
   readonly #room: string | null;
   readonly #named: { readonly room?: string };
@@ -45,7 +45,7 @@ export class DebriefFollow {
   #own: readonly DebriefCursor[] = [];
 
   /** `named`: the room has to be named in requests, because the connection is in several. */
-  constructor(request: Connection['request'], room: string | null = null, named = false) {
+  constructor(request: Requester, room: string | null = null, named = false) {
     this.#request = request;
     this.#room = room;
     this.#named = room !== null && named ? { room } : {};
@@ -152,14 +152,13 @@ export class DebriefFollow {
     if (this.#stance === stance && this.cursor !== null) await this.#say();
   }
 
-  /** Applies the follower counts at once, so that they do not overwrite a newer frame that arrives right after. */
-  async #send(cursor: DebriefCursor): Promise<Reply<'lead'>> {
+  #send(cursor: DebriefCursor): Promise<Reply<'lead'>> {
     this.#own = [...this.#own, cursor];
     this.#flying = true;
-    const reply = await this.#request('lead', { cursor, ...this.#named });
-    this.#flying = false;
-    if (reply.ok) this.followers = { follow: reply.follow, wander: reply.wander };
-    return reply;
+    return this.#request('lead', { cursor, ...this.#named }, (reply) => {
+      this.#flying = false;
+      if (reply.ok) this.followers = { follow: reply.follow, wander: reply.wander };
+    });
   }
 
   async #pump(): Promise<void> {

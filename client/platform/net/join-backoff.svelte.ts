@@ -1,18 +1,24 @@
-/** Retries a rate-limited join automatically when many people join at once. It stops at any other response. */
+/** Retries a join by itself while the line is down, or many people join at once. It stops at any other response. */
 import type { Refusal } from './retry-when-busy.ts';
 
 /** Random jitter, so that waiting clients do not all retry at the same moment. */
 const SPREAD_S = 4;
 /** The longest wait before a retry, without the jitter. */
 const LONGEST_S = 60;
-/** The wait before a retry after the connection was lost. */
-const OFFLINE_S = 3;
+/** Short, because a request waits for the connection by itself. */
+const OFFLINE_S = 1;
+
+export interface NextTry {
+  /** By performance.now(). */
+  readonly at: number;
+  readonly isOffline: boolean;
+}
 
 export class JoinBackoff {
   /** True while a request is pending or waits for a retry. */
   busy = $state(false);
-  /** The time of the next retry, by performance.now(). Null if no retry is waiting. */
-  again = $state<number | null>(null);
+  /** Null if no retry is waiting. */
+  again = $state.raw<NextTry | null>(null);
   #closed = false;
   #wake: (() => void) | null = null;
 
@@ -20,7 +26,8 @@ export class JoinBackoff {
   async ask<Reply extends { readonly ok: true } | Refusal>(ask: () => Promise<Reply>): Promise<Reply | null> {
     this.busy = true;
     let reply = await ask();
-    for (let seconds = waitAfter(reply, false); seconds !== null && !this.#closed; seconds = waitAfter(reply, true)) {
+    for (let seconds = waitAfter(reply); seconds !== null && !this.#closed; seconds = waitAfter(reply)) {
+      this.again = { at: performance.now() + seconds * 1000, isOffline: !reply.ok && reply.code === 'offline' };
       await this.#wait(seconds * 1000);
       if (!this.#isClosed()) reply = await ask();
     }
@@ -39,7 +46,6 @@ export class JoinBackoff {
   }
 
   async #wait(milliseconds: number): Promise<void> {
-    this.again = performance.now() + milliseconds;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, milliseconds);
       this.#wake = () => {
@@ -50,10 +56,10 @@ export class JoinBackoff {
   }
 }
 
-/** Seconds to wait, or null if waiting does not help. A client that is already waiting also retries when offline. */
-function waitAfter(reply: { readonly ok: true } | Refusal, waited: boolean): number | null {
+/** Seconds to wait, or null if waiting does not help. */
+function waitAfter(reply: { readonly ok: true } | Refusal): number | null {
   if (reply.ok) return null;
-  if (waited && reply.code === 'offline') return OFFLINE_S;
+  if (reply.code === 'offline') return OFFLINE_S;
   if (reply.code !== 'too-many' && reply.code !== 'too-fast') return null;
   return Math.min(Number(reply.params['seconds'] ?? 1), LONGEST_S) + Math.random() * SPREAD_S;
 }

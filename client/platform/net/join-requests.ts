@@ -1,4 +1,4 @@
-/** Requests that are sent before entering a room or a class. Each uses its own short-lived connection. */
+/** Requests that are sent before entering a room or a class. */
 import type { Introduction } from '../../../shared/class/students/identify.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
@@ -7,6 +7,7 @@ import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
 import { aloneSocket } from './alone-worker-socket.ts';
 import { HERE, rememberHome } from './balancer-key.ts';
+import { askAbout } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
 import { connectSocket } from './socket-interface.ts';
 import { newId } from './new-id.ts';
@@ -20,10 +21,11 @@ import {
   type OwnPlace,
 } from './credentials.ts';
 import { isNamesake, nameKey, sameName, withoutNumber } from '../../../shared/engine/room/names.ts';
-import type { Reply } from './response.ts';
+import type { Offline, Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
-import { forget, recall, remember } from '../browser/storage.ts';
+import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
+import { showWaiting } from '../browser/waiting-button.ts';
 
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
 export async function once<Result>(
@@ -32,14 +34,17 @@ export async function once<Result>(
 ): Promise<Result> {
   const connection = new Connection(line);
   try {
-    return await use(connection);
+    return await showWaiting(use(connection));
   } finally {
     connection.close();
   }
 }
 
-export async function lookAt(code: string): Promise<Reply<'look'>> {
-  const reply = await once((connection) => connection.request('look', { code }), openSocket(code, true));
+/** `brief`: no other request is going to follow. */
+export async function lookAt(code: string, brief = false): Promise<Reply<'look'>> {
+  const reply = await (brief
+    ? once(({ request }) => request('look', { code }), openSocket(code, true))
+    : askAbout(code)('look', { code }));
   if (reply.ok) rememberHome(code, reply.home);
   return reply;
 }
@@ -50,7 +55,7 @@ const unanswered = new Map<string, string>();
 /** The requests that differ between a room and a class. */
 interface Entrance {
   readonly credentials: CredentialStore;
-  readonly join: (connection: Connection, place: Credential, said: Introduction) => Promise<Reply<'join'>>;
+  readonly join: (place: Credential, said: Introduction) => Promise<Reply<'join'>>;
   /** The current name of a credential's holder. */
   readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
 }
@@ -58,8 +63,8 @@ interface Entrance {
 export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
   room: {
     credentials: roomCredentials,
-    join: (connection, place, { name, namesake }) =>
-      connection.request('join', { ...place, name, ...(namesake === true && { namesake }) }),
+    join: (place, { name, namesake }) =>
+      askAbout(place.code)('join', { ...place, name, ...(namesake === true && { namesake }) }),
     nameOf: async (connection, place) => {
       const reply = await connection.request('enter', { ...place, session: null, have: 0 });
       return reply.ok ? reply.room.you.name : reply;
@@ -67,7 +72,7 @@ export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
   },
   class: {
     credentials: classCredentials,
-    join: (connection, place, said) => connection.request('attend', { ...place, ...said }),
+    join: (place, said) => askAbout(place.code)('attend', { ...place, ...said }),
     nameOf: async (connection, place) => {
       const reply = await connection.request('enterClass', { ...place, attended: 0 });
       if (!reply.ok) return reply;
@@ -89,14 +94,13 @@ export async function enterByName(of: 'room' | 'class', code: string, said: Intr
     credentials.recall(code) === null ||
     credentials.all(code).some((place) => place.namesake && isNamesake(place.name ?? '', name));
   const own = isDoubtful ? null : await ownPlace(of, code, name);
+  if (own !== null && 'ok' in own) return own;
   if (own !== null) {
     credentials.resume(own);
     rememberName(said.name);
     return { ok: true, code, token: own.token };
   }
-  const reply = await asking(code, name, (token) =>
-    once((line) => join(line, { code, token }, said), openSocket(code, true)),
-  );
+  const reply = await asking(code, name, (token) => join({ code, token }, said));
   if (!reply.ok) return reply;
   credentials.remember(reply, reply.name ?? name, namesake);
   if (of === 'room') wantSeat(code);
@@ -105,13 +109,14 @@ export async function enterByName(of: 'room' | 'class', code: string, said: Intr
 }
 
 /** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
-async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<OwnPlace | null> {
+async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<OwnPlace | Offline | null> {
   const { credentials, nameOf } = ENTRANCES[of];
   const places = credentials.all(code);
-  const find = async (connection: Connection): Promise<OwnPlace | null> => {
+  const find = async (connection: Connection): Promise<OwnPlace | Offline | null> => {
     for (const place of places) {
       const found = await nameOf(connection, { code, token: place.token });
       const isLost = found !== null && typeof found === 'object';
+      if (isLost && found.code === 'offline') return found;
       if (isLost && found.code === 'bad-token') credentials.drop(place);
       if (!isLost && [found, place.name].some((other) => other !== null && sameName(other, name))) return place;
     }
@@ -134,15 +139,19 @@ export async function asking<Answered extends { readonly ok: boolean }>(
 /** A claim is stored by name, so that the next person at a shared computer does not inherit it. */
 const claimKey = (code: string, name: string): string => `claim/${code}/${nameKey(withoutNumber(name.trim()))}`;
 
-/** The token of a claim survives a reload, because the instructor may admit it meanwhile. */
+/** The token survives a reload, because the request may have got through, or the instructor may admit a claim meanwhile. */
 function tokenFor(code: string, name: string): string {
-  const token = unanswered.get(code) ?? recall(claimKey(code, name)) ?? newToken();
+  const key = claimKey(code, name);
+  const [sent, sentFor] = tabMemory.recall(`joining/${code}`)?.split('\n') ?? [];
+  const token = unanswered.get(code) ?? recall(key) ?? (sentFor === key ? sent : undefined) ?? newToken();
   unanswered.set(code, token);
+  tabMemory.remember(`joining/${code}`, `${token}\n${key}`);
   return token;
 }
 
 function forgetToken(code: string, name: string): void {
   unanswered.delete(code);
+  tabMemory.forget(`joining/${code}`);
   forget(claimKey(code, name));
 }
 
@@ -158,17 +167,20 @@ export async function claimPlace(
 ): Promise<Reply<'claim'>> {
   const { credentials } = ENTRANCES[of];
   const own = again ? null : await ownPlace(of, code, name);
+  if (own !== null && 'ok' in own) return own;
   if (own !== null) {
     credentials.remember(own, name, own.namesake);
     return { ok: true, in: true };
   }
   const token = tokenFor(code, name);
   remember(claimKey(code, name), token);
-  const reply = await once(
-    (connection) =>
-      connection.request('claim', { code, name, token, again, ...(identifier !== undefined && { identifier }) }),
-    openSocket(code, true),
-  );
+  const reply = await askAbout(code)('claim', {
+    code,
+    name,
+    token,
+    again,
+    ...(identifier !== undefined && { identifier }),
+  });
   if (reply.ok && reply.in) {
     credentials.remember({ code, token }, name.trim(), identifier !== undefined || withoutNumber(name) !== name);
     rememberName(withoutNumber(name));

@@ -2,7 +2,8 @@
  * Commands that the server has not acknowledged yet, in order. Each keeps its original id, in memory and in the
  * browser's storage. So a command is retried until it is answered, but takes effect at most once.
  */
-import { refused, RETRY, type Refused, type WireRefusal } from '../../../shared/wire/refusal.ts';
+import { RETRY, type Refused } from '../../../shared/wire/refusal.ts';
+import { showWaiting } from '../browser/waiting-button.ts';
 import { newId } from './new-id.ts';
 import type { Offline } from './response.ts';
 import type { Sendable, QueuedCommand } from './queued-command.ts';
@@ -12,8 +13,6 @@ export interface SendQueued<Kind extends Sendable> {
   readonly send: (queued: Kind & QueuedCommand) => Promise<{ readonly ok: true } | Refused | Offline>;
   /** Called when the server requires the page to enter the room or class again first. */
   readonly enterAgain: () => void;
-  /** The refusal for a command that was meant for an earlier session. */
-  readonly late: WireRefusal;
 }
 
 interface Asker {
@@ -48,10 +47,12 @@ export class Outbox<Kind extends Sendable> {
   add(order: Kind, session: string | null): Promise<Refused | null> {
     const last = this.waiting.at(-1);
     const { id } = last !== undefined && isSame(last, order, session) ? last : this.#put(order, session);
-    return new Promise((resolve) => {
-      this.#askers = [...this.#askers, { id, tell: resolve }];
-      void this.#pump();
-    });
+    return showWaiting(
+      new Promise((resolve) => {
+        this.#askers = [...this.#askers, { id, tell: resolve }];
+        void this.#pump();
+      }),
+    );
   }
 
   #put(order: Kind, session: string | null): Kind & QueuedCommand {
@@ -61,11 +62,8 @@ export class Outbox<Kind extends Sendable> {
     return queued;
   }
 
-  /** Called after entering. Sends the commands for this session, and drops those for an earlier session. */
-  open(session: string | null): void {
-    for (const queued of this.waiting) {
-      if (queued.session !== null && queued.session !== session) this.#settle(queued, refused(this.#post.late));
-    }
+  /** Called after entering. Even a late command is sent, because only the server knows whether it has been carried out. */
+  open(): void {
     this.#open = true;
     this.#endPause();
     void this.#pump();

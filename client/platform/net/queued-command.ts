@@ -6,8 +6,8 @@ export interface Sendable {
   readonly command: object;
 }
 
-/** `session`: the game or question that the command is for. It must not reach the next one. Null: any session. */
 export interface QueuedCommand {
   readonly id: string;
+  /** The game, step or round of voting that the command is for. The server refuses it in any other. Null: any will do. */
   readonly session: string | null;
 }

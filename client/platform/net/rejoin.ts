@@ -1,13 +1,19 @@
-/** Enters a room or a class on the server. It retries after temporary failures, and enters again on demand. */
+/**
+ * Keeps a page entered in a room or a class. It enters on every new connection, retries after temporary failures, and holds
+ * back other requests until the server knows who sends them.
+ */
 import type { Refused } from '../../../shared/wire/refusal.ts';
+import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Connection } from './connection.svelte.ts';
-import type { Reply } from './response.ts';
+import { showWaiting } from '../browser/waiting-button.ts';
+import { OFFLINE_MS, type Connection, type Requester } from './connection.svelte.ts';
+import { OFFLINE, type Reply } from './response.ts';
 
 type EnterRequest = 'enter' | 'enterClass';
 
 interface Callbacks<Name extends EnterRequest> {
-  readonly ask: () => Promise<Reply<Name>>;
+  readonly payload: () => Requests[Name];
+  /** Called in the answer's turn among the frames. */
   readonly entered: (answer: Extract<Answer<Name>, { ok: true }>) => void;
   /** Called when the token is refused and a retry would not help. */
   readonly refused: (refusal: Refused) => void;
@@ -18,31 +24,78 @@ const PAUSE_S = 1;
 /** Refusals after which waiting helps. */
 const TEMPORARY: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
+/** Without a `command`, these only read, or report something that the next report replaces. */
+const REPEATABLE: ReadonlySet<RequestName> = new Set([
+  ...(['record', 'ending', 'debrief', 'session', 'deeds', 'discussion', 'shortlist', 'puzzleAttempts'] as const),
+  ...(['marks', 'evidence', 'attemptEvidence', 'gradebook', 'ownTerm', 'results', 'markHistory', 'sheets'] as const),
+  ...(['records', 'links', 'meeting', 'lesson', 'draft', 'material', 'stuck'] as const),
+]);
+
 export class Rejoin<Name extends EnterRequest> {
-  /** True while a request is pending. */
-  entering = false;
+  /** True while a request to enter is pending. */
+  #entering = false;
   readonly #connection: Connection;
+  readonly #name: Name;
   readonly #callbacks: Callbacks<Name>;
+  readonly #stopListening: () => void;
+  /** The page has entered on this connection. */
+  #isIn = false;
+  /** The requests that wait for that. */
+  readonly #held = new Set<{ readonly send: () => void; readonly giveUp: () => void }>();
   #closed = false;
   /** The pending request's answer may be out of date when it arrives. */
   #isStale = false;
   #later: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(connection: Connection, callbacks: Callbacks<Name>) {
+  constructor(connection: Connection, name: Name, callbacks: Callbacks<Name>) {
     this.#connection = connection;
+    this.#name = name;
     this.#callbacks = callbacks;
+    this.#stopListening = connection.listen({ online: () => this.again(), offline: () => (this.#isIn = false) });
   }
+
+  /** A repeatable request outlasts any number of lost connections, so the part of the page that needs it always catches up. */
+  readonly request: Requester = (name, request, take) =>
+    showWaiting(
+      new Promise((resolve) => {
+        const repeats = REPEATABLE.has(name) && !('command' in request);
+        let timeout: ReturnType<typeof setTimeout> | undefined;
+        const settle = (reply: Reply<typeof name>): void => {
+          release();
+          resolve(reply);
+          take?.(reply);
+        };
+        const release = (): void => {
+          clearTimeout(timeout);
+          this.#held.delete(held);
+        };
+        const held = {
+          giveUp: () => settle(OFFLINE),
+          send: () => {
+            release();
+            void this.#connection.request(name, request, (reply) => {
+              if (repeats && reply === OFFLINE && !this.#closed) this.#held.add(held);
+              else settle(reply);
+            });
+          },
+        };
+        if (this.#isIn || this.#closed) return held.send();
+        this.#held.add(held);
+        if (!repeats) timeout = setTimeout(held.giveUp, OFFLINE_MS);
+      }),
+    );
 
   again(): void {
     clearTimeout(this.#later);
-    if (this.entering || this.#closed) return;
+    if (this.#entering || this.#closed) return;
     this.#isStale = false;
-    void this.#try();
+    this.#entering = true;
+    void this.#connection.request(this.#name, this.#callbacks.payload(), (reply) => this.#take(reply));
   }
 
   /** Like `again`, but an answer that is already under way isn't enough. */
   refresh(): void {
-    this.#isStale = this.entering;
+    this.#isStale = this.#entering;
     this.again();
   }
 
@@ -53,20 +106,20 @@ export class Rejoin<Name extends EnterRequest> {
 
   close(): void {
     this.#closed = true;
+    this.#stopListening();
     clearTimeout(this.#later);
+    for (const { giveUp } of this.#held) giveUp();
   }
 
-  async #try(): Promise<void> {
-    this.entering = true;
-    const reply = await this.#callbacks.ask();
-    this.entering = false;
+  #take(reply: Reply<Name>): void {
+    this.#entering = false;
     if (this.#closed) return;
     if (reply.ok) {
+      this.#isIn = true;
+      for (const { send } of this.#held) send();
       this.#callbacks.entered(reply);
       if (this.#isStale) this.again();
-    }
-    // When offline, no retry is scheduled. The page enters again when it comes online.
-    else if (reply.code !== 'offline' && !TEMPORARY.has(reply.code)) this.#callbacks.refused(reply);
-    else if (this.#connection.status.state === 'online') this.soon(Number(reply.params['seconds'] ?? PAUSE_S));
+    } else if (TEMPORARY.has(reply.code)) this.soon(Number(reply.params['seconds'] ?? PAUSE_S));
+    else if (reply.code !== 'offline') this.#callbacks.refused(reply);
   }
 }

@@ -1,6 +1,7 @@
 /** The socket interface that the connection uses, so that a test can replace the socket. */
 import type { Socket } from 'socket.io-client';
 import { BASE } from '../browser/base.ts';
+import { tabMemory } from '../browser/storage.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { RECONNECTION, WIRE_VERSION, type Answered, type ServerToClient } from '../../../shared/wire/wire.ts';
@@ -10,6 +11,7 @@ interface OwnEvents {
   readonly connect: () => void;
   readonly disconnect: (reason: string) => void;
   readonly connect_error: (error: Error) => void;
+  readonly ping: () => void;
 }
 
 /** The frames that a page handles. `withPatches` turns patches into them. */
@@ -52,8 +54,17 @@ export function connectSocket(home: string, { brief = false, compress = false }:
 
   const checkBuild = (): void => void reloadIfUpgraded(home);
 
+  /** The id of the last connection, which the next one replaces on the server. */
+  let last: string | undefined;
+  const key = `connection/${home}`;
+  /** Leaves that id to this tab's next page. It isn't stored earlier, because a duplicated tab copies the storage. */
+  const handOn = (): void => {
+    if (last !== undefined && !brief) tabMemory.remember(key, last);
+  };
+
   async function connect(): Promise<void> {
     wanted = true;
+    addEventListener('pagehide', handOn);
     if (socket !== null) return void socket.connect();
     try {
       const { io } = await library();
@@ -62,10 +73,11 @@ export function connectSocket(home: string, { brief = false, compress = false }:
         path: `${BASE}/socket.io`,
         query: { home, version: WIRE_VERSION, ...(compress && { compress: 1 }) },
         upgrade: !brief,
-        auth: { version: WIRE_VERSION },
+        auth: (send) => send({ version: WIRE_VERSION, replaces: last ?? tabMemory.recall(key) }),
         forceNew: true,
         ...RECONNECTION,
       });
+      socket.on('connect', () => (last = socket?.id));
       for (const listen of listening) listen(socket);
       // An upgrade restarts the server, so it ends every connection. A reload would lose a brief socket's response.
       if (!brief) socket.on('connect', checkBuild);
@@ -86,7 +98,8 @@ export function connectSocket(home: string, { brief = false, compress = false }:
     },
     on: (event, listener) => {
       const name: string = event;
-      const listen = (line: Socket): void => void line.on(name, listener);
+      const listen = (line: Socket): void =>
+        void (event === 'ping' ? line.io.on('ping', listener as OwnEvents['ping']) : line.on(name, listener));
       listening.push(listen);
       if (socket !== null) listen(socket);
       if (event === 'connect_error') failing.push(listener as OwnEvents['connect_error']);
@@ -98,6 +111,8 @@ export function connectSocket(home: string, { brief = false, compress = false }:
     connect: () => void connect(),
     disconnect: () => {
       wanted = false;
+      removeEventListener('pagehide', handOn);
+      handOn();
       socket?.disconnect();
     },
   };

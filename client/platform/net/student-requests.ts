@@ -3,24 +3,20 @@ import { withoutNumber } from '../../../shared/engine/room/names.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import { rememberHome } from './balancer-key.ts';
 import { rememberAttempt, rememberPerson, rememberPlace } from './credentials.ts';
-import { asking, keep, once } from './join-requests.ts';
+import { asking, keep } from './join-requests.ts';
 import { tryTokens } from './link-secrets.ts';
-import { openSocket } from './open-socket.ts';
+import { askAbout } from './kept-connections.ts';
 import type { Reply } from './response.ts';
 import { keepPersonalLink } from './student-credentials.ts';
 
 /** Finds out whose personal link this is, and its whole token. It changes nothing. */
 export function previewLink(code: string, secret: string): Promise<Reply<'signIn'>> {
-  return once(
-    (connection) =>
-      tryTokens(secret, 'bad-personal-link', (link) => connection.request('signIn', { code, link, preview: true })),
-    openSocket(code, true),
-  );
+  return tryTokens(secret, 'bad-personal-link', (link) => askAbout(code)('signIn', { code, link, preview: true }));
 }
 
 /** Signs in with the secret of a personal link, and stores the credential. */
 export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
-  const reply = await once((connection) => connection.request('signIn', { code, link }), openSocket(code, true));
+  const reply = await askAbout(code)('signIn', { code, link });
   if (reply.ok) keepPersonalLink({ code, token: reply.token });
   return reply;
 }
@@ -28,15 +24,13 @@ export async function signIn(code: string, link: string): Promise<Reply<'signIn'
 /** Fetches the details of an assignment. `as`: a student's token, to get their name and their own deadline. */
 export function lookAtAssignment(code: string, assignment: number, as: string | null): Promise<Reply<'assignment'>> {
   const request = { code, assignment, ...(as !== null && { as }) };
-  return once((connection) => connection.request('assignment', request), openSocket(code, true));
+  return askAbout(code)('assignment', request);
 }
 
 /** Begins an attempt, and stores the credential for its room. The game there is already running. */
 export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
   const { code, assignment, name = '' } = wish;
-  const reply = await asking(`${code}/${assignment}`, name, (token) =>
-    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
-  );
+  const reply = await asking(`${code}/${assignment}`, name, (token) => askAbout(code)('attempt', { ...wish, token }));
   if (!reply.ok) return reply;
   if (wish.name !== undefined) keep(reply, withoutNumber(name));
   else rememberPlace(reply);
@@ -52,7 +46,7 @@ export async function beginWorksheet(
 ): Promise<Reply<'beginWorksheet'>> {
   const { code, assignment, name = '' } = wish;
   const reply = await asking(`${code}/${assignment}`, name, (token) =>
-    once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(code, true)),
+    askAbout(code)('beginWorksheet', { ...wish, token }),
   );
   if (reply.ok) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
   return reply;

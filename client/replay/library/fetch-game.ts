@@ -56,7 +56,7 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
 /** Fetches the games that this browser's players left before the end. */
 export async function fetchAwaited(protocols: RoomProtocols): Promise<void> {
   for (const { isOver = false, ...game } of awaitedGames()) {
-    const looked = await lookAt(game.name);
+    const looked = await lookAt(game.name, true);
     if (!looked.ok && TEMPORARY.has(looked.code)) return;
     // Entering during a game would show the player as back in their seat.
     if (!isOver && looked.ok && 'room' in looked && looked.room.phase === 'playing') continue;

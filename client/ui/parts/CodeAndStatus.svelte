@@ -5,17 +5,26 @@
   import Icon from './Icon.svelte';
 
   /** Shows the code and the connection status in the header bar. `crowded`: hides the code on a narrow screen. */
-  let { code, status, crowded = false }: { code: string; status: Status; crowded?: boolean } = $props();
+  interface Props {
+    code: string;
+    model: { readonly status: Status; readonly isSlow: boolean };
+    crowded?: boolean;
+  }
+  let { code, model, crowded = false }: Props = $props();
 
-  const online = $derived(status.state === 'online');
-  const words = $derived(
-    online ? m.room_online() : status.state === 'connecting' ? m.room_connecting() : m.room_offline(),
-  );
+  const SIGNS = {
+    online: { icon: 'online', words: m.room_online },
+    slow: { icon: 'wait', words: m.room_slow },
+    connecting: { icon: 'offline', words: m.room_connecting },
+    offline: { icon: 'offline', words: m.room_offline },
+    outdated: { icon: 'offline', words: m.room_offline },
+  } as const;
+  const { icon, words } = $derived(SIGNS[model.isSlow ? 'slow' : model.status.state]);
 </script>
 
 <b class="code" class:crowded translate="no">{formatCode(code)}</b>
-<span class="state small" class:online>
-  <Icon name={online ? 'online' : 'offline'} /><span class="words">{words}</span>
+<span class="state small" class:online={icon === 'online'}>
+  <Icon name={icon} /><span class="words">{words()}</span>
 </span>
 
 <style>

@@ -1,20 +1,18 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
+  import type { NextTry } from '../../platform/net/join-backoff.svelte.ts';
   import { Ticking } from './ticking.svelte.ts';
 
-  /**
-   * Tells the user that many people are joining, and that the page retries by itself.
-   * `again`: the time of the next retry, by performance.now().
-   */
-  let { again }: { again: number } = $props();
+  /** Says why joining takes longer, and that the page retries by itself. */
+  let { again }: { again: NextTry } = $props();
 
   const clock = new Ticking(() => performance.now());
-  const seconds = $derived(Math.max(0, Math.ceil((again - clock.now) / 1000)));
+  const seconds = $derived(Math.max(0, Math.ceil((again.at - clock.now) / 1000)));
 </script>
 
 <div class="note stack-1 full-row">
   <div role="status">
-    <p><b>{m.coming_many()}</b></p>
+    <p><b>{again.isOffline ? m.coming_offline() : m.coming_many()}</b></p>
     <p>{m.coming_itself()}</p>
   </div>
   <p class="muted small" role="timer">{seconds > 0 ? m.coming_again({ seconds }) : m.coming_now()}</p>

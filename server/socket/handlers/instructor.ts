@@ -24,11 +24,11 @@ const PART_SIZE = 250_000;
 const MATERIAL = memo<{ readonly parts: readonly Material[]; readonly digest: string }>();
 
 export const INSTRUCTOR_ONLY = {
-  teach: asInstructor((classroom, { id, command }, { author }) => {
+  teach: asInstructor((classroom, { id, command, step }, { author }) => {
     const chosen = command.type === 'assign' ? (command.records ?? []) : [];
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
     const signed = command.type === 'correct-key' ? { ...command, author } : command;
-    return carriedOut((answer) => classroom.teach(id, signed, answer));
+    return carriedOut((answer) => classroom.teach(id, signed, answer, step));
   }),
 
   relink: asInstructor((classroom, { token }) =>

@@ -36,7 +36,8 @@ import { RECORDS } from './records.ts';
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
 
-  teach: (session, { id, command: sent }) => {
+  teach: (session, request) => {
+    const { id, command: sent } = request;
     const isOld = session.version < COUNTING_SINCE && (sent.type === 'go' || sent.type === 'assign');
     const lacksList =
       session.version < MEETING_LIST_SINCE && ['next-meeting', 'hold-meeting', 'drop-lesson'].includes(sent.type);
@@ -49,7 +50,7 @@ export const OLDER_CLIENTS = {
       const rotation = session.version < ONE_ROTATION_SINCE && ({ oldRotation: true } as const);
       return INSTRUCTOR_ONLY.teach(session, { id, command: { ...command, ...rotation, oldCampaign: true } });
     }
-    if (session.version >= RECORDS_SINCE) return INSTRUCTOR_ONLY.teach(session, { id, command });
+    if (session.version >= RECORDS_SINCE) return INSTRUCTOR_ONLY.teach(session, { ...request, command });
     if (command.type === 'remove') return removeStudent(session, { id, student: command.student });
     // A version-1 client assigns the built-in lessons that it knows.
     const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);

@@ -72,10 +72,12 @@ export function decideDiscussion(
   }
 }
 
-export function decideVote(state: ClassState, { discussion: number, option }: Vote, student: Student): ClassDecision {
+export function decideVote(state: ClassState, vote: Vote, student: Student): ClassDecision {
+  const { discussion: number, option } = vote;
   const discussion = currentDiscussion(state);
   const round = discussion?.number === number ? roundOf(discussion.stage) : null;
-  if (discussion === null || round === null) return { ok: false, code: 'vote-closed' };
+  if (discussion === null || round === null || (vote.round ?? round) !== round)
+    return { ok: false, code: 'vote-closed' };
   if (!discussion.question.options.some(({ id }) => id === option)) return { ok: false, code: 'no-such-option' };
   const isSame = discussion[round].get(student) === option;
   return { ok: true, events: isSame ? [] : [{ type: 'discussion-voted', student, option }] };

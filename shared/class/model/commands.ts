@@ -250,6 +250,8 @@ export type DiscussionCommand =
 export interface Vote {
   readonly type: 'vote';
   readonly discussion: number;
+  /** Without it, the vote counts in whichever round is open when it arrives. */
+  readonly round?: 'first' | 'second';
   readonly option: string;
 }
 

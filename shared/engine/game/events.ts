@@ -169,6 +169,16 @@ export function isRain<Event extends { readonly type: string }>(
   return event.type === 'wrote' && 'world' in event && event.world === true;
 }
 
+/**
+ * The seat whose duty, notebook or memory an event changes: by its move, by rain or by a raid. A protocol's own moves name
+ * their seat in `by`. A delivery changes none of these, and never makes a correct move wrong.
+ */
+export function seatChangedBy(event: GameEvent): Seat | null {
+  if (event.type === 'sent') return event.letter.from;
+  if (event.type === 'crashed') return event.seat;
+  return 'by' in event ? event.by : null;
+}
+
 /** The letter that an event sends. */
 export function letterSentBy(event: UnstampedEvent): Letter | null {
   return event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;

@@ -206,9 +206,9 @@ export class Classroom implements Running {
     }
   }
 
-  teach(id: string, command: AnyClassCommand, answer: Answer): Promise<void> {
+  teach(id: string, command: AnyClassCommand, answer: Answer, step?: string): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
-    return this.#teaching.run(id, command, answer);
+    return this.#teaching.run(id, command, answer, step);
   }
 
   shortlist(): ReturnType<Teaching['shortlist']> {

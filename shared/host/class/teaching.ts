@@ -60,11 +60,16 @@ export class Teaching {
     this.#deps = deps;
   }
 
-  async run(id: string, command: AnyClassCommand, answer: Answer): Promise<void> {
+  /** With `step`, the command is refused if it arrives while the class is at any other. */
+  async run(id: string, command: AnyClassCommand, answer: Answer, step?: string): Promise<void> {
     const { protocols } = this.#deps;
     const own = `instructor:${id}`;
     const payer = payerOf(command, PAYER);
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
+    if (step !== undefined && step !== stepId(upgradedPlan(this.#log.decided.plan))) {
+      answer(refused('too-late'));
+      return;
+    }
     if (needsUpgrade(this.#log.decided, command)) this.#log.runInternal({ type: 'upgrade' });
     const endsMeeting = this.#endsSitting(command);
     const unstored = endsMeeting ? await this.#windUp() : null;

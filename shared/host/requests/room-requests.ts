@@ -77,17 +77,18 @@ export const ROOM = {
     };
   },
 
-  arrange: inRoom(({ room, subscriber }, { id, command }) =>
+  arrange: inRoom(({ room, subscriber }, { id, command, seen }) =>
     carriedOut((answer) => {
-      room.arrange(subscriber.member, id, command, answer);
+      room.arrange(subscriber.member, id, command, answer, seen);
     }),
   ),
 
-  act: inRoom(({ room, subscriber }, { id, command }) => (respond) => {
-    room.act(subscriber.member, id, command, (refusal) => {
+  act: inRoom(({ room, subscriber }, { id, command, seen }) => (respond) => {
+    const answer = (refusal: Refused | null): void => {
       // Takes the new events right now. Otherwise a later frame would send them a second time.
       respond(refusal ?? new Json(`{"ok":true,"log":${room.presence.frameFor(subscriber)?.text ?? 'null'}}`));
-    });
+    };
+    room.act(subscriber.member, id, command, answer, seen);
   }),
 
   record: inRoom(async ({ room, subscriber }, { session = room.game?.session }, { deps }) => {

@@ -4,7 +4,7 @@ import type { Sha256 } from '../../engine/game/chance.ts';
 import type { Actor, Command } from '../../engine/game/commands.ts';
 import { decide } from '../../engine/game/decide.ts';
 import { nextDeadline } from '../../engine/game/delivery.ts';
-import type { GameEvent } from '../../engine/game/events.ts';
+import { seatChangedBy, type GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
 import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type GameHeader } from '../../engine/game/header.ts';
 import type { Viewer } from '../../engine/game/redact.ts';
@@ -58,6 +58,8 @@ export class Game {
   readonly #stream: EventStream<GameState, GameEvent, Shown>;
   /** Always reads the current state. */
   readonly #redact: ReturnType<typeof newRedactor>;
+  /** The length of each seat's own log just after the seat last changed. */
+  readonly #changedAt = new Map<Seat, number>();
   /** Game time was `#base` when the clock showed `#since`. While running, it advances from there at `#speed`. */
   #base = 0;
   #since: number;
@@ -129,7 +131,7 @@ export class Game {
       const event = JSON.parse(line) as GameEvent;
       for (const [key, { viewer }] of game.viewers) {
         const seen = game.#redact(event, viewer);
-        if (seen !== null) logs.get(key)?.push(JSON.stringify(seen));
+        if (seen !== null) game.#noteSeen(event, viewer, logs.get(key)?.push(JSON.stringify(seen)) ?? 0);
       }
       game.#apply(event);
     });
@@ -213,6 +215,11 @@ export class Game {
     return this.protocol.newView(this.protocol.playerHeader(this.header, seat), seat);
   }
 
+  /** Whether the seat has changed after the first `have` events of its own log. Only that log counts, so nothing is revealed. */
+  hasChangedSince(seat: Seat, have: number): boolean {
+    return (this.#changedAt.get(seat) ?? 0) > have;
+  }
+
   /** How long until a messenger arrives, in milliseconds of game time; null while nobody is due. */
   untilArrival(): number | null {
     if (this.still) return null;
@@ -288,10 +295,14 @@ export class Game {
     for (const viewer of this.viewers.values()) {
       const seen = this.#redact(event, viewer.viewer);
       // A viewer who sees everything gets the record's line itself.
-      if (seen !== null) viewer.add(seen === event ? line : seen);
+      if (seen !== null) this.#noteSeen(event, viewer.viewer, viewer.add(seen === event ? line : seen));
     }
     this.#stream.add(event, line);
   };
+
+  #noteSeen(event: GameEvent, viewer: Viewer, length: number): void {
+    if (viewer.role === 'player' && viewer.seat === seatChangedBy(event)) this.#changedAt.set(viewer.seat, length);
+  }
 
   #apply(event: GameEvent): void {
     evolve(this.protocol, this.#state, event);

@@ -4,10 +4,10 @@ import { decideAnyRoom } from '../../compat/rounds/next-mission.ts';
 import { isEngineCommand } from '../../engine/game/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
-import { memberWith, type RoomState } from '../../engine/room/state.ts';
+import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
-import type { WireCommand } from '../../wire/schemas.ts';
+import type { Seen, WireCommand } from '../../wire/schemas.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { HeldStream } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
@@ -146,11 +146,13 @@ export class Room implements Running {
   }
 
   /** Handles a member's room command. */
-  arrange(member: Member, id: string, command: AnyRoomCommand, answer: Answer): void {
+  arrange(member: Member, id: string, command: AnyRoomCommand, answer: Answer, seen?: Seen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
       if (fault !== null) return fault;
+      const stale = this.#refuseIfStale(member, seen);
+      if (stale !== null) return stale;
       const session = this.#deps.ids.session();
       const before = this.#pending.state;
       const { game } = this.#pending;
@@ -172,7 +174,7 @@ export class Room implements Running {
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
-  act(member: Member, id: string, command: WireCommand, answer: Answer): void {
+  act(member: Member, id: string, command: WireCommand, answer: Answer, seen?: Seen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
@@ -183,6 +185,8 @@ export class Room implements Running {
       if ('code' in actor) return actor;
       if (game === null || state.phase === 'lobby') return refused('no-game');
       this.#pending.arrive();
+      const stale = this.#refuseIfStale(member, seen);
+      if (stale !== null) return stale;
       const refusal = game.act(command, actor, own);
       if (refusal !== null) return redactRefusal(refusal);
       if (command.type === 'end') this.missions.noteEnd();
@@ -191,6 +195,19 @@ export class Room implements Running {
     };
     // A game can always be ended.
     this.#writer.run(own, command.type === 'end' ? null : { who: member }, decide, answer);
+  }
+
+  /**
+   * A command can be under way for minutes. If its game has given way to another, or its seat has changed in a way that
+   * the sender hadn't seen, it no longer means what they meant. Older clients don't say what they have seen.
+   */
+  #refuseIfStale(member: Member, seen: Seen | undefined): Refused | null {
+    if (seen === undefined) return null;
+    const { state, game } = this.#pending;
+    if (seen.session !== (game?.session ?? null)) return refused('too-late');
+    const seat = seatOf(state, member);
+    const isOvertaken = seat !== null && seen.have !== undefined && game?.hasChangedSince(seat, seen.have) === true;
+    return isOvertaken ? refused('overtaken') : null;
   }
 
   /** Moves must belong to the game's protocol. After a game, the settings may already name another. */

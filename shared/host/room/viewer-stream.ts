@@ -40,9 +40,9 @@ export class ViewerStream {
     return this.#count;
   }
 
-  /** Adds an event. The viewer sees it once it is durable. */
-  add(seen: Seen): void {
-    this.#added.push(seen);
+  /** Adds an event. The viewer sees it once it is durable. Returns the log's length with it. */
+  add(seen: Seen): number {
+    return this.#count + this.#added.push(seen);
   }
 
   /** Marks the events added so far as being committed. Later events wait for the next commit. */

@@ -337,7 +337,12 @@ describe('during a discussion', () => {
     await come(discussing());
     await sit(inRoom());
     await press(button(/^B/));
-    expect(line().take('study').request.command).toEqual({ type: 'vote', discussion: 1, option: second?.id });
+    expect(line().take('study').request.command).toEqual({
+      type: 'vote',
+      discussion: 1,
+      round: 'first',
+      option: second?.id,
+    });
     await show(discussing({ stage: 'talk', first: second?.id ?? null }));
     const stamps = within(screen.getByRole('list', { name: 'Answers' })).getAllByRole('button');
     expect(new Set(stamps.map((stamp) => stamp.getAttribute('aria-disabled')))).toEqual(new Set(['true']));

@@ -46,6 +46,7 @@ export class FakeLine implements ClientSocket {
   }
 
   open(): void {
+    if (this.connected) return;
     this.connected = true;
     this.#tell('connect');
   }

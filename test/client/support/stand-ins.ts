@@ -15,6 +15,8 @@ import { FakeLine } from './fake-socket.ts';
 export function fakeLines(): readonly FakeLine[] {
   const lines: FakeLine[] = [];
   beforeEach(() => {
+    // Closes the connections that the last test's page has kept.
+    dispatchEvent(new Event('pagehide'));
     lines.length = 0;
     vi.spyOn(socket, 'connectSocket').mockImplementation(() => {
       const line = new FakeLine();

@@ -53,14 +53,17 @@
     <i>{m.plan_next()}</i>
     {#if held === null}
       <b data-cuts>{next.name}</b>
-      {#if next.warning}<small class="bold">{next.warning}</small>{:else}<small data-cuts>
+      {#if pace.isWaiting}<small class="bold">{m.plan_waiting()}</small>
+      {:else if next.warning}<small class="bold">{next.warning}</small>{:else}<small data-cuts>
           <StepLine step={pace.next?.about} text={next.hint ?? ''} />
         </small>{/if}
     {:else}
       <b role="timer">{m.plan_next_held({ seconds: held.seconds })}</b>
     {/if}
   </button>
-  <span class="hidden" role="alert">{held === null ? '' : m.plan_held_words()}</span>
+  <span class="hidden" role="alert">
+    {pace.isWaiting ? m.plan_waiting() : held === null ? '' : m.plan_held_words()}
+  </span>
 </div>
 
 <style>

@@ -23,6 +23,8 @@ function isLight({ command, warning }: Press): boolean {
 export class Pace {
   /** The press that is about to end the games, and the seconds left to undo it. */
   held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
+  /** The server is slow to answer the last press. */
+  isWaiting = $state(false);
   #accepts = $state<'none' | 'light' | 'all'>('all');
   #presses = 0;
   readonly #model: ClassModel;
@@ -100,7 +102,10 @@ export class Pace {
   async #settle(press: Press, sent: Promise<void>): Promise<void> {
     const turn = ++this.#presses;
     this.#accepts = 'none';
+    const slow = setTimeout(() => (this.isWaiting = true), STEP_GAP_MS);
     await Promise.all([sent, pause(SLIDE_GAP_MS)]);
+    clearTimeout(slow);
+    this.isWaiting = false;
     if (turn === this.#presses && isLight(press)) this.#accepts = 'light';
     await pause(STEP_GAP_MS - SLIDE_GAP_MS);
     if (turn === this.#presses) this.#accepts = 'all';

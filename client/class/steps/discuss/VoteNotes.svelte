@@ -87,6 +87,7 @@
     let intervals = 0;
     const timer = setInterval(() => {
       intervals += 1;
+      if (model.status.state !== 'online' || model.isSlow) return;
       if (isStale || (round !== null && intervals % QUIET_INTERVALS === 0)) void refresh();
     }, REFRESH_MS);
     return () => clearInterval(timer);

@@ -26,9 +26,7 @@
   const { number, stage, question, outcome, first, second } = $derived(discussion);
   const asked = $derived(questionWords(protocols, question));
   const round = $derived(roundOf(stage));
-  const sending = $derived(
-    model.pending.flatMap(({ command }) => (command.type === 'vote' ? command.option : [])).at(-1),
-  );
+  const sending = $derived(model.pendingVote);
   const vote = $derived(round === null ? (second ?? first) : discussion[round]);
   const belief = $derived(vote === null ? undefined : outcome?.question.explanation.misconceptions[vote]);
   const receipt = $derived.by(() => {

@@ -249,15 +249,14 @@ describe('asking the class', () => {
     expect(line.take('study').request).toEqual(first);
   });
 
-  test('a first vote that was delayed does not count as the second', async () => {
-    const done = vi.fn();
-    await guess(done);
+  test('a first vote that was delayed still names the first round', async () => {
+    await guess();
     line.drop();
     await online();
     await enterClass(seatedView('ROOM22', { discussion: studentDiscussion(QUESTION, { stage: 'second-vote' }) }));
-    expect(done).toHaveBeenCalledExactlyOnceWith(refused('vote-closed'));
     await enterRoom('ROOM22');
-    expect(line.asked).toEqual([]);
+    expect(line.take('study').request.command).toMatchObject({ round: 'first' });
+    expect(model.pendingVote).toBeUndefined();
   });
 
   test('leaving is meant whatever is asked', async () => {

@@ -56,7 +56,11 @@ test('a clicker goes through the debrief on the wall, and only then on in the pl
 test('the desk goes along with the clicker, and takes over by a press', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
-  const debrief = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
+  const debrief = new DebriefFollow((_name, _request, take) => {
+    const reply = { ok: true, text, asks: [], follow: 0, wander: 0 };
+    take?.(reply);
+    return Promise.resolve(reply);
+  });
   debrief.entered(startOf(session));
   render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
   await screen.findByText(/^Turning point 1 of/);

@@ -96,6 +96,7 @@ test.each([
 test('a link that waits for its press survives a reload, and is gone once it is declined', async () => {
   open(`#${BO}`);
   cleanup();
+  dispatchEvent(new Event('pagehide'));
   open();
   await answer('signIn', PREVIEW);
   await press('Continue without the link');

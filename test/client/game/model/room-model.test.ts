@@ -314,16 +314,15 @@ describe('acting', () => {
     },
   );
 
-  test('an act that waited through the end of its game never reaches the next one', async () => {
+  test('an act that waited through the end of its game still names that game', async () => {
     await enter();
-    const done = vi.fn();
-    void model.act(PREPARE).then(done);
+    void model.act(PREPARE);
     line.drop();
     line.open();
     await settled();
     await enter(roomView({ session: 'g2' }), { session: 'g2', from: 0, events: [] });
-    expect(done).toHaveBeenCalledExactlyOnceWith(refused('no-game'));
-    expect(line.asked).toEqual([]);
+    await vi.advanceTimersByTimeAsync(0);
+    expect(line.take('act').request.seen).toEqual({ session: 'g1', have: 0 });
   });
 
   test('the same act in the next game is another one', async () => {

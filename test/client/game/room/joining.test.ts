@@ -3,7 +3,9 @@ import { refused } from '../../../../shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { studentView } from '../../support/classes.ts';
 import { roomView } from '../../support/rooms.ts';
-import { enterByName as enter } from '../../../../client/platform/net/join-requests.ts';
+import { enterByName as enter, lookAt } from '../../../../client/platform/net/join-requests.ts';
+import { JoinBackoff } from '../../../../client/platform/net/join-backoff.svelte.ts';
+import { connectTo } from '../../../../client/platform/net/kept-connections.ts';
 import { roomCredentials } from '../../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
@@ -23,7 +25,10 @@ async function ask(by: 'join' | 'attend', name: string, answered: boolean): Prom
   if (answered) {
     taken?.answer({ ok: true, code: CODE, token: token ?? '' });
     await line?.flush();
-  } else line?.drop();
+  } else {
+    line?.drop();
+    vi.advanceTimersByTime(10_000);
+  }
   expect((await reply).ok).toBe(answered);
   return token;
 }
@@ -50,6 +55,32 @@ test.each([
     expect(await ask(by, 'Ann', true)).not.toBe(first);
   },
 );
+
+test('joining goes on by itself through a long outage, on one socket that the page then takes over', async () => {
+  const looked = lookAt(CODE);
+  const [line] = lines;
+  line.open();
+  line.take('look').answer({ ok: true, home: CODE, class: { code: CODE, locked: false } });
+  await line.flush();
+  await looked;
+  const backoff = new JoinBackoff();
+  const joined = backoff.ask(() => enter('class', CODE, { name: 'Ann' }));
+  const { request } = line.take('attend');
+  line.drop();
+  await vi.advanceTimersByTimeAsync(90_000);
+  expect(backoff.again).toMatchObject({ isOffline: true });
+  line.open();
+  const again = line.take('attend');
+  expect(again.request).toEqual(request);
+  again.answer({ ok: true, code: CODE, token: request.token });
+  await line.flush();
+  expect(await joined).toMatchObject({ ok: true });
+  const connection = connectTo(CODE);
+  await vi.advanceTimersByTimeAsync(90_000);
+  expect([lines.length, line.connected]).toEqual([1, true]);
+  connection.close();
+  classCredentials.forget(CODE);
+});
 
 describe.each([
   ['room', 'join', 'enter'],

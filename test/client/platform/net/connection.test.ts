@@ -28,8 +28,18 @@ test('a request that is made too early waits for the connection', async () => {
   expect(await asked).toEqual({ ok: true, home: 'K7Q4MX', room: ROOM });
 });
 
-test('a request that nobody answers in time is answered with offline', async () => {
+test('a request waits for a slow handshake and a slow answer', async () => {
+  const asked = connection.request('look', { code: 'K7Q4MX' });
+  await vi.advanceTimersByTimeAsync(15_000);
   line.open();
+  await vi.advanceTimersByTimeAsync(15_000);
+  line.take('look').answer({ ok: true, home: 'K7Q4MX', room: ROOM });
+  await line.flush();
+  expect(await asked).toMatchObject({ ok: true });
+});
+
+test('a request is answered with offline after ten seconds without a connection', async () => {
+  line.fail('xhr poll error');
   const asked = connection.request('look', { code: 'K7Q4MX' });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(await asked).toEqual(OFFLINE);

@@ -32,7 +32,7 @@ beforeEach(() => {
   line = new FakeLine();
   connection = new Connection(line);
   line.open();
-  led = new DebriefFollow((name, request) => connection.request(name, request));
+  led = new DebriefFollow(connection.request);
 });
 
 afterEach(() => {
@@ -154,7 +154,7 @@ describe('whoever leads', () => {
 });
 
 test('frames of a room are not those of the class', () => {
-  const room = new DebriefFollow((name, request) => connection.request(name, request), 'R00M01', true);
+  const room = new DebriefFollow(connection.request, 'R00M01', true);
   for (const one of [led, room]) {
     one.take({ room: 'R00M01', cursor: at(3) });
     one.count({ room: 'R00M01', follow: 1, wander: 0 });

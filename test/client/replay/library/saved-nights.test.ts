@@ -54,12 +54,12 @@ function viewOf(nights: readonly NightView[], rest: Partial<RoomView> = {}, sess
 let line: FakeLine;
 let model: RoomModel | undefined;
 let fetched: string[];
-let offline: boolean;
+let isDown: boolean;
 
 beforeEach(async () => {
   for (const { id } of await library.list()) await library.remove(id);
   fetched = [];
-  offline = false;
+  isDown = false;
   rememberPlace(PLACE);
 });
 afterEach(() => {
@@ -72,11 +72,12 @@ async function enter(room: RoomView, events: readonly object[] = []): Promise<Ro
   line = new FakeLine();
   const connection = new Connection(line);
   const request = connection.request.bind(connection);
-  vi.spyOn(connection, 'request').mockImplementation((name, payload) => {
-    if (name !== 'record') return request(name, payload);
+  vi.spyOn(connection, 'request').mockImplementation((name, payload, take) => {
+    if (name !== 'record') return request(name, payload, take);
     const { session } = payload as { session: string };
     fetched.push(session);
-    const reply = offline ? { ok: false, code: 'offline', params: {} } : { ok: true, text: recordOf(session) };
+    const reply = isDown ? { ok: false, code: 'store-down', params: {} } : { ok: true, text: recordOf(session) };
+    take?.(reply);
     return Promise.resolve(reply as never);
   });
   model = new RoomModel(OFFERED, connection, { ...PLACE, code: room.code });
@@ -129,11 +130,11 @@ describe('saving', () => {
     expect((await library.find('g2'))?.card).toMatchObject({ place: 'red', night: { id: 'lost-proposal' } });
   });
 
-  test('a request that is lost is repeated with the next room view', async () => {
-    offline = true;
+  test('a request that fails is repeated with the next room view', async () => {
+    isDown = true;
     await enter(viewOf([night(1)]));
     expect(await games()).toEqual([]);
-    offline = false;
+    isDown = false;
     await show(viewOf([night(1)]));
     expect(await games()).toMatchObject([{ id: 'g1' }]);
   });

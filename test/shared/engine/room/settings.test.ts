@@ -89,6 +89,7 @@ const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
   6: 15,
   7: 15,
   8: 17,
+  9: 17,
 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {

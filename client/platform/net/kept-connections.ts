@@ -1,0 +1,51 @@
+/**
+ * Joining takes several requests, and on a slow line a handshake takes longer than any of them. So they share one
+ * connection, which the page of the room or class then takes over.
+ */
+import { showWaiting } from '../browser/waiting-button.ts';
+import { homeOf } from './balancer-key.ts';
+import { Connection, type Requester } from './connection.svelte.ts';
+import { openSocket } from './open-socket.ts';
+
+/** Long enough to type a name. */
+const IDLE_MS = 60_000;
+
+interface Kept {
+  readonly connection: Connection;
+  requests: number;
+  idle?: ReturnType<typeof setTimeout>;
+}
+
+/** By the load balancer's key. */
+const kept = new Map<string, Kept>();
+
+function take(home: string): Connection | undefined {
+  const one = kept.get(home);
+  kept.delete(home);
+  clearTimeout(one?.idle);
+  return one?.connection;
+}
+
+addEventListener('pagehide', () => {
+  for (const home of kept.keys()) take(home)?.close();
+});
+
+/** Sends requests about a room or a class. Don't enter with it, because the sender would stay present. */
+export function askAbout(code: string): Requester {
+  return async (...request) => {
+    const home = homeOf(code);
+    const one = kept.get(home) ?? { connection: new Connection(openSocket(code)), requests: 0 };
+    kept.set(home, one);
+    clearTimeout(one.idle);
+    one.requests += 1;
+    const reply = await showWaiting(one.connection.request(...request));
+    one.requests -= 1;
+    if (one.requests === 0 && kept.get(home) === one) one.idle = setTimeout(() => take(home)?.close(), IDLE_MS);
+    return reply;
+  };
+}
+
+/** The connection for the page of a room or a class. The caller closes it. */
+export function connectTo(code: string): Connection {
+  return take(homeOf(code)) ?? new Connection(openSocket(code));
+}

@@ -1,0 +1,168 @@
+/** Single cases of requests and answers that a poor line delays, with the pages' real models and the real host. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { battleSettings } from '../../../../shared/engine/room/battle.ts';
+import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
+import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import { FAKED, LectureHall, moveOnScreen } from '../../support/lecture-hall.ts';
+import { march, paxos } from '../../support/render.ts';
+
+let hall;
+
+beforeEach(() => {
+  vi.useFakeTimers(FAKED);
+  hall = new LectureHall(1);
+});
+afterEach(async () => {
+  await hall.close();
+  vi.useRealTimers();
+  localStorage.clear();
+});
+
+const done = async (asked) => expect(await hall.answerTo(asked)).toBeNull();
+
+describe('a general promises #1 while the line is down, and #2 arrives', () => {
+  let host, general, move, tapped;
+  const promised = () => general.model.play.view.notebook.promised;
+
+  beforeEach(async () => {
+    const pages = await hall.room({ ...defaultSettings(paxos.outline), level: 'exam' }, ['A3', 'P1', 'P2', 'P3']);
+    [host, general] = pages;
+    await done(pages[2].model.act({ type: 'prepare', to: ['A3'], n: 1 }));
+    await hall.until(() => moveOnScreen(general.model) !== null);
+    general.line.cut(Infinity);
+    move = moveOnScreen(general.model);
+    tapped = general.model.act(move);
+    await done(pages[3].model.act({ type: 'prepare', to: ['A3'], n: 2 }));
+    await hall.pass(30_000);
+  });
+
+  async function standIn() {
+    await done(host.model.arrange({ type: 'bot', seat: 'A3', on: true }));
+    await hall.pass(30_000);
+    await done(host.model.arrange({ type: 'bot', seat: 'A3', on: false }));
+  }
+
+  async function otherDevice() {
+    localStorage.clear();
+    const { model } = hall.open('room', general);
+    await hall.pass(1000);
+    while (moveOnScreen(model) !== null) await done(model.act(moveOnScreen(model)));
+  }
+
+  async function raid() {
+    for (const type of ['raid', 'recover']) await done(host.model.act({ type, seat: 'A3' }));
+  }
+
+  test('the new letter alone does not void the move', async () => {
+    general.line.mend();
+    await done(tapped);
+    expect([promised(), general.model.play.view.received.size, general.model.wasOvertaken]).toEqual([1, 2, false]);
+  });
+
+  test.each([
+    ['a stand-in’s move', standIn, 2],
+    ['a stand-in’s move and a restart', () => standIn().then(() => hall.server.restart()), 2],
+    ['a move on another device', otherDevice, 2],
+    ['a raid', raid, 0],
+  ])('after %s, it is dropped and the player is told', async (_, meanwhile, expected) => {
+    await meanwhile();
+    general.line.mend();
+    expect(await hall.answerTo(tapped)).toMatchObject({ code: 'overtaken' });
+    expect([promised(), general.model.wasOvertaken]).toEqual([expected, true]);
+  });
+
+  test('a reload does not make the queued move look fresh', async () => {
+    await standIn();
+    general.model.close();
+    general = hall.open('room', general);
+    await hall.pass(2000);
+    expect([promised(), general.model.wasOvertaken]).toEqual([2, true]);
+  });
+
+  test('a program that does not say what it has seen has its move applied', async () => {
+    await standIn();
+    const line = hall.server.connect(8);
+    await hall.answerTo(line.ask('enter', { code: general.code, token: general.token, session: null, have: 0 }));
+    const { log } = await hall.answerTo(line.ask('act', { id: 'late-move', command: move }));
+    expect(log.events).toMatchObject([{ type: 'answered', notebook: { promised: 1 } }]);
+  });
+});
+
+test('a late Ready does not count for a later night, and leaves no notice', async () => {
+  const [host, player] = await hall.room(campaignSettings(march.outline), ['P1', 'A1']);
+  await done(host.model.act({ type: 'end' }));
+  await hall.pass(1000);
+  player.line.cut(Infinity);
+  const ready = player.model.arrange({ type: 'ready', on: true });
+  await done(host.model.arrange({ type: 'start' }));
+  await hall.pass(1000);
+  await done(host.model.act({ type: 'end' }));
+  player.line.mend();
+  expect(await hall.answerTo(ready)).toMatchObject({ code: 'too-late' });
+  expect([player.model.view.campaign.ready, player.model.refusal]).toEqual([[], null]);
+});
+
+test('a refusal leaves with its screen', async () => {
+  const [host, { model }] = await hall.room(battleSettings(paxos.outline), ['P1']);
+  await hall.answerTo(model.arrange({ type: 'fill' }));
+  expect(model.refusal).toMatchObject({ code: 'not-host' });
+  await done(host.model.act({ type: 'end' }));
+  await hall.pass(1000);
+  expect(model.refusal).toBeNull();
+});
+
+test('a record arrives however often the line is cut while it is fetched', async () => {
+  const [{ model, line }] = await hall.room(battleSettings(paxos.outline), ['P1']);
+  await done(model.act({ type: 'end' }));
+  await hall.pass(5000);
+  const asked = model.record();
+  line.cut(60_000);
+  await hall.until(() => line.connected);
+  line.cut(60_000);
+  expect(await hall.answerTo(asked)).toMatchObject({ ok: true });
+});
+
+test('the game’s clock is right again after a view was stuck in a stall', async () => {
+  const [host, { model, line }] = await hall.room(campaignSettings(march.outline), ['P1']);
+  line.stall(8000);
+  hall.open('room', host);
+  await hall.pass(11_000);
+  expect(Math.abs(model.now() - host.model.now())).toBeLessThan(1000);
+});
+
+describe('in a class', () => {
+  const question = { text: 'Is it chosen?', options: ['Yes', 'No'], answer: 0 };
+  const slides = { kind: 'slides', slides: ['One', 'Two'] };
+  const plan = [{ kind: 'arrive' }, slides, slides, { kind: 'vote', question }].map((step) => ({
+    ...step,
+    minutes: null,
+  }));
+
+  test('a stalled first vote does not count as the second, and leaves no notice', async () => {
+    const [desk, , { model, line }] = await hall.class(plan, 1);
+    await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
+    await hall.pass(1000);
+    line.stall(5000);
+    const [{ id: option }] = model.view.discussion.question.options;
+    const voted = model.study({ type: 'vote', discussion: 1, option });
+    for (const stage of ['talk', 'second-vote'])
+      await done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
+    expect(await hall.answerTo(voted)).toMatchObject({ code: 'vote-closed' });
+    await hall.pass(1000);
+    expect([model.view.discussion.second, model.refusal]).toEqual([null, null]);
+  });
+
+  test('a stalled Next shows as waiting, and turns no slide of a later step', async () => {
+    const [{ model, line }, projector] = await hall.class(plan, 0);
+    await done(model.teach({ type: 'go', from: 0, to: 1 }));
+    await hall.pass(1000);
+    line.stall(5000);
+    const pressed = model.teach({ type: 'slide', slide: 1 });
+    await done(projector.model.teach({ type: 'go', from: 1, to: 2 }));
+    await hall.pass(1500);
+    expect(model.isSlow).toBe(true);
+    expect(await hall.answerTo(pressed)).toMatchObject({ code: 'too-late' });
+    await hall.pass(1000);
+    expect([model.view.agenda.slide, model.refusal, model.isSlow]).toEqual([0, null, false]);
+  });
+});

@@ -1,0 +1,108 @@
+/** The pages' real models and the server's real sessions, joined by poor lines, in simulated time. It needs fake timers. */
+import { expect, vi } from 'vitest';
+import { InProcessServer } from '../../../bench/support/in-process-server.ts';
+import { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
+import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
+import { Connection } from '../../../client/platform/net/connection.svelte.ts';
+import { newToken } from '../../../client/platform/net/new-token.ts';
+import { withPatches } from '../../../client/platform/net/patched-socket.ts';
+import { playedIn } from '../../../shared/class/protocol.ts';
+import { Dice } from '../../../shared/engine/game/dice.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { PoorLine } from './poor-line.ts';
+import { OFFERED } from './render.ts';
+
+export const TICK_MS = 250;
+export const FAKED = { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date'] };
+
+/** The correct move by this player's own screen, if there is one. */
+export function moveOnScreen({ view, play, now }) {
+  if (play === null || play.view.ended || play.view.down || view.you.role !== 'player' || !view.game.running)
+    return null;
+  return playedIn(PROTOCOLS, play.header).teaching.playing.nextMove(play.view, now());
+}
+
+export class LectureHall {
+  pages = [];
+
+  constructor(seed) {
+    this.server = new InProcessServer(`hall ${seed}`);
+    this.dice = new Dice(`hall ${seed}`);
+  }
+
+  /** `kind`: `room`, `student`, or `desk` for a dashboard or a projector. */
+  open(kind, { code, token }) {
+    const line = new PoorLine(this.server);
+    const connection = new Connection(kind === 'desk' ? withPatches(line) : line);
+    const model = new (kind === 'room' ? RoomModel : ClassModel)(OFFERED, connection, { code, token });
+    const page = { kind, code, token, line, model };
+    this.pages.push(page);
+    return page;
+  }
+
+  /** The host's page, and one for each seat. The game has begun, with bots in the other seats. */
+  async room(settings, seats) {
+    const host = this.open('room', await this.#ask('open', { name: 'Host', settings }));
+    const players = [];
+    for (const [i, seat] of seats.entries()) {
+      players.push(this.open('room', await this.#ask('join', { code: host.code, name: `Player ${i}` })));
+      expect(await this.answerTo(players[i].model.arrange({ type: 'sit', seat }))).toBeNull();
+    }
+    for (const type of ['fill', 'start']) expect(await this.answerTo(host.model.arrange({ type }))).toBeNull();
+    await this.pass(1000);
+    return [host, ...players];
+  }
+
+  /** A dashboard, a projector and the students' phones. */
+  async class(plan, students) {
+    const place = await this.#ask('openClass', { token: newToken(), plan });
+    const pages = [this.open('desk', place), this.open('desk', place)];
+    for (let i = 0; i < students; i += 1) {
+      const request = { code: place.code, name: `Student ${i}`, token: newToken() };
+      pages.push(this.open('student', await this.#ask('attend', request)));
+    }
+    await this.pass(1000);
+    return pages;
+  }
+
+  async pass(milliseconds) {
+    for (let passed = 0; passed < milliseconds; passed += TICK_MS) {
+      this.server.clock.advance(TICK_MS);
+      vi.advanceTimersByTime(TICK_MS);
+      await this.carry();
+    }
+  }
+
+  /** One packet each way, while the clocks stand still. */
+  async carry() {
+    for (const { line } of this.pages) line.tick();
+    await this.server.settle();
+  }
+
+  async until(holds) {
+    for (let passed = 0; !holds(); passed += TICK_MS) {
+      if (passed > 600_000) throw new Error(`After ten minutes, this still isn't so: ${holds}`);
+      await this.pass(TICK_MS);
+    }
+  }
+
+  async answerTo(asked) {
+    const answers = [];
+    void asked.then((answer) => answers.push(answer));
+    await this.until(() => answers.length > 0);
+    return answers[0];
+  }
+
+  async close() {
+    for (const { model } of this.pages) model.close();
+    await this.server.host.stop();
+  }
+
+  async #ask(name, request) {
+    const line = this.server.connect();
+    const answer = await this.answerTo(line.ask(name, request));
+    line.close();
+    expect(answer).toMatchObject({ ok: true });
+    return answer;
+  }
+}
