@@ -22,7 +22,7 @@ import { assign, decideDraft, setAssignment } from './homework.ts';
 import { correctKey, countActivity, decideMarking } from './marks.ts';
 import { addMaterial } from './material.ts';
 import { changeFor, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
-import { deleting, leaving, move, roomsToSeat, seat, swap } from './seats.ts';
+import { deleting, leaving, moveByHand, roomsToSeat, seat, swap } from './seats.ts';
 import { outlineInPlay } from '../steps/missions.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { holdMeeting, nextMeeting } from './meetings.ts';
@@ -79,7 +79,7 @@ export function decideClass(
     case 'seat':
       return seat(protocol.outline, state, command.all, context);
     case 'move':
-      return move(outlineInPlay(protocols, state), state, command.student, command.place);
+      return moveByHand(outlineInPlay(protocols, state), state, command.student, command.place);
     case 'swap':
       return swap(state, command.students);
     case 'dismiss':

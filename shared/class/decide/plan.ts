@@ -23,13 +23,15 @@ import { inTurn, afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets, beginCounting } from './marks.ts';
-import { newRound, seat, roomsToSeat } from './seats.ts';
+import { growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
 
 /** A change of step, before the waiting students are seated. */
 export interface StepChange {
   readonly prepare: (state: ClassState) => readonly ClassEvent[];
   readonly seats: (state: ClassState) => boolean;
+  /** New games begin in every room, so anybody may change seats. */
+  readonly startsGames?: boolean;
   readonly stepped: Omit<Extract<ClassEvent, { type: 'stepped' }>, 'type' | 'at'>;
 }
 
@@ -108,6 +110,7 @@ export function bareChangeFor(
     // Students may have come, or lost their seats, while the games were paused.
     seats: (now) =>
       (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(protocol.outline, now) === true,
+    startsGames: effect === 'start',
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
@@ -161,6 +164,8 @@ export function takeStep(
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
     change.prepare,
     (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
+    (now) => (change.startsGames ? growCompanies(protocol.outline, now) : []),
+    (now) => (change.startsGames ? replaceBots(protocol.outline, now) : []),
     () => [{ type: 'stepped', ...change.stepped, at: context.now }],
     (now) => enterStep(protocol.outline, now),
   );

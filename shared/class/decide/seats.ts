@@ -6,8 +6,11 @@ import type { SeatPlace, Student } from '../model/people.ts';
 import { gamesAt } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import {
+  botSeatsIn,
   COMPANY,
+  isOnlooker,
   isSeatedByCompany,
+  leftOver,
   newRooms,
   placesIn,
   rotated,
@@ -19,7 +22,7 @@ import {
 } from '../state/seating.ts';
 import { FEWEST_IN_NEW_ROOM, isOnMissions, latecomerPlace } from '../steps/missions.ts';
 
-/** A student who arrives during a play step takes a bot's seat. Only the instructor opens another room. */
+/** A student who arrives during the games takes a bot's seat. Only the instructor opens another room. */
 export function arrive(
   outline: Outline,
   state: ClassState,
@@ -27,8 +30,8 @@ export function arrive(
   student = `s${state.arrived + 1}`,
 ): ClassDecision {
   const arrived: ClassEvent = { type: 'arrived', student, token };
-  const beside = isOnMissions(state) ? latecomerPlace(outline, state) : null;
-  if (beside !== null) return done(arrived, { type: 'placed', student, place: beside });
+  const inNight = isOnMissions(state) ? latecomerPlace(outline, state) : null;
+  if (inNight !== null) return done(arrived, { type: 'placed', student, place: inNight });
   if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play') return done(arrived);
   const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
   const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(outline, state)).get(student);
@@ -57,15 +60,8 @@ function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
 }
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
-function boardsOf(outline: Outline, { rooms, students, settings }: ClassState, all: boolean): readonly Board[] {
-  if (all) return [];
-  const taken = [...students.values()].flatMap(({ place }) => (place?.role === 'player' ? [place] : []));
-  return rooms.map((room) => ({
-    room,
-    free: seatsIn(outline, settings.room, students.values(), room).filter(
-      (seat) => !taken.some((place) => place.room === room && place.seat === seat),
-    ),
-  }));
+function boardsOf(outline: Outline, state: ClassState, all: boolean): readonly Board[] {
+  return all ? [] : state.rooms.map((room) => ({ room, free: botSeatsIn(outline, state, room) }));
 }
 
 export function seat(
@@ -90,6 +86,30 @@ export function seat(
     ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
     ...[...places].map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
   );
+}
+
+/** Between games, a company grows to take in its onlookers. */
+export function growCompanies(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  if (!isSeatedByCompany(outline, state.settings.room)) return [];
+  return [...new Set(leftOver(state).map(({ room }) => room))]
+    .flatMap((room) => [...seatCompany(outline, room, placesIn(state, room), false)])
+    .map(([student, place]) => ({ type: 'placed', student, place }));
+}
+
+/** Between games, those who were left over get the bots' seats: in their own room if possible, and otherwise in another. */
+export function replaceBots(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  const free = state.rooms.flatMap((room) =>
+    botSeatsIn(outline, state, room).map((own): SeatPlace => ({ room, seat: own, role: 'player' })),
+  );
+  const places = new Map<Student, SeatPlace>();
+  for (const mayMove of [false, true]) {
+    for (const { student, room } of leftOver(state).filter((one) => !places.has(one.student))) {
+      const index = free.findIndex((one) => mayMove || one.room === room);
+      const [place] = index === -1 ? [] : free.splice(index, 1);
+      if (place !== undefined) places.set(student, place);
+    }
+  }
+  return [...places].map(([student, place]) => ({ type: 'placed', student, place }));
 }
 
 /** Deals the students out over these new rooms. */
@@ -146,6 +166,18 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
   const reason = place === null ? null : against(outline, state, student, place);
   if (reason !== null) return refuse(reason);
   return done(...promoted(state, student, place), { type: 'placed', student, place });
+}
+
+/** The instructor's move. A pair or a watcher that it makes is meant, so `replaceBots` leaves them alone. */
+export function moveByHand(
+  outline: Outline,
+  state: ClassState,
+  student: Student,
+  place: SeatPlace | null,
+): ClassDecision {
+  const decision = move(outline, state, student, place);
+  if (!decision.ok || !isOnlooker(place)) return decision;
+  return done(...promoted(state, student, place), { type: 'placed', student, place, byHand: true });
 }
 
 export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {

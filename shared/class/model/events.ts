@@ -56,8 +56,8 @@ export type ClassEvent =
   | SectionEvent
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }
-  /** Null: back in the waiting room. */
-  | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null }
+  /** Null: back in the waiting room. `byHand`: the instructor has made this student a partner or a watcher. */
+  | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null; readonly byHand?: true }
   /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
   | MissionSet

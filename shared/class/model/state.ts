@@ -20,6 +20,8 @@ export interface Enrolled {
   readonly token: string;
   /** Null while the student waits. */
   readonly place: SeatPlace | null;
+  /** The instructor has made this student a partner or a watcher. */
+  readonly byHand?: true;
 }
 
 export interface Played {

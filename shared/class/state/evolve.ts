@@ -102,7 +102,9 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'placed': {
       const enrolled = state.students.get(event.student);
       if (!enrolled) return state;
-      return { ...state, students: withEntry(state.students, event.student, { ...enrolled, place: event.place }) };
+      const { student, place, byHand } = event;
+      const placed = { token: enrolled.token, place, ...(byHand && { byHand }) };
+      return { ...state, students: withEntry(state.students, student, placed) };
     }
     case 'enrolled': {
       const members = new Map([...(state.members.get(event.room) ?? []), ...Object.entries(event.members)]);

@@ -167,3 +167,22 @@ export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
 export function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
   return new Map([...students].flatMap(([student, { place }]) => (place?.room === room ? [[student, place]] : [])));
 }
+
+/** Whether this is a place from which a student can only look on. */
+export function isOnlooker(place: SeatPlace | null): boolean {
+  return place?.role === 'partner' || place?.role === 'watcher';
+}
+
+/** The seats that bots have in a room's game. A company's onlookers add no seat until its next game. */
+export function botSeatsIn(outline: Outline, state: ClassState, room: string): readonly Seat[] {
+  const playing = (placesOf(state).byRoom.get(room) ?? []).filter(({ place }) => !isOnlooker(place));
+  const seats = seatsIn(outline, state.settings.room, playing, room);
+  return seats.filter((seat) => playing.every(({ place }) => place.seat !== seat));
+}
+
+/** The partners and watchers who have no seat only because none was free, with their rooms. */
+export function leftOver({ students }: ClassState): readonly { readonly student: Student; readonly room: string }[] {
+  return [...students].flatMap(([student, { place, byHand }]) =>
+    place !== null && isOnlooker(place) && !byHand ? [{ student, room: place.room }] : [],
+  );
+}

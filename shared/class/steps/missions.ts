@@ -11,9 +11,12 @@ import { gamesAt, isPaused, stepId, type MissionsStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import {
+  botSeatsIn,
   COMPANY,
   holders,
+  isOnlooker,
   isSeatedByCompany,
+  leftOver,
   placesIn,
   rotated,
   seatCompany,
@@ -83,14 +86,21 @@ function needsRooms(outline: Outline, state: ClassState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(outline, state) >= FEWEST_IN_NEW_ROOM;
 }
 
-/** A latecomer looks over a player's shoulder until that room's next mission, preferably in a room that has a bot. */
+/**
+ * A latecomer takes a bot's seat, in the smallest room that has people. If no room has a bot, they look over a player's
+ * shoulder until the next mission.
+ */
 export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace | null {
-  const [place] = state.rooms
-    .map((room) => placesIn(state, room))
-    .filter(({ size }) => size < usualSize(outline, state) + MOST_EXTRA)
-    .toSorted((a, b) => a.size - b.size)
-    .flatMap((places) => leastShared(places) ?? []);
-  return place ?? null;
+  const rooms = state.rooms
+    .map((room) => ({ room, places: placesIn(state, room) }))
+    .sort((a, b) => Number(a.places.size === 0) - Number(b.places.size === 0) || a.places.size - b.places.size);
+  const [own] = rooms.flatMap(({ room }) =>
+    botSeatsIn(outline, state, room).map((seat): SeatPlace => ({ room, seat, role: 'player' })),
+  );
+  const [shared] = rooms
+    .filter(({ places }) => places.size < usualSize(outline, state) + MOST_EXTRA)
+    .flatMap(({ places }) => leastShared(places) ?? []);
+  return own ?? shared ?? null;
 }
 
 export function decideNextMission(
@@ -175,10 +185,24 @@ function nextPlaces(
   for (const student of waitingIn(state)) {
     if (company.size < COMPANY.most && present.includes(student)) company.set(student, null);
   }
+  for (const student of leftOverElsewhere(state, room, present)) {
+    if (company.size < outline.seats(outline.armies.least).length) company.set(student, null);
+  }
   return seatCompany(outline, room, company, rotate);
 }
 
-/** Gives the free seats to those in the room who have none, and then to waiting students. */
+/** The onlookers in other rooms who could play in this one. A room that plays other missions may have older clients. */
+function leftOverElsewhere(state: ClassState, room: string, present: readonly Student[]): readonly Student[] {
+  const kindIn = (code: string): string => {
+    const { campaign, road } = state.missions.get(code) ?? { campaign: state.plan.campaign, road: state.plan.roads };
+    return `${campaign} ${road === undefined}`;
+  };
+  return leftOver(state)
+    .filter((one) => one.room !== room && kindIn(one.room) === kindIn(room) && present.includes(one.student))
+    .map(({ student }) => student);
+}
+
+/** Gives the free seats to those in the room who have none, then to waiting students, and then to other rooms' onlookers. */
 function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): RoomPlaces {
   const places = placesIn(state, room);
   const back = returnOfDrafted(outline, state, room);
@@ -187,7 +211,7 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
     places.set(student, leastShared(places) ?? { room, seat: null, role: 'watcher' });
   }
   const free = freeSeats(outline, state, places);
-  const seatless = [...places].filter(([, { role }]) => role === 'partner' || role === 'watcher');
+  const seatless = [...places].filter(([, place]) => isOnlooker(place));
   const waiting = waitingIn(state).filter((student) => present.includes(student));
   // A waiting student for whom no room has a seat shares one, at most one in each room.
   const isCrowded = waiting.length > freeSeatCount(outline, state);
@@ -199,6 +223,10 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
       if (shared !== null) places.set(student, shared);
       break;
     }
+  }
+  for (const student of leftOverElsewhere(state, room, present)) {
+    const seat = free.shift();
+    if (seat !== undefined) places.set(student, { room, seat, role: 'player' });
   }
   return places;
 }

@@ -107,10 +107,7 @@ function gathered(
 export function knownPlace(protocols: ClassProtocols, state: ClassState, version?: number): SeatPlace | null {
   const { outline } = meetingProtocol(protocols, state);
   const rooms = state.rooms.filter((room) => canPlayIn(state, room, version));
-  const empty = rooms.find((room) => placesIn(state, room).size === 0);
-  const [seat = null] = outline.seats(state.settings.room.armies);
-  const beside = latecomerPlace(outline, { ...state, rooms });
-  return beside ?? (empty === undefined ? null : { room: empty, seat, role: 'player' });
+  return latecomerPlace(outline, { ...state, rooms });
 }
 
 export function decideSeatOlder(

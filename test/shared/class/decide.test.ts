@@ -129,7 +129,7 @@ describe('move', () => {
 
   test('to a free seat, beside somebody, to watch, back to the waiting room', () => {
     for (const place of [at('R1', 'A3'), beside('R1', 'P1'), watching('R1'), null]) {
-      expect(ruled(given(...TWO), move('s3', place))).toEqual([placed('s3', place)]);
+      expect(ruled(given(...TWO), move('s3', place))).toMatchObject([placed('s3', place)]);
     }
   });
 
