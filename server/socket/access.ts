@@ -106,6 +106,7 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
 const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
   edit: ({ record }) => ({ role: 'marker', students: [record] }),
   adjust: ({ record }) => ({ role: 'marker', students: [record] }),
+  excuse: ({ record }) => ({ role: 'marker', students: [record] }),
   restart: MANAGE,
   merge: MANAGE,
   unmerge: MANAGE,

@@ -141,12 +141,14 @@ function summaryOf(
   return { understanding: grade, answered: done, right };
 }
 
-/** A game that could not be read at first is marked late, so a meeting's work can be partly on the shelf. */
+/** A game that could not be read at first is marked late, and an excuse can come at any time, so work can be partly shelved. */
 function joined(shelved: Work | undefined, own: Work): Work {
   if (shelved === undefined) return own;
   const done = Object.entries(shelved.activities).filter(([, tookPart]) => tookPart);
   return {
     ...(shelved.solutions && { solutions: shelved.solutions }),
+    ...((shelved.misses ?? own.misses) && { misses: { ...shelved.misses, ...own.misses } }),
+    ...((shelved.excused ?? own.excused) && { excused: { ...shelved.excused, ...own.excused } }),
     evidence: firstAttempts(shelved.evidence, own.evidence),
     activities: { ...shelved.activities, ...own.activities, ...Object.fromEntries(done) },
   };

@@ -1,5 +1,6 @@
 /** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
 import * as v from 'valibot';
+import type { Activity } from '../class/model/evidence.ts';
 import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/model/marks.ts';
 import { LONGEST_NOTE } from '../class/students/adjustments.ts';
 import type { RecordCommand } from '../class/students/records.ts';
@@ -122,11 +123,16 @@ export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
   ),
 );
 
+const activity = v.custom<Activity>(
+  (id) => typeof id === 'string' && /^(game|warm-up|vote|ticket)( \S{1,80})?$/.test(id),
+);
+
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
   v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'restored', 'replace-link']), record }),
   v.strictObject({ type: v.literal('split'), who: v.union([student, person]) }),
   v.strictObject({ type: v.literal('restart'), record, assignment: number }),
+  v.strictObject({ type: v.literal('excuse'), record, meeting: number, activity, on: v.boolean() }),
   v.strictObject({ type: v.literal('edit'), record, cells: v.pipe(v.array(cellEdit), v.maxLength(200)) }),
   v.strictObject({
     type: v.literal('adjust'),

@@ -1,20 +1,37 @@
 <script lang="ts">
   import type { ActivityView } from '../../../shared/class/marks/activities.ts';
   import { participationIn } from '../../../shared/class/marks/marks.ts';
+  import type { Activity } from '../../../shared/class/model/evidence.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
   import { questionSummary } from '../../learning/questions/words.ts';
   import { dateWords } from '../../ui/words/dates.ts';
+  import { formatGameTime } from '../../ui/words/events.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
 
   /** Everything that a participation mark counts, whether it was done or missed. */
-  let { activities = [] }: { activities: readonly ActivityView[] | undefined } = $props();
+  interface Props {
+    activities: readonly ActivityView[] | undefined;
+    /** Given if the reader may excuse a missed activity. */
+    onexcuse?: ((activity: Activity, on: boolean) => Promise<void>) | undefined;
+  }
+  let { activities = [], onexcuse }: Props = $props();
+
+  const CAUSES = { idle: m.activity_idle, offline: m.activity_offline, partner: m.activity_missed };
 
   const protocols = offeredProtocols();
   const uid = $props.id();
-  const outcomes = $derived(activities.map(({ done }) => done));
+  const outcomes = $derived(activities.filter(({ excused }) => !excused).map(({ done }) => done));
+  let saving = $state<Activity | null>(null);
+
+  async function excuse(activity: Activity, on: boolean): Promise<void> {
+    if (saving === activity) return;
+    saving = activity;
+    await onexcuse?.(activity, on);
+    saving = null;
+  }
 
   function nameOf({ kind }: ActivityView, index: number): string {
     const number = activities.slice(0, index + 1).filter((one) => one.kind === kind).length;
@@ -30,16 +47,30 @@
   }
 
   /** Homework may not be due yet. */
-  function outcomeOf({ kind, done }: ActivityView): string {
+  function outcomeOf({ kind, done, excused, why }: ActivityView): string {
     if (done) return m.activity_done();
+    if (excused) return m.activity_excused();
+    if (why) return CAUSES[why.cause]();
     return kind.startsWith('homework') ? m.activity_not_done() : m.activity_missed();
+  }
+
+  function whyWords({ cause, seconds, offline }: NonNullable<ActivityView['why']>): string {
+    if (cause === 'partner') return m.activity_why_partner();
+    const whole = formatGameTime(seconds * 1000);
+    return cause === 'offline'
+      ? m.activity_why_offline({ time: formatGameTime(offline * 1000), whole })
+      : m.activity_why_idle({ time: formatGameTime((seconds - offline) * 1000), whole });
   }
 </script>
 
 {#if activities.length > 0}
   {@const done = outcomes.filter(Boolean).length}
   <div class="stack-2">
-    <p class="bold" id={uid}>{m.activity_sum({ done, offered: outcomes.length, mark: participationIn(outcomes) })}</p>
+    <p class="bold" id={uid} aria-live="polite">
+      {outcomes.length === 0
+        ? m.activity_all_excused()
+        : m.activity_sum({ done, offered: outcomes.length, mark: participationIn(outcomes) })}
+    </p>
     <ul class="stack-2" aria-labelledby={uid}>
       {#each activities as one, i (i)}
         <li>
@@ -57,8 +88,23 @@
             </span>
           </p>
           <span class="chip" class:soft-good={one.done}>
-            <Icon name={one.done ? 'check' : 'close'} />{outcomeOf(one)}
+            {#if !one.excused}<Icon
+                name={one.done ? 'check' : one.why?.cause === 'offline' ? 'away' : 'close'}
+              />{/if}{outcomeOf(one)}
           </span>
+          {#if one.why}<p class="small muted">{whyWords(one.why)}</p>{/if}
+          {#if onexcuse && one.id !== undefined}
+            {@const { id, excused } = one}
+            {@const action = excused ? m.activity_unexcuse() : m.activity_excuse()}
+            <button
+              class="button"
+              aria-busy={saving === id}
+              aria-label={m.activity_action({ action, name: nameOf(one, i) })}
+              onclick={() => void excuse(id, !excused)}
+            >
+              {action}
+            </button>
+          {/if}
         </li>
       {/each}
     </ul>
@@ -70,6 +116,11 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: start;
-    gap: var(--s-2);
+    gap: var(--s-1) var(--s-2);
+  }
+  .chip,
+  button {
+    grid-column: 2;
+    justify-self: end;
   }
 </style>

@@ -5,7 +5,7 @@ import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/mod
 import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { recordsIn } from '../../../shared/class/students/records.ts';
 import type { RecordId } from '../../../shared/class/model/people.ts';
-import { countedIn, gradebookOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
+import { countedIn, gradebookOf, isSealed, markedPseudonym } from '../../../shared/class/marks/term-marks.ts';
 import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
@@ -94,12 +94,7 @@ export const MARKS = {
     const state = await classroom.archive.recall(scope);
     const isWithheld = 'assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now());
     if (isWithheld && subscriber.who !== INSTRUCTOR) return refused('not-offered');
-    // The gradebook picks a student's pseudonym by the marks with which a meeting ended.
-    const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
-    const who =
-      record && handle.startsWith('r')
-        ? (countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record) ?? '')
-        : handle;
+    const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
     return { ok: true, ...workView(protocols, state, scope, who) };
   },
 

@@ -51,6 +51,9 @@ export function decideClassInternal(
     case 'deletion-declined':
     case 'signed-out':
       return done(command);
+    case 'excused':
+      if (state.deleted.has(command.who)) return refuse('unknown-student');
+      return command.meeting < state.meeting && !command.mark ? refuse('changed-meanwhile') : done(command);
     case 'homework-restarted': {
       if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
       const people = command.people.filter((who) => hasBegun(state, command.assignment, who));

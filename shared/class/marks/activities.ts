@@ -1,14 +1,24 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
-import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
+import type { Excused } from '../model/events.ts';
+import { NO_WORK, workIn, type Activity, type Miss, type Scope, type Work } from '../model/evidence.ts';
 import { withoutKey, type PosedClassQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { hasLegacyGrades } from '../state/games.ts';
-import { participationIn } from './marks.ts';
+import { participationOf } from './marks.ts';
+import { causeOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { wasRevealed } from '../state/discussion.ts';
 import { puzzleIn, withSolutions } from '../state/puzzle-work.ts';
 
-export type ActivityView = { readonly done: boolean } &
+/** Only for an activity that the student missed in a meeting at which they were present. */
+interface Missed {
+  /** Names it in an `excuse` command. */
+  readonly id?: Activity;
+  readonly excused?: true;
+  readonly why?: Pick<Miss, 'seconds' | 'offline'> & { readonly cause: MissCause };
+}
+
+export type ActivityView = { readonly done: boolean } & Missed &
   /** Trying the puzzle is enough for `done`. */
   (
     | { readonly kind: 'warm-up'; readonly puzzle?: string; readonly solved?: boolean }
@@ -18,14 +28,14 @@ export type ActivityView = { readonly done: boolean } &
     | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null }
   );
 
-type Entry = readonly [activity: string, done: boolean];
+type Entry = readonly [activity: Activity, done: boolean];
 
 const NOT_BEGUN: readonly Entry[] = [
   ['homework', false],
   ['homework end', false],
 ];
 
-/** In the order in which they were offered. The share that is done is the mark. */
+/** In the order in which they were offered. The mark is the share that is done, of those that aren't excused. */
 export function activitiesOf(
   protocols: Outlined,
   state: ClassState,
@@ -33,12 +43,15 @@ export function activitiesOf(
   who: string,
 ): readonly ActivityView[] {
   if ('meeting' in scope) {
-    const { solutions = {} } = workIn(withSolutions(state), scope).get(who) ?? NO_WORK;
-    return inMeeting(state, scope.meeting, who).map(([activity, done]) => {
+    const work = workIn(withSolutions(state), scope).get(who) ?? NO_WORK;
+    const own = markedIn(state, scope.meeting, who);
+    return (own.length > 0 ? own : missedByAbsent(state, scope.meeting)).map(([activity, done]) => {
       const puzzle = puzzleIn(protocols, state, scope.meeting, activity);
-      return puzzle === undefined
-        ? viewOf(state, [activity, done])
-        : { kind: 'warm-up', done, puzzle, solved: activity in solutions };
+      const view: ActivityView =
+        puzzle === undefined
+          ? viewOf(state, [activity, done])
+          : { kind: 'warm-up', done, puzzle, solved: activity in (work.solutions ?? {}) };
+      return done || own.length === 0 ? view : { ...view, ...missedView(work, activity) };
     });
   }
   if (hasLegacyGrades(state, scope)) return [];
@@ -47,23 +60,46 @@ export function activitiesOf(
 }
 
 function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
-  return Object.entries(activities).map(([activity, done]) => [activity, done === true]);
+  return Object.entries(activities).map(([activity, done]) => [activity as Activity, done === true]);
 }
 
-function inMeeting(state: ClassState, meeting: number, who: string): readonly Entry[] {
-  const everyone = workIn(state.portfolio, { meeting });
+/** The event that gives or withdraws an excuse. Null unless the student missed that activity. `state` must include shelved work. */
+export function excuseFor(state: ClassState, excuse: Omit<Excused, 'type' | 'mark'>): Excused | null {
+  const { meeting, who, activity, on } = excuse;
+  const activities = Object.fromEntries(markedIn(state, meeting, who));
+  if (activities[activity] !== false) return null;
+  const excused = { ...workIn(state.portfolio, { meeting }).get(who)?.excused, [activity]: on };
+  const mark = participationOf({ ...NO_WORK, activities, excused });
+  return { type: 'excused', ...excuse, ...(meeting < state.meeting && { mark }) };
+}
+
+/** Empty for a student who was absent. */
+function markedIn(state: ClassState, meeting: number, who: string): readonly Entry[] {
+  const work = workIn(state.portfolio, { meeting }).get(who) ?? NO_WORK;
   const final = state.term.ended[meeting - 1]?.marks;
-  const own = final === undefined || who in final ? entriesOf(everyone.get(who)) : [];
-  if (own.length === 0) {
-    // Each room has its own games, so an absent student has missed as much as the busiest classmate was offered.
-    const [most = []] = [...everyone.values()].map((work) => entriesOf(work)).sort((a, b) => b.length - a.length);
-    const isOpen = final === undefined && state.plan.steps[state.plan.at]?.kind === 'ticket';
-    return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
-  }
+  const own = final === undefined || who in final ? entriesOf(work) : [];
   // A game that could be marked only after its meeting had ended is not part of the mark.
-  const mark = final?.[who]?.participation;
-  const last = own.findLastIndex((_, i) => participationIn(own.slice(0, i + 1).map(([, done]) => done)) === mark);
+  const markUpTo = (index: number): number =>
+    participationOf({ ...work, activities: Object.fromEntries(own.slice(0, index + 1)) }).participation;
+  const last = own.findLastIndex((_, i) => markUpTo(i) === final?.[who]?.participation);
   return last === -1 ? own : own.slice(0, last + 1);
+}
+
+/** Each room has its own games, so an absent student has missed as much as the busiest classmate was offered. */
+function missedByAbsent({ portfolio, term, plan }: ClassState, meeting: number): readonly Entry[] {
+  const everyone = [...workIn(portfolio, { meeting }).values()];
+  const [most = []] = everyone.map((work) => entriesOf(work)).sort((a, b) => b.length - a.length);
+  const isOpen = meeting > term.ended.length && plan.steps[plan.at]?.kind === 'ticket';
+  return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
+}
+
+function missedView({ misses, excused }: Work, id: Activity): Missed {
+  const miss = misses?.[id];
+  return {
+    id,
+    ...(excused?.[id] === true && { excused: true }),
+    ...(miss && { why: { cause: causeOf(miss), seconds: miss.seconds, offline: miss.offline } }),
+  };
 }
 
 function viewOf({ played, discussions }: ClassState, [activity, done]: Entry): ActivityView {

@@ -10,6 +10,7 @@ import type { Sight } from '../../engine/room/state.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
+import { SHORTEST_ACTIVITY_MS } from './counting.ts';
 
 export interface Activity {
   /** The person acted at least once. The acts of a substitute bot do not count. */
@@ -57,6 +58,16 @@ export function activityIn(
     seats: graded.map(({ rules, ...person }) => ({ ...person, broken: rules.size })),
     red: { acted: hasActed(protocol, 'red', record), broken: 0 },
   };
+}
+
+/** Those who sat down in a running game too near its end for it to count against them. */
+export function lastMinutePlayers({ events }: SessionRecord): readonly Member[] {
+  const seatings = events.filter(isSeating);
+  const deadline = (events.at(-1)?.at ?? 0) - SHORTEST_ACTIVITY_MS;
+  const inTime = seatings.filter((one) => one.at <= deadline || one === seatings.find(({ seat }) => seat === one.seat));
+  return seatings.flatMap(({ player }) =>
+    player === null || inTime.some((one) => one.player === player) ? [] : [player],
+  );
 }
 
 export interface StudentActivity extends Activity {

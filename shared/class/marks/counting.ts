@@ -28,7 +28,9 @@ export function warmUpActivity(plan: Plan): Activity {
 }
 
 /** `since` is null if the activity's time is over or has yet to come, or if it isn't known when the activity began. */
-function currentActivity(state: ClassState): { readonly activity: Activity; readonly since: number | null } | null {
+export function currentActivity(
+  state: ClassState,
+): { readonly activity: Activity; readonly since: number | null } | null {
   const { steps, at, since } = state.plan;
   const kind = steps[at]?.kind;
   if (kind === 'ticket') return { activity: kind, since };

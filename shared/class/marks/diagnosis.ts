@@ -3,7 +3,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { allConcepts, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
-import { isUnanswered, workIn, type Evidence, type Work } from '../model/evidence.ts';
+import { isUnanswered, workIn, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
 import { marksOf, outcomeOf } from './marks.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
@@ -113,7 +113,7 @@ export function byNeed(a: Struggle | null, b: Struggle | null): number {
 export function struggleIn(protocols: Outlined, work: Work, ticket: TicketTerms): Struggle | null {
   const made = work.evidence.filter((one) => !isUnanswered(one));
   const missed = made.filter(isMissed);
-  const skipped = Object.entries(work.activities).flatMap(([activity, done]) => (done ? [] : [activity]));
+  const skipped = countedActivities(work).flatMap(([activity, done]) => (done ? [] : [activity]));
   const weakness = Math.round(
     (100 * (missed.length + skipped.length)) / (made.length + skipped.length + BENEFIT_OF_DOUBT),
   );

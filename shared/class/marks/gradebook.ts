@@ -154,6 +154,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   if (isUngraded) return cell('ungraded', null);
   if (row.pending?.includes(column.id)) return cell('pending', null);
   if (marks === null) return cell('missing', 0);
+  if (kind === 'participation' && marks.allExcused) return cell('excused', null);
   return kind === 'understanding' && 'incomplete' in marks ? cell('incomplete', 0) : cell('marked', computed);
 }
 

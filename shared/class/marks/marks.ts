@@ -2,8 +2,8 @@
 import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
-import { NO_WORK, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
-import type { ConceptCount, Marks } from '../model/marks.ts';
+import { NO_WORK, countedActivities, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
+import type { ConceptCount, Marks, Participation } from '../model/marks.ts';
 
 /** A ticket with fewer answers is incomplete. */
 export const FEWEST_ANSWERS = 4;
@@ -51,7 +51,8 @@ export function marksOf(protocols: Outlined, work: Work = NO_WORK): Marks {
 
 const MARKS = memo<Marks>();
 
-function countMarks(protocols: Outlined, { evidence, activities, shelved }: Work): Marks {
+function countMarks(protocols: Outlined, work: Work): Marks {
+  const { evidence, shelved } = work;
   const counts = allConcepts(protocols)
     .map((concept) => [concept, countOf(evidence, concept)] as const)
     .filter(([, { asked }]) => asked > 0);
@@ -61,15 +62,21 @@ function countMarks(protocols: Outlined, { evidence, activities, shelved }: Work
     .map((concept) => countOf(graded, concept))
     .filter(({ asked }) => asked > 0);
   const points = groups.reduce((sum, { right, wrong, asked }) => sum + (right - PENALTY * wrong) / asked, 0);
-  const offered = Object.values(activities);
-  const done = offered.filter(Boolean).length;
+  const offered = countedActivities(work);
+  const done = offered.filter(([, tookPart]) => tookPart).length;
   return {
-    participation: participationIn(offered),
+    ...participationOf(work),
     understanding: shelved?.understanding ?? percent(points, groups.length),
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
     weakest: weakestOf(counts),
   };
+}
+
+export function participationOf(work: Work): Participation {
+  const counted = countedActivities(work).map(([, done]) => done);
+  const allExcused = counted.length === 0 && Object.keys(work.activities).length > 0;
+  return { participation: participationIn(counted), ...(allExcused && { allExcused }) };
 }
 
 /** `offered`: for each activity, whether the student took part. */

@@ -7,7 +7,7 @@ import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
-import { gradedMarks, marksOf, ticketMarks } from './marks.ts';
+import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
 
 /** Everyone's marks in a scope. */
@@ -63,11 +63,11 @@ export function currentMarks(protocols: Outlined, state: ClassState): Meeting['m
   const { portfolio, meeting, term } = state;
   return Object.fromEntries(
     [...workIn(portfolio, { meeting })].map(([student, work]) => {
-      const { participation, understanding, incomplete, graded } = meetingMarks(protocols, state, meeting, work);
+      const { understanding, incomplete, graded } = meetingMarks(protocols, state, meeting, work);
       const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;
       return [
         student,
-        { participation, understanding, ...(incomplete && { incomplete }), ...(ungraded && { ungraded }) },
+        { ...participationOf(work), understanding, ...(incomplete && { incomplete }), ...(ungraded && { ungraded }) },
       ];
     }),
   );

@@ -155,6 +155,17 @@ export function countedIn(
   return marked.filter((who) => !ignored.includes(who)).sort((a, b) => rank(b) - rank(a))[0] ?? null;
 }
 
+/** The pseudonym whose work is behind a record's mark. The gradebook picks it by the marks with which a meeting ended. */
+export function markedPseudonym(
+  protocols: Outlined,
+  state: ClassState,
+  scope: Scope,
+  record: StudentRecord,
+): string | null {
+  const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
+  return countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record);
+}
+
 /** Release 0.3.0 counted the first of a student's names that showed anything, and its marks stand. */
 function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
   if ('meeting' in scope) return [];

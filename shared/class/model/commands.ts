@@ -131,6 +131,7 @@ export type InternalClassCommand =
   /** Replaces this student's token. */
   | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
   | MarkGame
+  | Excused
   | ChangeUpload
   | { readonly type: 'list'; readonly only: boolean }
   | NextMission

@@ -6,9 +6,9 @@ import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
-import type { Activity, Evidence, Scope } from './evidence.ts';
+import type { Activity, Evidence, Scope, Miss } from './evidence.ts';
 import type { Beginning, DraftEvent, Homework } from './homework.ts';
-import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload } from './marks.ts';
+import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload, Participation } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { ShownAttempt } from './puzzle-attempts.ts';
 import type { Plan, StoredStep } from './plan.ts';
@@ -61,6 +61,7 @@ export type ClassEvent =
   /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
   | MissionSet
+  | Excused
   /** The next round (2 or higher) begins. Games played from now on belong to it. */
   | { readonly type: 'round'; readonly round: number }
   /** `at`: the start time in milliseconds since 1970, missing in older logs. `lesson`: the id of the game's lesson. */
@@ -255,7 +256,20 @@ export type EvidenceEvent =
       readonly who: readonly string[];
       readonly activity: Activity;
       readonly done: boolean;
+      /** By student, for those who missed it. */
+      readonly misses?: Readonly<Record<Student, Miss>>;
     };
+
+/** The instructor leaves a missed activity out of one student's participation, or counts it again. */
+export interface Excused {
+  readonly type: 'excused';
+  readonly meeting: number;
+  readonly who: Student;
+  readonly activity: Activity;
+  readonly on: boolean;
+  /** The new mark, if the sitting has ended. Its work may be on a shelf, where the fold can't read it. */
+  readonly mark?: Participation;
+}
 
 export type MarkingEvent =
   | { readonly type: 'graded-by'; readonly mark: MarkKind }

@@ -88,11 +88,24 @@ export type Scope = { readonly meeting: number } | { readonly assignment: number
 /** Something to take part in. The suffix tells several of one kind apart. */
 export type Activity = `${'game' | 'warm-up' | 'vote' | 'ticket' | 'homework'}${'' | ` ${string}`}`;
 
+/** What the server saw of a student who missed an activity. */
+export interface Miss {
+  /** For how long the activity was open to them, and for how many of those seconds they were disconnected. */
+  readonly seconds: number;
+  readonly offline: number;
+  /** They shared another student's seat, and so couldn't move. */
+  readonly partner?: true;
+}
+
 /** One student's work in one scope. */
 export interface Work {
   readonly evidence: readonly Evidence[];
   /** The activities that the student was offered, and whether they took part. */
   readonly activities: Readonly<Partial<Record<Activity, boolean>>>;
+  /** Has no entry if the server didn't see the whole activity, or if an earlier release marked it. */
+  readonly misses?: Readonly<Partial<Record<Activity, Miss>>>;
+  /** False once the excuse is withdrawn, because a shelf may still hold it. */
+  readonly excused?: Readonly<Partial<Record<Activity, boolean>>>;
   /** The shortest solution of each warm-up that they solved. It is filed here when the sitting ends, and affects no mark. */
   readonly solutions?: Readonly<Record<string, readonly string[]>>;
   /** Stands for homework's evidence while that is on its shelf. */
@@ -119,6 +132,12 @@ export function answerEvidence(question: Question, topic: Topic, seed: string, o
 /** Everyone's work in a scope. */
 export function workIn(portfolio: Portfolio, scope: Scope): ReadonlyMap<string, Work> {
   return portfolio.get(scopeKey(scope)) ?? new Map();
+}
+
+/** The activities that count towards participation: all but those that were missed and excused. */
+export function countedActivities({ activities, excused }: Work): readonly (readonly [Activity, boolean])[] {
+  const all = Object.entries(activities) as [Activity, boolean][];
+  return all.filter(([activity, done]) => done || excused?.[activity] !== true);
 }
 
 export function hasEvidence({ evidence, shelved }: Work = NO_WORK): boolean {

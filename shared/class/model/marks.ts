@@ -20,6 +20,8 @@ export interface ConceptCount {
 export interface Marks {
   /** From 0 to 100: the share of the offered activities that the student took part in. */
   readonly participation: number;
+  /** Every activity is excused, so the participation mark is left blank. */
+  readonly allExcused?: true;
   /** From 0 to 100. It is 0 if the student was asked nothing. */
   readonly understanding: number;
   /** The student gave too few answers in the exit ticket. Their understanding is then 0. */
@@ -38,7 +40,9 @@ export interface Marks {
   readonly weakest: readonly Concept[];
 }
 
-export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'> & {
+export type Participation = Pick<Marks, 'participation' | 'allExcused'>;
+
+export type MarkPair = Pick<Marks, keyof Participation | 'understanding' | 'incomplete'> & {
   /** No exit ticket counts for this student. Only in the meetings of `Term.counted`. */
   readonly ungraded?: true;
 };

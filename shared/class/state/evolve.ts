@@ -4,7 +4,7 @@ import { protocolIn } from '../../engine/game/protocol-id.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { withEntry, withoutEntry } from '../collections.ts';
-import type { ClassEvent, EvidenceEvent, QuizEvent, WarmUpEvent } from '../model/events.ts';
+import type { ClassEvent, EvidenceEvent, Excused, QuizEvent, WarmUpEvent } from '../model/events.ts';
 import { NO_WORK, firstAttempts, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
 import type { AssignmentTerms } from '../model/homework.ts';
 import { namedPuzzle } from '../model/plan.ts';
@@ -174,6 +174,8 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
         portfolio: evolvePortfolio(state.portfolio, event),
         marking: { ...state.marking, changes: state.marking.changes + 1 },
       };
+    case 'excused':
+      return withExcuse(state, event);
     case 'graded-by':
     case 'column-counted':
     case 'upload-set':
@@ -254,10 +256,33 @@ export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Por
       all = withEntry(all, who, { ...work, evidence: firstAttempts(evidence, event.evidence) });
     else {
       const done = event.done || activities[event.activity] === true;
-      all = withEntry(all, who, { ...work, activities: { ...activities, [event.activity]: done } });
+      const miss = event.misses?.[who];
+      // The class may pass through a step again. Its longest visit says the most.
+      const isLongest = miss !== undefined && miss.seconds >= (work.misses?.[event.activity]?.seconds ?? 0);
+      const misses = isLongest && { misses: { ...work.misses, [event.activity]: miss } };
+      all = withEntry(all, who, { ...work, ...misses, activities: { ...activities, [event.activity]: done } });
     }
   }
   return withEntry(portfolio, scopeKey(event.scope), all);
+}
+
+function withExcuse(state: ClassState, { meeting, who, activity, on, mark }: Excused): ClassState {
+  const { portfolio, marking, term } = state;
+  const everyone = workIn(portfolio, { meeting });
+  const work = everyone.get(who) ?? NO_WORK;
+  const excused = withEntry(everyone, who, { ...work, excused: { ...work.excused, [activity]: on } });
+  const ended = term.ended.map((one, i) => {
+    const before = one.marks[who];
+    if (i + 1 !== meeting || before === undefined) return one;
+    const { allExcused: _replaced, ...rest } = before;
+    return { ...one, marks: { ...one.marks, [who]: { ...rest, ...mark } } };
+  });
+  return {
+    ...state,
+    portfolio: withEntry(portfolio, scopeKey({ meeting }), excused),
+    term: { ...term, ended },
+    marking: { ...marking, changes: marking.changes + 1 },
+  };
 }
 
 export function evolveQuizzes(quizzes: Quizzes, event: QuizEvent): Quizzes {

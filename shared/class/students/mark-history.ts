@@ -12,7 +12,7 @@ export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
   /** The mark that an upload gave. Null if it removed the mark. */
   readonly uploaded?: number | null;
   /** What was done to the work behind the computed mark. */
-  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate';
+  readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse';
 }
 
 /** Stands for the column of a change that can affect any of a student's marks. */

@@ -2,6 +2,7 @@
  * The register of a class: one record for each student. The log knows only pseudonyms, `s1` in meetings and `p1` in
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
+import type { Activity } from '../model/evidence.ts';
 import { sameName } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
@@ -95,6 +96,14 @@ export type RecordCommand =
   | { readonly type: 'split'; readonly who: string }
   /** Deletes the student's work on this homework, so that they can do it again. */
   | { readonly type: 'restart'; readonly record: RecordId; readonly assignment: number }
+  /** Leaves a missed activity out of the student's participation in this meeting, or counts it again. */
+  | {
+      readonly type: 'excuse';
+      readonly record: RecordId;
+      readonly meeting: number;
+      readonly activity: Activity;
+      readonly on: boolean;
+    }
   /** Changes single fields. If one conflicts with somebody else's change, nothing is changed. */
   | { readonly type: 'edit'; readonly record: RecordId; readonly cells: readonly CellEdit[] }
   /** Replaces the adjustment in each of these columns. An empty one clears it. */

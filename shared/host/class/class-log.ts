@@ -1,4 +1,5 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
+import { withMisses } from '../../class/marks/misses.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
@@ -12,11 +13,12 @@ import type { Append } from '../base/store.ts';
 import { classStream } from '../base/stream-names.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { ClassArchive } from './class-archive.ts';
+import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 
 interface Listeners {
-  readonly versions: () => Versions;
+  readonly presence: () => Versions & { readonly history: ConnectionHistory };
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;
   /** Another writer has appended to the log. */
@@ -71,6 +73,7 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'add-upload',
   'set-upload',
   'correct-key',
+  'excused',
 ] as const);
 
 /** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */
@@ -87,8 +90,8 @@ export class ClassLog implements StreamOwner {
   readonly archive: ClassArchive;
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
-  readonly #versions: Listeners['versions'];
-  readonly #deps: Pick<ClassDeps, 'protocols' | 'limits'>;
+  readonly #presence: Listeners['presence'];
+  readonly #deps: Pick<ClassDeps, 'protocols' | 'limits' | 'wallTime'>;
   readonly #stream: EventStream<ClassState, StoredEvent>;
   readonly #budget: LogBudget;
   #committing: readonly Append[] = [];
@@ -100,7 +103,7 @@ export class ClassLog implements StreamOwner {
     this.code = code;
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
-    this.#versions = listeners.versions;
+    this.#presence = listeners.presence;
     this.#deps = deps;
     const evolve = (now: ClassState, event: StoredEvent): ClassState => evolveStored(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
@@ -168,7 +171,7 @@ export class ClassLog implements StreamOwner {
           this.decided,
           command,
           this.#deps.limits.students,
-          this.#versions(),
+          this.#presence(),
         ),
       answer,
     );
@@ -185,10 +188,19 @@ export class ClassLog implements StreamOwner {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
       if (!decision.ok) return refused(decision.code);
-      for (const event of decision.events) this.#stream.add(event);
+      const before = this.decided;
+      for (const event of decision.events) this.#add(before, event);
       if (id !== null && decision.events.length > 0) this.#stream.note(id);
       return decision.events.length > 0;
     };
     this.writer.run(id, payer, carryOut, answer);
+  }
+
+  /** Many commands can close an activity, and none of their decisions knows who was connected. */
+  #add(before: ClassState, event: StoredEvent): void {
+    const { history } = this.#presence();
+    if (event.type === 'arrived') history.arrived(event.student);
+    const missOf = (student: string, since: number) => history.missOf(student, this.#deps.wallTime() - since);
+    this.#stream.add(event.type === 'participated' ? withMisses(before, event, missOf) : event);
   }
 }

@@ -6,6 +6,7 @@ import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import type { TeacherId } from '../../class/model/team.ts';
+import { ConnectionHistory } from './connection-history.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
 export type Who = Student;
@@ -37,6 +38,7 @@ interface Sent {
 }
 
 export class ClassPresence extends Presence<ClassSubscriber, Sent> {
+  readonly history: ConnectionHistory;
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
   /** How many subscribers each person has, if any. */
   readonly #tabs = new Map<Who, number>();
@@ -54,6 +56,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** `viewFor` returns null for a viewer who is no longer in the class. */
   constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null) {
     super(clock, GAP_MS);
+    this.history = new ConnectionHistory(clock);
     this.#viewFor = viewFor;
     this.#since = clock.now();
     this.#startGoneTimer(null);
@@ -63,6 +66,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     this.#leftAt.delete(subscriber.who);
     this.#stopGoneTimer(subscriber.who);
     this.noteVersion(subscriber.who, subscriber.version);
+    if (!this.#isHere(subscriber.who)) this.history.connected(subscriber.who);
     if (!this.sent.has(subscriber)) this.#tabs.set(subscriber.who, (this.#tabs.get(subscriber.who) ?? 0) + 1);
     super.enter(subscriber);
   }
@@ -143,7 +147,10 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
       const open = [...this.sent.keys()].filter((other) => other.who === who);
       this.#tabs.set(who, tabs);
       this.#versions.set(who, Math.min(...open.map(({ version }) => version)));
-    } else this.#tabs.delete(who);
+    } else {
+      this.#tabs.delete(who);
+      this.history.disconnected(who);
+    }
   }
 
   protected override show(subscriber: ClassSubscriber, sent: Sent): boolean {

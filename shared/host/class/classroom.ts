@@ -90,7 +90,7 @@ export class Classroom implements Running {
     const log = new ClassLog(code, deps, past, {
       changed: (before) => this.#changedFrom(before),
       outdated: () => drop(this),
-      versions: () => this.presence,
+      presence: () => this.presence,
     });
     const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
     this.code = code;
@@ -106,7 +106,7 @@ export class Classroom implements Running {
     this.uploads = new Uploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.pictures = new ClassPictures(log, deps);
-    this.marker = new GameMarker(log, deps);
+    this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
     const parts = { log, rooms: this.#rooms, presence, names: this.names };
     this.older = new OlderStudents(parts, deps);

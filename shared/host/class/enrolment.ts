@@ -39,6 +39,12 @@ import {
 import { isFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../engine/room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
+import { excuseFor } from '../../class/marks/activities.ts';
+import { countedScopes } from '../../class/marks/sitting-marks.ts';
+import { markedPseudonym } from '../../class/marks/term-marks.ts';
+import { workIn } from '../../class/model/evidence.ts';
+import { hasLegacyGrades } from '../../class/state/games.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
@@ -54,6 +60,8 @@ export class Enrolment {
   readonly #names: ClassNames;
   readonly #rooms: ClassRooms;
   readonly #deps: ClassDeps;
+  /** A new mark is worked out from the durable state, which must have every earlier excuse. */
+  readonly #excusesInTurn = oneAtATime();
 
   constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
     this.#log = log;
@@ -253,6 +261,8 @@ export class Enrolment {
       }
       case 'edit':
         return this.#adjust(id, command.cells, author);
+      case 'excuse':
+        return this.#excusesInTurn(() => this.#excuse(record, command, author));
       case 'restart':
         // A stale page must not delete the work of the student into whom this record has since been merged.
         if (id !== command.record) return refused('changed-meanwhile');
@@ -284,6 +294,23 @@ export class Enrolment {
         // A stale page must not delete the student into whom this record has since been merged.
         return id === command.record ? this.#delete(record) : refused('unknown-student');
     }
+  }
+
+  async #excuse(
+    record: StudentRecord,
+    { meeting, activity, on }: Extract<RecordCommand, { type: 'excuse' }>,
+    author: Authorship,
+  ): Promise<Refused | null> {
+    const { protocols } = this.#deps;
+    const scope = countedScopes(protocols, this.#log.state, this.#names.register, { meeting })(record.id);
+    const state = await this.#log.archive.recall(scope);
+    const who = markedPseudonym(protocols, state, scope, record) ?? '';
+    const event = 'meeting' in scope ? excuseFor(state, { ...scope, who, activity, on }) : null;
+    if (event === null) return refused('changed-meanwhile');
+    if ((workIn(state.portfolio, scope).get(who)?.excused?.[activity] ?? false) === on) return null;
+    const column = `meeting_${meeting}${hasLegacyGrades(state, { meeting }) ? '_continued' : ''}`;
+    const change = { ...author, action: on ? 'excuse' : 'unexcuse' } as const;
+    return this.#edit((register) => signed(register, record.id, column, change), event);
   }
 
   /** An edit without `seen` overwrites whatever is there. */

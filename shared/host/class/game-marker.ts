@@ -1,8 +1,9 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
-import { activityByStudent } from '../../class/marks/activity-by-person.ts';
+import { activityByStudent, lastMinutePlayers } from '../../class/marks/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
 import type { MarkGame } from '../../class/model/commands.ts';
-import { hasEvidence, workIn, type Scope } from '../../class/model/evidence.ts';
+import { hasEvidence, workIn, type Miss, type Scope } from '../../class/model/evidence.ts';
+import type { Student } from '../../class/model/people.ts';
 import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
@@ -18,15 +19,20 @@ import type { Member } from '../../engine/room/events.ts';
 import { sightsIn, type RoomState, type Sight } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
+import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 
 export class GameMarker {
   readonly #log: ClassLog;
+  readonly #history: ConnectionHistory;
   readonly #deps: ClassDeps;
+  /** When each unmarked game was first seen to be over, in case marking it takes another try. */
+  readonly #endedAt = new Map<string, number>();
   #last: Promise<void> = Promise.resolve();
 
-  constructor(log: ClassLog, deps: ClassDeps) {
+  constructor(log: ClassLog, history: ConnectionHistory, deps: ClassDeps) {
     this.#log = log;
+    this.#history = history;
     this.#deps = deps;
   }
 
@@ -51,6 +57,7 @@ export class GameMarker {
     const { verdicts } = this.#deps;
     const { session } = game;
     if (!(await verdicts.isOver(session))) return;
+    if (!this.#endedAt.has(session)) this.#endedAt.set(session, this.#deps.wallTime());
     const read = readRecord(this.#deps.protocols.filter(isPlayed), await verdicts.record(session));
     const room = await roomAsOfGame(this.#deps, game.room, session);
     if (!read.ok || room === null) return;
@@ -60,16 +67,18 @@ export class GameMarker {
         : this.#atHome(scope, read.record, room);
     if (found === null) return;
     await this.#log.record({ type: 'mark', session, found });
+    this.#endedAt.delete(session);
   }
 
   /** Null if the judge failed. */
   async #inMeeting(
-    { session, lesson: id }: Played,
+    game: Played,
     scope: { readonly meeting: number },
     record: SessionRecord,
     room: RoomState,
   ): Promise<MarkGame['found'] | null> {
     const { verdicts } = this.#deps;
+    const { session, lesson: id } = game;
     await verdicts.on(session);
     const summary = await verdicts.summary(session);
     if (summary === null) return null;
@@ -97,13 +106,18 @@ export class GameMarker {
     const tried = new Set(
       [...room.aids.filter(({ aid }) => aid.type === 'stopped'), ...hunches].map(({ member }) => students.get(member)),
     );
-    const participated = counted.map(({ student, acted }): EvidenceEvent => ({
-      type: 'participated',
-      scope,
-      who: [student],
-      activity: `game ${session}`,
-      done: acted || tried.has(student),
-    }));
+    const late = new Set(lastMinutePlayers(record).map((member) => students.get(member)));
+    const commanders = [...sights].flatMap(([member, sight]) => (sight === 'red' ? [member] : []));
+    const movers = new Set(
+      [...activity.seats.map(({ player }) => player), ...commanders].map((one) => students.get(one)),
+    );
+    const participated = counted.flatMap(({ student, acted }): EvidenceEvent[] => {
+      const done = acted || tried.has(student);
+      const event = { type: 'participated', scope, who: [student], activity: `game ${session}`, done } as const;
+      if (done) return [event];
+      const miss = this.#missOf(student, game, !movers.has(student));
+      return late.has(student) ? [] : [{ ...event, ...(miss && { misses: { [student]: miss } }) }];
+    });
     const inMeeting = this.#log.decided.term.counted?.[scope.meeting];
     const isFirst = inMeeting !== undefined && inMeeting.game !== true && !isCutShort && counted.length > 0;
     return [
@@ -111,6 +125,13 @@ export class GameMarker {
       ...participated,
       ...(isFirst ? [{ type: 'activity-counted', ...scope, activity: 'game', on: true } as const] : []),
     ];
+  }
+
+  #missOf(student: Student, { session, at }: Played, isPartner: boolean): Miss | null {
+    const now = this.#deps.wallTime();
+    const miss =
+      at === null ? null : this.#history.missOf(student, now - at, now - (this.#endedAt.get(session) ?? now));
+    return miss && isPartner ? { ...miss, partner: true } : miss;
   }
 
   /** Understanding comes from a person's first attempt that shows anything. Later ones are practice. */

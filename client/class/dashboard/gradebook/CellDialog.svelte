@@ -14,6 +14,9 @@
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { Activity } from '../../../../shared/class/model/evidence.ts';
+  import type { Refused } from '../../../../shared/wire/refusal.ts';
+  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
@@ -77,13 +80,25 @@
 
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
+  let excuseRefusal = $state.raw<Refused | null>(null);
+
+  async function excuse(activity: Activity, on: boolean): Promise<void> {
+    if (column.kind !== 'meeting') return;
+    const command = { type: 'excuse', record: row.record, meeting: column.meeting, activity, on } as const;
+    const reply = await withRetry(() => model.request('records', { command }));
+    excuseRefusal = reply.ok ? null : reply;
+    await Promise.all([work.refresh(), refresh()]);
+  }
 </script>
 
 {#snippet evidence()}
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
     {#if isUngraded}<p>{m.book_cell_ungraded_why({ seconds: SHORTEST_ACTIVITY_MS / 1000 })}</p>{/if}
-    {#if concept === undefined && !isLegacy}<ActivityList activities={work.answer?.activities} />{/if}
+    {#if concept === undefined && !isLegacy}
+      <ActivityList activities={work.answer?.activities} onexcuse={model.may('marker') ? excuse : undefined} />
+      {#if excuseRefusal !== null}<p class="fault-text" role="alert">{refusalWords(excuseRefusal)}</p>{/if}
+    {/if}
     {#if concept === undefined && assignment && 'lesson' in assignment}
       {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
       <ol>

@@ -25,6 +25,8 @@
     'correct-key': m.history_key,
     merge: m.history_merge,
     separate: m.history_separate,
+    excuse: m.history_excuse_activity,
+    unexcuse: m.history_unexcuse_activity,
   };
 
   const history = new Fetched(

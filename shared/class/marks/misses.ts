@@ -1,0 +1,39 @@
+/** Why a student missed an activity. It explains a participation mark, and never changes one. */
+import type { ClassEvent } from '../model/events.ts';
+import { workIn, type Miss } from '../model/evidence.ts';
+import type { Student } from '../model/people.ts';
+import type { ClassState } from '../model/state.ts';
+import { currentDiscussion } from '../state/discussion.ts';
+import { currentActivity } from './counting.ts';
+
+export type MissCause = 'offline' | 'partner' | 'idle';
+
+/** An outage explains a miss once it reaches either limit. A reload or a change of access point is shorter. */
+const LONG_OUTAGE = { seconds: 30, share: 1 / 4 };
+
+export function causeOf({ seconds, offline, partner }: Miss): MissCause {
+  if (offline > 0 && offline >= Math.min(LONG_OUTAGE.seconds, seconds * LONG_OUTAGE.share)) return 'offline';
+  return partner ? 'partner' : 'idle';
+}
+
+type Participated = Extract<ClassEvent, { type: 'participated' }>;
+
+/** Adds the misses to an event that closes the current warm-up, vote or ticket. `since` is in milliseconds since 1970. */
+export function withMisses(
+  state: ClassState,
+  event: Participated,
+  missOf: (student: Student, since: number) => Miss | null,
+): Participated {
+  const { activity, since = null } = currentActivity(state) ?? {};
+  if (event.done || event.activity !== activity || since === null) return event;
+  const work = workIn(state.portfolio, event.scope);
+  // Voters are credited only after this event.
+  const vote = currentDiscussion(state);
+  const tookPart = (who: Student): boolean =>
+    [work.get(who)?.activities[activity], vote?.first.has(who), vote?.second.has(who)].includes(true);
+  const misses = event.who.flatMap((who) => {
+    const miss = tookPart(who) ? null : missOf(who, since);
+    return miss === null ? [] : [[who, miss] as const];
+  });
+  return misses.length === 0 ? event : { ...event, misses: Object.fromEntries(misses) };
+}

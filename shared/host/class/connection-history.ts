@@ -1,0 +1,62 @@
+/** When each student of a class was connected. It is kept in memory, so it knows nothing from before the class was loaded. */
+import type { Miss } from '../../class/model/evidence.ts';
+import type { Student } from '../../class/model/people.ts';
+import type { Clock } from '../base/clock.ts';
+
+/** The connections that are remembered for each student. */
+const MOST_VISITS = 100;
+
+/** All times are the clock's. */
+interface Timeline {
+  knownFrom: number;
+  arrivedAt: number;
+  readonly visits: { readonly from: number; to: number }[];
+}
+
+export class ConnectionHistory {
+  readonly #clock: Pick<Clock, 'now'>;
+  readonly #loadedAt: number;
+  readonly #timelines = new Map<Student, Timeline>();
+
+  constructor(clock: Pick<Clock, 'now'>) {
+    this.#clock = clock;
+    this.#loadedAt = clock.now();
+  }
+
+  /** The student joins the meeting. A latecomer was neither idle nor disconnected before that. */
+  arrived(student: Student): void {
+    this.#timelineOf(student).arrivedAt = this.#clock.now();
+  }
+
+  connected(student: Student): void {
+    const timeline = this.#timelineOf(student);
+    timeline.visits.push({ from: this.#clock.now(), to: Infinity });
+    if (timeline.visits.length > MOST_VISITS) timeline.knownFrom = timeline.visits.shift()?.to ?? Infinity;
+  }
+
+  disconnected(student: Student): void {
+    const visit = this.#timelineOf(student).visits.at(-1);
+    if (visit !== undefined) visit.to = this.#clock.now();
+  }
+
+  /** For an activity that began and ended this many milliseconds ago. Null if any of that time is unknown. */
+  missOf(student: Student, began: number, ended = 0): Miss | null {
+    const { knownFrom, arrivedAt, visits } = this.#timelineOf(student);
+    const now = this.#clock.now();
+    const [start, end] = [Math.max(now - began, arrivedAt), now - ended];
+    if (start < knownFrom || start > end) return null;
+    const online = visits.reduce(
+      (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, start)),
+      0,
+    );
+    // Even the shortest activity keeps the share of it that was spent offline.
+    const seconds = Math.ceil((end - start) / 1000);
+    return seconds === 0 ? null : { seconds, offline: Math.round(seconds * (1 - online / (end - start))) };
+  }
+
+  #timelineOf(student: Student): Timeline {
+    const timeline = this.#timelines.get(student) ?? { knownFrom: this.#loadedAt, arrivedAt: -Infinity, visits: [] };
+    this.#timelines.set(student, timeline);
+    return timeline;
+  }
+}
