@@ -129,9 +129,10 @@ export async function hostTable(
       await settled();
     },
     end: async () => {
-      await asked((id, answer) => {
-        room.act(leader, id, { type: 'end' }, answer);
-      });
+      if (room.playing)
+        await asked((id, answer) => {
+          room.act(leader, id, { type: 'end' }, answer);
+        });
       await settled();
       return host.verdicts.record('the-session');
     },

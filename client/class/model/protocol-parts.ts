@@ -90,8 +90,6 @@ export interface Outbidding {
 export interface Reading {
   /** Null before the first game. */
   readonly outcome: Outcome | null;
-  /** Seats of which the game wants nothing now. */
-  readonly resting: readonly Seat[];
   readonly outbidding?: Outbidding | null;
 }
 

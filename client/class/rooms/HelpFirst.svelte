@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -70,22 +71,24 @@
     said = { words: () => (reply.ok ? m.board_nudged({ name }) : refusalWords(reply)), shown: reply.ok };
   }
 
-  async function seatBot(one: Stuck, name: string): Promise<void> {
-    const refusal = await cardOf(one)?.model.arrange({ type: 'bot', seat: one.seat, on: true });
-    const who = () => capitalised(cast.label(one.seat));
+  async function seatBot(one: Stuck, seat: Seat, name: string): Promise<void> {
+    const refusal = await cardOf(one)?.model.arrange({ type: 'bot', seat, on: true });
+    const who = () => capitalised(cast.label(seat));
     said = { words: () => (refusal ? refusalWords(refusal) : m.board_seat_bot_for({ who: who(), name })) };
-    // The student's row is about to go, with its button.
+    // The button is about to go.
     if (!refusal) heading?.focus();
   }
 </script>
 
 {#snippet remedy(one: Stuck, name: string)}
-  {@const where = { who: cast.label(one.seat), number: one.room.number }}
-  {#if one.trouble.kind === 'away'}
-    <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, name)}>
+  {@const { seat, trouble } = one}
+  {@const where = { who: seat === null ? '' : cast.label(seat), number: one.room.number }}
+  {@const isPlaying = cardOf(one)?.summary?.phase === 'playing'}
+  {#if seat !== null && trouble.kind === 'away' && (trouble.seat === 'awaited' || trouble.seat === 'empty')}
+    <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, seat, name)}>
       <Icon name="bot" />{m.board_bot_on()}
     </button>
-  {:else if one.trouble.kind === 'task'}
+  {:else if trouble.kind === 'task' || (trouble.kind === 'covered' && trouble.idle && isPlaying)}
     {@const done = one.trouble.ms - (cardOf(one)?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
     <button
       class="button"
@@ -96,7 +99,7 @@
       <Icon name={done ? 'check' : 'bell'} />{done ? m.people_reminded() : m.board_nudge()}
     </button>
   {:else}
-    <!-- No reminder here: it would ask the student to act, and they already act too often. -->
+    <!-- No reminder here: it would ask the student to act, and they either can't or already act too often. -->
     <button class="button" onclick={() => onroom(one.room.code)}>{m.people_open_room(where)}</button>
   {/if}
 {/snippet}
@@ -130,6 +133,7 @@
             </p>
             {#if card !== undefined && one.trouble !== null}
               <p class="small">
+                {#if one.trouble.kind === 'task'}<span>{m.people_idle()}</span>{/if}
                 {troubleWords(card.protocol, one.trouble)}
                 <span class="muted">{formatGameTime(one.trouble.ms)}</span>
               </p>

@@ -17,13 +17,17 @@ const DOES: Readonly<Record<Doing, () => string>> = {
   still: m.people_does_still,
 };
 
+const OFFLINE = { awaited: m.people_stuck_missed, empty: m.people_stuck_away, covered: m.people_offline_covered };
+
 /** The text that follows a name: "has a letter, and has not answered it." */
 export function troubleWords({ dashboard, cast }: ClassProtocol, trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':
       return dashboard?.rooms.undone[trouble.todo]?.[1]() ?? '';
     case 'away':
-      return trouble.missed ? m.people_stuck_missed() : m.people_stuck_away();
+      return trouble.seat === null ? m.people_offline() : OFFLINE[trouble.seat]();
+    case 'covered':
+      return trouble.idle ? m.people_idle_covered() : m.people_covered();
     case 'outbids':
       return m.people_stuck_outbids({ who: cast.label(trouble.over) });
     case 'errs':
@@ -84,6 +88,7 @@ export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble 
     case 'errs':
       return m.people_short_errs();
     case 'away':
+    case 'covered':
     case undefined:
       return doing === null ? '' : DOES[doing]();
   }

@@ -1,19 +1,18 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import { STILL_MS } from '../model/protocol-parts.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { DeskView, StuckOn } from '../../../shared/wire/class-view.ts';
+import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-/** After a player is away this long, the instructor is offered a bot for the seat, unless its part in a lesson is over. */
-const OFFER_MS = 120_000;
+/** A shorter absence may be a reload or a change of access point. */
+const OFFLINE_MS = 15_000;
 
 /** A room's state as this page last read it. */
 export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
-  readonly model: { readonly view: Pick<RoomView, 'seats'> | null };
+  readonly model: { readonly view: Pick<RoomView, 'seats' | 'mission' | 'campaign'> | null };
 }
 
 /**
@@ -28,8 +27,13 @@ export type Trouble = {
   /** Stable while the trouble stays the same. */ readonly key: string;
 } & (
   | { readonly kind: 'task'; readonly todo: string }
-  /** `missed`: the others cannot go on without this seat. */
-  | { readonly kind: 'away'; readonly missed: boolean }
+  /**
+   * The student is offline. Their `seat` is `awaited` if the others can't go on without it, and `covered` if a bot plays it.
+   * It is null unless they are a player in a game that is on.
+   */
+  | { readonly kind: 'away'; readonly seat: 'awaited' | 'empty' | 'covered' | null }
+  /** The student is connected, but a bot plays for them. `idle`: any move would take the seat back. */
+  | { readonly kind: 'covered'; readonly idle: boolean }
   | { readonly kind: 'outbids'; readonly over: Seat }
   /** The referee repeatedly objects to the student's attempts. */
   | { readonly kind: 'errs'; readonly rule: RuleId }
@@ -42,7 +46,7 @@ export interface Person {
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
   readonly doing: Doing | null;
-  /** Null unless the student is stuck in a game. */
+  /** Null unless the student is offline, idle or stuck while their room plays. */
   readonly trouble: Trouble | null;
   /** Null unless the meeting's diagnosis has found them weak. */
   readonly struggle: Struggle | null;
@@ -63,7 +67,7 @@ export function peopleOf(
     const plays = room !== null && seat !== null && place?.role === 'player';
     // A student who asks to rejoin needs admission, not a bot.
     const isBack = claims.some((claim) => claim.student === student);
-    const trouble = plays && !isBack && room.summary !== null ? troubleAt(seat, room, room.summary, one.stuck) : null;
+    const trouble = room === null || isBack ? null : troubleOf(one, room);
     const broken = plays ? brokenBy(seat, room.summary) : [];
     return {
       ...{ student, name, seat, trouble, struggle, broken },
@@ -74,21 +78,43 @@ export function peopleOf(
   });
 }
 
+/** Anybody can be offline, but only a player can be idle or stuck. Between two nights, a room still needs its people. */
+function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): Trouble | null {
+  const {
+    summary,
+    model: { view },
+  } = room;
+  if (summary === null || view === null) return null;
+  const isOn = summary.phase === 'playing' || summary.phase === 'paused';
+  if (!isOn && view.mission === null) return null;
+  const seat = place?.role === 'player' ? place.seat : null;
+  const cover = summary.covered.find((one) => one.seat === seat);
+  const gone = room.away.find((one) => one.student === student);
+  if (gone !== undefined) {
+    const ms = gone.seconds * 1000;
+    if (ms < OFFLINE_MS && cover === undefined) return null;
+    return { kind: 'away', seat: isOn && seat !== null ? leftSeat(seat, summary) : null, ms, key: `${student} away` };
+  }
+  if (seat === null) return null;
+  const trouble = summary.phase === 'playing' ? troubleAt(seat, room, summary, stuck) : null;
+  const member = view.seats.find((one) => one.seat === seat)?.member ?? '';
+  if (trouble !== null || cover === undefined || view.campaign?.ready.includes(member)) return trouble;
+  const key = [summary.session, seat, 'covered', cover.since].join(' ');
+  return { kind: 'covered', idle: view.mission !== null, ms: Math.max(0, room.now - cover.since), key };
+}
+
+function leftSeat(seat: Seat, { covered, tasks }: RoomSummary): 'awaited' | 'empty' | 'covered' {
+  if (covered.some((one) => one.seat === seat)) return 'covered';
+  return tasks.some((one) => one.seat === seat && !one.begins) ? 'awaited' : 'empty';
+}
+
 function troubleAt(
   seat: Seat,
   room: SeenRoom,
-  { phase, session, tasks, idle, outbidding, resting }: RoomSummary,
+  { session, idle, outbidding }: RoomSummary,
   stuck: StuckOn | undefined,
 ): Trouble | null {
-  if (phase !== 'playing') return null;
-  const key = (what: string, since: number | null): string => [session, seat, what, since].join(' ');
-  const gone = room.away.find((one) => one.seat === seat);
-  if (gone !== undefined) {
-    const ms = gone.seconds * 1000;
-    const missed = tasks.some((one) => one.seat === seat && !one.begins);
-    const helps = (missed && ms >= STILL_MS) || (ms >= OFFER_MS && !resting.includes(seat));
-    return helps ? { kind: 'away', missed, ms, key: key('away', null) } : null;
-  }
+  const key = (what: string, since: number): string => [session, seat, what, since].join(' ');
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
     const { rule, since } = stuck;
@@ -118,15 +144,14 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap((slip) => (slip.seat === seat ? [slip.rule] : []));
 }
 
-/** A student who is stuck. Such a student always has a seat. */
+/** A student who is stuck. Such a student always has a room. */
 export interface Stuck extends Person {
   readonly trouble: Trouble;
   readonly room: NonNullable<Person['room']>;
-  readonly seat: Seat;
 }
 
 export function isStuck(one: Person): one is Stuck {
-  return one.trouble !== null && one.room !== null && one.seat !== null;
+  return one.trouble !== null && one.room !== null;
 }
 
 export function needsHelp({ trouble, struggle, breaking }: Person): boolean {
@@ -149,8 +174,11 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
   return listed.sort((a, b) => byNeed(a.struggle, b.struggle) || b.breaking.length - a.breaking.length);
 }
 
-/** The top of the list. Half of its places are kept for students who are stuck, because their rooms wait for them. */
+/** The top of the list. Half of its places are kept for students who are stuck, above all if their rooms wait for them. */
 export function firstToHelp(listed: readonly Person[], places: number): readonly Person[] {
-  const first = [...new Set([...listed.filter(isStuck).slice(0, places / 2), ...listed])].slice(0, places);
+  const holdsUp = ({ trouble }: Stuck): boolean =>
+    trouble.kind === 'away' ? trouble.seat === 'awaited' : trouble.kind !== 'covered';
+  const stuck = listed.filter(isStuck).sort((a, b) => Number(holdsUp(b)) - Number(holdsUp(a)));
+  const first = [...new Set([...stuck.slice(0, places / 2), ...listed])].slice(0, places);
   return listed.filter((one) => first.includes(one));
 }

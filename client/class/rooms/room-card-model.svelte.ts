@@ -17,7 +17,6 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { lessonPlayed } from '../../game/model/room-view.ts';
 import { commanderOf, peopleIn } from '../../replay/library/players-of.ts';
 import { reviewOf, type Review } from './review.ts';
-import { playerAt } from './seat-options.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type Slip, type SummaryFold } from './room-summary.ts';
@@ -31,7 +30,7 @@ const TURNS = 4;
 const EARLY_GOALS: ReadonlySet<Goal['kind']> = new Set(['consensus', 'chosen', 'undecided', 'delay']);
 
 export interface Away {
-  readonly seat: Seat;
+  readonly student: string;
   readonly seconds: number;
 }
 
@@ -53,6 +52,7 @@ export class RoomCardModel {
   review = $state.raw<Review | null>(null);
   /** Null while the lesson's goal is open, and if the room has none. */
   isGoalMet = $state<boolean | null>(null);
+  /** The room's students who are disconnected, in any role. */
   away = $state.raw<readonly Away[]>([]);
   /** The drawn part of the log; null if there is nothing to draw. It is replaced after the log grows. */
   drawn = $state.raw<Drawn | null>(null);
@@ -69,7 +69,7 @@ export class RoomCardModel {
   #judged: object | null = null;
   /** This time and those below come from performance.now(). */
   #drawAgain = 0;
-  #gone: readonly (readonly [seat: Seat, since: number])[] = [];
+  #gone: readonly (readonly [student: string, since: number])[] = [];
 
   constructor(protocols: PlayedProtocols, code: string, model: RoomModel) {
     this.#protocols = protocols;
@@ -102,8 +102,6 @@ export class RoomCardModel {
 
   look(desk: DeskView): void {
     const at = performance.now();
-    // For a student whom this page did not see leave.
-    const awayFor = (seat: Seat) => playerAt(desk, this.code, seat)?.awayFor ?? 0;
     this.number = desk.rooms.indexOf(this.code) + 1;
     const { view } = this.model;
     if (view === null) return;
@@ -120,10 +118,17 @@ export class RoomCardModel {
     this.#judge(view, watched, live);
     const summary = kept(this.summary, this.review === null ? live : { ...live, slips: slipsIn(this.review) });
     this.summary = summary;
-    this.#gone = summary.away.map(
-      (seat) => this.#gone.find(([one]) => one === seat) ?? [seat, at - awayFor(seat) * 1000],
+    const gone = desk.students.filter(({ place, is }) => {
+      if (place?.room !== this.code) return false;
+      // A player needs the room itself, and not only the class.
+      const own = place.role === 'player' ? view.seats.find(({ seat }) => seat === place.seat) : undefined;
+      return own?.member ? !own.here : is !== 'here';
+    });
+    // `awayFor` is for a student whom this page did not see leave.
+    this.#gone = gone.map(
+      ({ student, awayFor }) => this.#gone.find(([one]) => one === student) ?? [student, at - awayFor * 1000],
     );
-    const away = this.#gone.map(([seat, since]) => ({ seat, seconds: Math.floor((at - since) / 1000) }));
+    const away = this.#gone.map(([student, since]) => ({ student, seconds: Math.floor((at - since) / 1000) }));
     this.away = kept(this.away, away);
   }
 

@@ -34,6 +34,8 @@ export interface RoomSummary extends Reading, Named {
   readonly idle: readonly Task[];
   /** Seats whose player does not have the room open, and that no bot has taken over. */
   readonly away: readonly Seat[];
+  /** Seats in which a bot stands in for a person, each since this game time. */
+  readonly covered: readonly { readonly seat: Seat; readonly since: number }[];
 }
 
 /** Mutated in place by its single owner. */
@@ -46,6 +48,8 @@ export interface SummaryFold {
   slips: readonly Slip[];
   /** The seats that a bot plays now. */
   readonly bots: Set<Seat>;
+  /** Game time at which each seat last changed hands. */
+  readonly takenAt: Map<Seat, number>;
   /** Game time at which the players sat down, which is after the prologue. Null until then. */
   seatedAt: number | null;
   readonly settings: Partial<RoomSettings>;
@@ -54,7 +58,17 @@ export interface SummaryFold {
 }
 
 export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
-  return { read: 0, lastAct: 0, acts: new Map(), slips: [], bots: new Set(), seatedAt: null, settings, reader: null };
+  return {
+    read: 0,
+    lastAct: 0,
+    acts: new Map(),
+    slips: [],
+    bots: new Set(),
+    takenAt: new Map(),
+    seatedAt: null,
+    settings,
+    reader: null,
+  };
 }
 
 /** Adds the watched game's new events to the trace. */
@@ -66,6 +80,7 @@ export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): voi
     if (event.type === 'seated') {
       begin(trace, event.at);
       trace.bots[event.bot ? 'add' : 'delete'](event.seat);
+      trace.takenAt.set(event.seat, event.at);
     }
     const by = moverOf(event);
     if (by === null) continue;
@@ -100,8 +115,11 @@ export function summaryOf(
 ): RoomSummary {
   const phase = phaseOf(view);
   const away = view.seats.flatMap(({ seat, member, bot, here }) => (member !== null && !bot && !here ? [seat] : []));
+  const covered = view.seats.flatMap(({ seat, member, bot }) =>
+    member !== null && bot ? [{ seat, since: trace.takenAt.get(seat) ?? now }] : [],
+  );
   const session = view.game?.session ?? null;
-  const room = { ...protocolField(view.game?.header ?? view), phase, session, away };
+  const room = { ...protocolField(view.game?.header ?? view), phase, session, away, covered };
   if (watched === null || trace.reader === null) return { ...NOTHING, ...room };
   const walkers = [...watched.walkers.values()];
   const still = walkers.filter(({ messenger }) => messenger.due === null);
@@ -117,17 +135,19 @@ export function summaryOf(
   return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle: idleOf(tasks, away, moment) };
 }
 
-const NOTHING = { outcome: null, resting: [], slips: [], tasks: [], idle: [] } as const;
+const NOTHING = { outcome: null, slips: [], tasks: [], idle: [] } as const;
 
 function phaseOf({ phase, game }: RoomView): RoomPhase {
   return phase === 'playing' && game?.running === false ? 'paused' : phase;
 }
 
-/** The tasks of human players only, as their own pages show them. */
-function tasksIn(view: RoomView, { reader, acts, seatedAt }: SummaryFold, now: number): readonly Task[] {
-  return view.seats.flatMap(({ seat, member, bot }) =>
-    member === null || bot ? [] : (reader?.taskOf(seat, Math.max(acts.get(seat) ?? 0, seatedAt ?? 0), now) ?? []),
-  );
+/** The tasks of human players only, as their own pages show them. Time counts only since a player sat down or last moved. */
+function tasksIn(view: RoomView, { reader, acts, takenAt, seatedAt }: SummaryFold, now: number): readonly Task[] {
+  return view.seats.flatMap(({ seat, member, bot }) => {
+    const from = Math.max(acts.get(seat) ?? 0, takenAt.get(seat) ?? seatedAt ?? 0);
+    const task = member === null || bot ? null : reader?.taskOf(seat, from, now);
+    return task ? [{ ...task, since: Math.max(task.since, from) }] : [];
+  });
 }
 
 /**

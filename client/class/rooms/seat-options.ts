@@ -2,7 +2,6 @@
 import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
-import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../ui/words/protocol-words.ts';
@@ -10,10 +9,6 @@ import type { Cast } from '../../ui/words/protocol-words.ts';
 interface OptionGroup {
   readonly label: string;
   readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
-}
-
-export function playerAt({ students }: DeskView, room: string, seat: Seat): StudentOfClass | undefined {
-  return students.find(({ place }) => place?.room === room && place.seat === seat && place.role === 'player');
 }
 
 export function waitingIn({ students }: DeskView): readonly StudentOfClass[] {

@@ -10,6 +10,7 @@ import type {
   Correction,
   DepartureEvent,
   EvidenceEvent,
+  Excused,
   TermRecord,
 } from './events.ts';
 import type { Attempting, Beginning, DraftCommand, WrittenTask } from './homework.ts';

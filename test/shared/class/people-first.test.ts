@@ -8,6 +8,7 @@ import { Dice } from '../../../shared/engine/game/dice.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { seedsFrom } from '../../support/seeds.ts';
 
 const CONTEXT = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const [NIGHTS, GUIDED] = [{ kind: 'missions' }, { kind: 'play', lesson: null }];
@@ -96,7 +97,7 @@ test('a pair that the instructor has made plays the next game together, and a wa
 
 test.each(['paxos', 'two-phase-commit'])('%s: people come before bots, whoever arrives or leaves at any step', (id) => {
   const { outline, lessons } = PROTOCOLS.find((one) => one.outline.id === id);
-  for (let seed = 0; seed < 150; seed += 1) {
+  for (const seed of seedsFrom(0, 400)) {
     const dice = new Dice(`${id} ${seed}`);
     const steps = Array.from({ length: 5 }, () =>
       dice.pick([

@@ -15,8 +15,7 @@
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { Activity } from '../../../../shared/class/model/evidence.ts';
-  import type { Refused } from '../../../../shared/wire/refusal.ts';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
@@ -80,7 +79,7 @@
 
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
-  let excuseRefusal = $state.raw<Refused | null>(null);
+  let excuseRefusal = $state.raw<Refusal | null>(null);
 
   async function excuse(activity: Activity, on: boolean): Promise<void> {
     if (column.kind !== 'meeting') return;

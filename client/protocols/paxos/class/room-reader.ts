@@ -9,7 +9,7 @@ import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { lessonAt } from '../../../game/model/room-view.ts';
 import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { rests, taskOf } from './seat-task.ts';
+import { taskOf } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
 import {
   STILL_MS,
@@ -88,7 +88,6 @@ function read(referee: Referee, trace: Trace, moment: Moment): Reading {
     votes: mostVotes(referee),
     knowing: seats.filter((seat) => knowledgeOf(referee, seat).known.size > 0),
     outbidding: isOpen ? outbiddingIn(view, trace) : null,
-    resting: seats.filter((seat) => rests(trace.seats, seat)),
   };
 }
 

@@ -23,10 +23,12 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
   if (seats.directed) return letterFor(seats, view) ?? cuedTask(view, Math.max(lastAct, seats.due.get(seat) ?? 0));
   const cue = seats.scripts.due(seat);
   if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view);
-  // An army that has its order is done, unless the lesson wants more of it.
-  if (cue === null && view.order !== undefined) return null;
+  // An officer who has given the order is done, unless the lesson wants more. An order from the general doesn't do the officer's part.
+  const hasOrder = cue === null && view.order !== undefined;
+  if (hasOrder && seats.ordered.has(seat)) return null;
+  if (hasOrder && view.sent.length === 0) return { seat, todo: 'first', since: lastAct, begins: true };
   const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience: patienceOf(view) }, now);
-  if (act === null) return null;
+  if (act === null || (hasOrder && act.type === 'prepare')) return null;
   const ready = cue?.since ?? readySince(view, act);
   return {
     ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready) },
@@ -35,7 +37,7 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
 }
 
 /** True if the lesson wants nothing of the seat: it is raided, it has no turn in the scene, or its part is over. */
-export function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
+function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
   if (scene === null) return scripts.rests(seat);
   const view = views.get(seat);
   // A seat without a turn may still be asked a question, or for the army's order.

@@ -1,4 +1,5 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
+import { moverOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../../shared/protocols/paxos/play/redact.ts';
@@ -24,6 +25,8 @@ export interface SeatViews {
   directed: boolean;
   /** The game time when each seat was last cued. */
   readonly due: Map<Seat, number>;
+  /** The seats that gave their army's order themselves. */
+  readonly ordered: Set<Seat>;
   readonly notebooks: Map<Seat, Notebook>;
   readonly settings: RuleSettings;
 }
@@ -37,6 +40,7 @@ export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): Se
     scene: scene ?? null,
     directed: scene !== undefined,
     due: new Map(),
+    ordered: new Set(),
     notebooks: new Map(),
     settings,
   };
@@ -51,6 +55,7 @@ export function followSeats(seats: SeatViews, event: GameEvent, find: (id: strin
     if (seen !== null) viewEvent(view, seen);
   }
   if (event.type === 'answered' || event.type === 'wrote') notebooks.set(event.by, event.notebook);
+  if (event.type === 'ordered' && moverOf(event) !== null) seats.ordered.add(event.by);
   if (scene === null) scripts.follow(event, find);
   else if (event.type === 'stepped') seats.directed = stepAt(scene, event.step)?.do !== 'play';
   else if (event.type === 'cued') due.set(event.seat, event.at);

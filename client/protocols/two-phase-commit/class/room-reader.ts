@@ -68,7 +68,6 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const votes = letters.size === 0 ? null : voters.length;
       return {
         outcome: { kind: KINDS[result] },
-        resting: [...down],
         result,
         inDoubt: inDoubt(referee),
         down: [...down],

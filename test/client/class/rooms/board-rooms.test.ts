@@ -106,9 +106,9 @@ describe('the cards', () => {
     expect(within(card(1)).getByText('No one knows yet')).toBeTruthy();
   });
 
-  test('flag a room whose student has been away for two minutes, as long as the class has missed them', async () => {
+  test('flag a room whose student has been away for 15 seconds, as long as the class has missed them', async () => {
     const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
-    await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 118 })] });
+    await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 13 })] });
     expect(within(card(1)).getByText('general 2: NA2, away')).toBeTruthy();
     expect(screen.queryByText('needs attention')).toBeNull();
     await vi.advanceTimersByTimeAsync(2000);

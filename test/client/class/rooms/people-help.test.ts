@@ -71,7 +71,7 @@ test('whoever leaves a letter lying is reminded once, and the button says so', a
 test('a bot takes the seat of whoever is away', async () => {
   const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
-  expect(screen.getByText('Is away, and other players are waiting.')).toBeTruthy();
+  expect(screen.getByText('Is offline, and other players are waiting.')).toBeTruthy();
   await fireEvent.click(button('Add a bot: general 2, room 1'));
   const { request, answer } = one.line.take('arrange');
   expect(request.command).toEqual({ type: 'bot', seat: 'A2', on: true });
@@ -79,6 +79,31 @@ test('a bot takes the seat of whoever is away', async () => {
   await one.line.flush();
   await settled();
   expect(screen.getByText('General 2: a bot is playing for Ada')).toBeTruthy();
+});
+
+test.each([
+  ['during a night', {}, 'Is offline, so a bot has taken over.'],
+  ['in a pause', { running: false }, 'Is offline, so a bot has taken over.'],
+  ['between nights', { phase: 'over' }, 'Is offline.'],
+])('%s, covered players are listed as offline or idle, and partners only as offline', async (_, shape, offline) => {
+  const people = { P1: { bot: true, here: false }, A2: { bot: true } };
+  const rest = { mission: { number: 2, finished: false, nextIn: null } };
+  const place = { room: 'ROOM01', seat: 'A2', role: 'partner' } as const;
+  await board(
+    [await deskRoom('ROOM01', { ...shape, people, rest })],
+    [
+      student('Ada', 'ROOM01', 'P1', { is: 'away', awayFor: 6 }),
+      student('Bo', 'ROOM01', 'A2'),
+      student('Cy', 'ROOM01', 'A2', { place }),
+      student('Di', 'ROOM01', 'A2', { place, is: 'away', awayFor: 20 }),
+    ],
+  );
+  const list = within(screen.getByRole('region', { name: 'Help these 3 first' }));
+  const rowOf = (name: string) => list.getByText(name).closest('li')?.textContent;
+  expect(rowOf('Ada')).toContain(offline);
+  expect(rowOf('Bo')).toContain('Is idle, so a bot has taken over.');
+  expect(rowOf('Di')).toContain('Is offline.');
+  expect(list.queryByRole('button', { name: /^Add a bot/ })).toBeNull();
 });
 
 test('four are named, and the rest on request', async () => {

@@ -55,7 +55,7 @@ function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seat
   const summary = summaryOf(view, watched, trace, now);
   return {
     ...{ number: 4, code: 'ROOM01', summary, now, model: { view } },
-    away: summary.away.map((seat) => ({ seat, seconds: away })),
+    away: view.seats.filter(({ here }) => !here).map(({ seat }) => ({ student: seat, seconds: away })),
   };
 }
 
@@ -97,12 +97,28 @@ describe('a student needs help', () => {
     expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + STILL_MS - 1 }))).toEqual([]);
   });
 
-  test('when away while others wait for the seat, after a minute; else after two', () => {
+  test('who has been offline for longer than a reload takes, whether or not others wait for the seat', () => {
     const gone = { stage: RESTING, seats: { P1: { here: false }, A3: { here: false } } };
-    expect(troubles(people(PROMISED, { ...gone, away: 59 }))).toEqual([]);
-    expect(troubles(people(PROMISED, { ...gone, away: 60 }))).toEqual([['P1', 'away', 60_000]]);
-    const [first, second] = needingHelp(people(PROMISED, { ...gone, away: 120 }));
-    expect([first?.trouble, second?.trouble]).toMatchObject([{ missed: true }, { missed: false }]);
+    expect(troubles(people(PROMISED, { ...gone, away: 14 }))).toEqual([]);
+    expect(needingHelp(people(PROMISED, { ...gone, away: 15 })).map(({ trouble }) => trouble)).toMatchObject([
+      { kind: 'away', seat: 'awaited', ms: 15_000 },
+      { kind: 'away', seat: 'empty' },
+    ]);
+  });
+
+  test('who is an idle officer, although the general has given the order', () => {
+    const ordered = (by: Seat): GameEvent => ({ ...numbered(5000), type: 'ordered', army: 1, by, value: '06:00' });
+    const idle = (events: readonly GameEvent[]) => troubles(people(events, { stage: RESTING })).map(([, todo]) => todo);
+    expect(idle([ordered('A1')])).toEqual(['first']);
+    expect(idle([...PROMISED, ordered('A1')])).toEqual(['accept']);
+    expect(idle([ordered('P1')])).toEqual([]);
+  });
+
+  test('who has taken over from a bot, only a minute after that', () => {
+    const seated: GameEvent = { ...numbered(LATE), type: 'seated', seat: 'A1', player: 'm9', bot: false };
+    const events = [sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a'), seated];
+    const after = (ms: number) => troubles(people(events, { stage: RESTING, now: LATE + ms }));
+    expect([after(STILL_MS - 1), after(STILL_MS)]).toEqual([[], [['A1', 'letter', STILL_MS]]]);
   });
 
   test('and no bot, who is away and asks to come back', () => {

@@ -156,7 +156,7 @@ describe('players', () => {
     expect(idle(STILL_MS, [silent(1000, 1), arrives(1500, 1)])).toEqual([]);
   });
 
-  test('an officer who has something to do and does nothing for a minute is idle, until the army has its order', () => {
+  test('an officer who has something to do and does nothing for a minute is idle, until they give the order', () => {
     const officers = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo, since }) => [seat, todo, since]);
     // Who has sent a number leaves the others time to answer. Who has sent none is asked to begin.
@@ -167,7 +167,7 @@ describe('players', () => {
     expect(officers(all)).toEqual([]);
     // The minute in which it was told to wait does not count.
     expect(officers(all, 5 * STILL_MS)).toEqual([['P1', 'again', 64_000]]);
-    const order: GameEvent = { ...numbered(0), type: 'ordered', army: 1, by: 'A1', value: null };
+    const order: GameEvent = { ...numbered(0), type: 'ordered', army: 1, by: 'P1', value: null };
     expect(officers([order]).map(([seat]) => seat)).toEqual(['P2', 'P3']);
   });
 

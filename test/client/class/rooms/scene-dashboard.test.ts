@@ -58,7 +58,6 @@ describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full 
     for (const { asked, summary } of moments) {
       expect(asked).not.toEqual([]);
       expect(summary.idle.map(({ seat }) => seat).sort()).toEqual([...asked].sort());
-      expect(summary.resting.filter((seat) => asked.includes(seat))).toEqual([]);
       expect(summary).toMatchObject({ outbidding: null, held: 0 });
     }
     expect(moments.at(-1)?.summary.slips).toMatchObject(id === 'saboteur' ? [{ rule: 'O3', seat: 'P3' }] : []);
@@ -67,7 +66,7 @@ describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full 
 
 test('a raided officer and an officer without a turn rest, and the prologue’s time counts against nobody', () => {
   const [first] = dawdling('vanished');
-  expect(first?.summary).toMatchObject({ resting: ['P1', 'P3'], idle: [{ seat: 'P2', todo: 'first' }] });
+  expect(first?.summary).toMatchObject({ tasks: [{ seat: 'P2' }], idle: [{ seat: 'P2', todo: 'first' }] });
   expect(first?.sooner).toMatchObject({ idle: [], outcome: { kind: 'undecided' } });
 });
 

@@ -59,6 +59,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },
       'uploads update': { column: 'upload_1', marks: [{ record, mark: 60 }] },
+      'records excuse': { record, meeting: 1, activity: 'ticket', on: true },
       'records adjust': { record, columns: [column], adjustment: { understanding: 70 } },
       'records edit': { record, cells: [{ column, seen: {}, changes: { excused: true } }] },
     },

@@ -28,8 +28,8 @@ const LINES = syntheticTerm('full', {
   .flat()
   .map((event) => JSON.stringify(event, (key, value: unknown) => (/^(uniform|ticket)$/.test(key) ? undefined : value)));
 
-async function filled(store: Store): Promise<Store> {
-  await store.commit([{ stream: classStream(code), after: 0, lines: LINES, commands: [] }]);
+async function filled(store: Store, lines = LINES): Promise<Store> {
+  await store.commit([{ stream: classStream(code), after: 0, lines, commands: [] }]);
   for (let i = 1; i <= 6; i += 1) {
     for (const kind of 'sp') await store.setName(classStream(code), `${kind}${i}`, `Student ${i}`);
   }
@@ -94,6 +94,34 @@ test('a class that an earlier release filled carries on with the same past, also
   expect((await store.names(shelfStream(code, 'meeting 2'))).size).toBeGreaterThan(1);
   await store.remove(shelfStream(code, 'meeting 1'));
   expect(await visit({ store, limits }, past)).toEqual(replayed);
+});
+
+test('a miss that an earlier release stored has no cause, and can be excused after its meeting was shelved', async () => {
+  const scope = { meeting: 1 };
+  const end = LINES.findIndex((line) => line.includes('"meeting-ended"'));
+  const ended = JSON.parse(LINES[end]);
+  ended.marks.s1.participation = 75;
+  const missed = { type: 'participated', scope, who: ['s1'], activity: 'vote 99', done: false };
+  const lines = LINES.toSpliced(end, 1, JSON.stringify(missed), JSON.stringify(ended));
+  const store = { ...(await filled(memoryStore(Date.now), lines)), close: () => Promise.resolve() };
+  const seen = async (instructor: LiveInstructor) => {
+    const { gradebook } = await instructor.request('gradebook', {});
+    const { activities } = await instructor.request('evidence', { scope, who: 's1' });
+    return [gradebook.rows[0].marks[0].participation, activities.at(-1)];
+  };
+  const excuse = (on: boolean) => async (instructor: LiveInstructor) => {
+    const command = { type: 'excuse', record: 'rs1', meeting: 1, activity: 'vote 99', on } as const;
+    expect(await instructor.request('records', { command })).toMatchObject({ ok: true });
+    return seen(instructor);
+  };
+  const vote = { kind: 'vote', id: 'vote 99', done: false, question: null };
+
+  expect(await visit({ store }, seen)).toEqual([75, vote]);
+  expect((await store.names(shelfStream(code, 'meeting 1'))).size).toBeGreaterThan(1);
+  expect(await visit({ store }, excuse(true))).toEqual([100, { ...vote, excused: true }]);
+  await store.remove(shelfStream(code, 'meeting 1'));
+  expect(await visit({ store }, seen)).toEqual([100, { ...vote, excused: true }]);
+  expect(await visit({ store }, excuse(false))).toEqual([75, vote]);
 });
 
 test('the dashboard warns before the limits on students, assignments and the disk', async () => {

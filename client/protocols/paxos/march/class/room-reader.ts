@@ -1,9 +1,10 @@
 /** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
+import { moverOf } from '../../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { WatchedGame } from '../../../../../shared/engine/diagram/watched-game.ts';
 import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
 import { redact } from '../../../../../shared/engine/game/redact.ts';
-import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { isMoot, nextMove } from '../../../../../shared/protocols/paxos/march/bots.ts';
+import { isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
+import { isMoot, nextMove, USUAL } from '../../../../../shared/protocols/paxos/march/bots.ts';
 import type { MarchEvent, SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
 import {
   atFort,
@@ -19,7 +20,7 @@ import {
   type FortStatus,
   type MarchReferee,
 } from '../../../../../shared/protocols/paxos/march/referee.ts';
-import { newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
+import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { GameReader, Reading as AnyReading, Task } from '../../../../class/model/protocol-parts.ts';
 import { attackersIn } from '../tiles.ts';
 
@@ -40,11 +41,16 @@ export function newReader(game: WatchedGame): GameReader {
   // A watcher isn't told the wishes, and no task depends on them.
   const views = seatsOf(armies).map((seat) => newView({ ...header, wishes: fortsOf(march).map(() => '') }, seat));
   const orderedAt = fortsOf(march).map(() => 0);
+  /** Whether each seat has moved since the players sat down, which is after the vanguard's moves. */
+  const hasMoved = new Map<Seat, boolean>();
   const find = (id: string) => letterOf(referee.messages, id);
   return {
     follow({ event }) {
       const own = event as MarchEvent;
       if (own.type === 'ordered') orderedAt[own.fort - 1] = own.at;
+      if (event.type === 'seated' && !hasMoved.has(event.seat)) hasMoved.set(event.seat, false);
+      const mover = moverOf(event);
+      if (mover !== null && hasMoved.has(mover)) hasMoved.set(mover, true);
       for (const view of views) {
         const seen = redact(event, { role: 'player', seat: view.seat }, find) ?? reveal(own, view.seat);
         if (seen !== null) viewEvent(view, seen as SeenEvent);
@@ -52,7 +58,10 @@ export function newReader(game: WatchedGame): GameReader {
     },
     taskOf(seat, lastAct, now) {
       const view = views.find((one) => one.seat === seat);
-      return view === undefined ? null : taskOf(view, lastAct, now);
+      if (view === undefined || view.down || isTooLate(view, now)) return null;
+      // Every officer has a first move, whatever raids have struck or friends have taken over since.
+      const isYetToBegin = !isAcceptor(seat) && hasMoved.get(seat) === false;
+      return isYetToBegin ? { seat, todo: 'first', since: lastAct, begins: false } : taskOf(view, lastAct, now);
     },
     read({ on, now }): Reading {
       const statuses = statusesIn(referee, !on);
@@ -60,7 +69,7 @@ export function newReader(game: WatchedGame): GameReader {
       const since = Math.max(0, ...orderedAt.slice(0, run));
       const waiting = on && now - since >= STALLED_MS * LEEWAY[march.clock] ? 'stuck' : 'undecided';
       const kind = statuses.includes('split') ? 'broken' : run === march.forts ? 'chosen' : waiting;
-      return { outcome: { kind }, resting: [], armies, march, statuses, attackers: attackersIn(referee), since };
+      return { outcome: { kind }, armies, march, statuses, attackers: attackersIn(referee), since };
     },
   };
 }
@@ -72,13 +81,15 @@ function taskOf(view: MarchView, lastAct: number, now: number): Task | null {
     since: Math.max(lastAct, from),
     begins: false,
   });
+  // Stalling is one of the turncoat's moves, and nobody has to take over a friend's fort or race for the citadel.
+  const move = view.isTurncoat ? null : nextMove(view, now, { ...USUAL, takeOver: Infinity, people: [view.seat] });
+  if (move === null) return null;
   if (isAcceptor(view.seat)) {
     const oldest = view.pending.find((letter) => !isMoot(view, letter));
     return oldest === undefined ? null : task('letter', oldest.at);
   }
-  const move = nextMove(view, now);
-  if (move?.type === 'long-prepare') return task(view.lastSentAt > 0 ? 'again' : 'first', view.raidedAt ?? 0);
-  if (move?.type !== 'prepare' && move?.type !== 'accept' && move?.type !== 'attack') return null;
+  if (move.type === 'long-prepare') return task(view.lastSentAt > 0 ? 'again' : 'first', view.raidedAt ?? 0);
+  if (move.type !== 'prepare' && move.type !== 'accept' && move.type !== 'attack') return null;
   const page = atFort(view.pages, move.fort);
   const lastLetter = [...page.view.received.values()].at(-1);
   const asking = page.ballot === null ? 'first' : 'again';

@@ -1,0 +1,118 @@
+/** Why a student missed an activity, and the instructor's excuse for it. */
+import { expect, onTestFinished, test } from 'vitest';
+import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
+import { cellOf } from '../../../../shared/class/marks/gradebook.ts';
+
+const VOTE = { kind: 'vote', question: { text: 'Which?', options: ['This', 'That'], answer: 0 } };
+const GUIDED = { kind: 'play', lesson: null };
+
+/** A class whose students never do anything. */
+async function idleClass(size, kinds, protocol = 'paxos') {
+  const live = await openSimulatedClass(Array(size).fill('idle'), 'misses', 20);
+  onTestFinished(() => live.stop());
+  const steps = [{ kind: 'arrive' }, ...kinds, { kind: 'end' }].map((step) => ({ minutes: null, ...step }));
+  await live.teach({ type: 'set-steps', steps, protocol });
+  await live.pass(2);
+  const { students } = await live.view();
+  const phoneOf = (who) => live.students.find(({ name }) => name === students.find((one) => one.student === who).name);
+  const activities = async (who) => (await live.ask('evidence', { scope: { meeting: 1 }, who })).activities;
+  return {
+    ...live,
+    activities,
+    cause: async (who) => (await activities(who))[0].why?.cause,
+    excuse: (activity, on) =>
+      live.ask('records', { command: { type: 'excuse', record: 'rs1', meeting: 1, activity, on } }),
+    drop(who) {
+      live.gone.add(phoneOf(who));
+      phoneOf(who).socket.disconnect();
+    },
+    reconnect(who) {
+      live.gone.delete(phoneOf(who));
+      phoneOf(who).socket.connect();
+    },
+    async next(seconds = 2) {
+      const { at } = (await live.view()).agenda;
+      await live.teach({ type: 'go', from: at, to: at + 1 });
+      await live.pass(seconds);
+    },
+    async cell(kind = 'participation') {
+      const { gradebook } = await live.ask('gradebook', {});
+      return cellOf(
+        gradebook,
+        gradebook.rows.find(({ record }) => record === 'rs1'),
+        0,
+        kind,
+      );
+    },
+  };
+}
+
+test.each([
+  ['paxos', { kind: 'missions' }],
+  ['paxos', GUIDED],
+  ['two-phase-commit', { kind: 'missions' }],
+  ['paxos', { kind: 'warm-up' }],
+  ['paxos', VOTE],
+  ['raft', { kind: 'ticket' }],
+])('%s, %j: an outage is a disconnection even if the student is back, and a reload is not', async (protocol, step) => {
+  const live = await idleClass(3, [step], protocol);
+  await live.next();
+  for (const who of ['s1', 's2', 's3']) live.drop(who);
+  await live.pass(3);
+  live.reconnect('s3');
+  await live.pass(45);
+  live.reconnect('s2');
+  await live.pass(10);
+  await live.next();
+  expect(await Promise.all(['s1', 's2', 's3'].map(live.cause))).toEqual(['offline', 'offline', 'idle']);
+  expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
+});
+
+test('a partner is not called idle, and a seat taken just before the end counts against nobody', async () => {
+  const live = await idleClass(3, [GUIDED]);
+  await live.teach({ type: 'seat', all: false });
+  const [room] = (await live.view()).rooms;
+  const move = (student, seat, role) => live.teach({ type: 'move', student, place: { room, seat, role } });
+  await move('s2', 'P1', 'partner');
+  await move('s3', null, 'watcher');
+  await live.next(10);
+  await move('s3', 'P3', 'player');
+  await live.pass(2);
+  await live.next();
+  expect([await live.cause('s1'), await live.cause('s2')]).toEqual(['idle', 'partner']);
+  expect(Object.keys((await live.ask('marks', { scope: { meeting: 1 } })).marks)).toEqual(['s1', 's2']);
+});
+
+test('a cause survives a restart and a second pass through its step, but none is guessed across a restart', async () => {
+  const live = await idleClass(1, [{ kind: 'warm-up' }, VOTE]);
+  await live.next(50);
+  await live.next();
+  live.drop('s1');
+  await live.teach({ type: 'go', from: 2, to: 1 });
+  await live.pass(5);
+  await live.next(50);
+  await live.restart();
+  await live.next();
+  expect((await live.activities('s1')).map(({ why }) => why)).toEqual([
+    { cause: 'idle', seconds: 50, offline: 0 },
+    undefined,
+  ]);
+});
+
+test('excusing everything leaves participation blank and understanding alone, also after the meeting', async () => {
+  const live = await idleClass(1, [{ kind: 'warm-up' }, { kind: 'ticket' }]);
+  await live.next(50);
+  await live.next(50);
+  await live.excuse('warm-up', true);
+  expect(await live.activities('s1')).toMatchObject([{ done: false, excused: true }]);
+  await live.next();
+  expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
+  await live.teach({ type: 'next-meeting', from: 1 });
+  await Promise.all([live.excuse('ticket', true), live.excuse('ticket', true)]);
+  expect([await live.cell(), await live.cell('understanding')]).toMatchObject([{ grade: null }, { grade: 0 }]);
+  await live.excuse('warm-up', false);
+  expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
+  await expect(live.excuse('vote 7', true)).rejects.toThrow('changed-meanwhile');
+  const { changes } = await live.ask('markHistory', { record: 'rs1', column: 'meeting_1' });
+  expect(changes.map(({ action }) => action)).toEqual(['excuse', 'excuse', 'unexcuse']);
+});
