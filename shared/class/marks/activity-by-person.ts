@@ -60,8 +60,9 @@ export function activityIn(
   };
 }
 
-/** Those who sat down in a running game too near its end for it to count against them. */
-export function lastMinutePlayers({ events }: SessionRecord): readonly Member[] {
+/** Those who sat down in a running night too near its end for it to count against them. */
+export function lastMinutePlayers({ header, events }: SessionRecord): readonly Member[] {
+  if (!('mission' in header)) return [];
   const seatings = events.filter(isSeating);
   const deadline = (events.at(-1)?.at ?? 0) - SHORTEST_ACTIVITY_MS;
   const inTime = seatings.filter((one) => one.at <= deadline || one === seatings.find(({ seat }) => seat === one.seat));

@@ -68,19 +68,27 @@ test.each([
   expect(await live.cell()).toMatchObject({ state: 'marked', grade: 0 });
 });
 
-test('a partner is not called idle, and a seat taken just before the end counts against nobody', async () => {
-  const live = await idleClass(3, [GUIDED]);
+test('a partner is not called idle', async () => {
+  const live = await idleClass(2, [GUIDED]);
   await live.teach({ type: 'seat', all: false });
   const [room] = (await live.view()).rooms;
-  const move = (student, seat, role) => live.teach({ type: 'move', student, place: { room, seat, role } });
-  await move('s2', 'P1', 'partner');
-  await move('s3', null, 'watcher');
+  await live.teach({ type: 'move', student: 's2', place: { room, seat: 'P1', role: 'partner' } });
   await live.next(10);
-  await move('s3', 'P3', 'player');
-  await live.pass(2);
-  await live.next();
+  await live.next(35);
   expect([await live.cause('s1'), await live.cause('s2')]).toEqual(['idle', 'partner']);
+});
+
+test('a latecomer answers only for their own time, and not for a night that was nearly over', async () => {
+  const live = await idleClass(1, [{ kind: 'missions' }]);
+  const { code } = await live.view();
+  await live.next(10);
+  for (const name of ['a', 'b']) {
+    await live.ask('attend', { code, name, token: name.repeat(32) });
+    await live.pass(25);
+  }
+  await live.next();
   expect(Object.keys((await live.ask('marks', { scope: { meeting: 1 } })).marks)).toEqual(['s1', 's2']);
+  expect((await live.activities('s2'))[0].why.seconds).toBeLessThan(55);
 });
 
 test('a cause survives a restart and a second pass through its step, but none is guessed across a restart', async () => {
