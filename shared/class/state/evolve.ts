@@ -274,7 +274,8 @@ function withExcuse(state: ClassState, { meeting, who, activity, on, mark }: Exc
   const ended = term.ended.map((one, i) => {
     const before = one.marks[who];
     if (i + 1 !== meeting || before === undefined) return one;
-    const { allExcused: _replaced, ...rest } = before;
+    const rest = { ...before };
+    delete rest.allExcused;
     return { ...one, marks: { ...one.marks, [who]: { ...rest, ...mark } } };
   });
   return {

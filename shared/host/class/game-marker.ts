@@ -59,7 +59,8 @@ export class GameMarker {
     if (!(await verdicts.isOver(session))) return;
     if (!this.#endedAt.has(session)) this.#endedAt.set(session, this.#deps.wallTime());
     const read = readRecord(this.#deps.protocols.filter(isPlayed), await verdicts.record(session));
-    const room = await roomAsOfGame(this.#deps, game.room, session);
+    // The step that ends a game may give a partner a seat in another room.
+    const room = await roomAsOfGame(this.#deps, game.room, session, { withLeavers: true });
     if (!read.ok || room === null) return;
     const found =
       'meeting' in scope

@@ -8,7 +8,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 
 /**
  * The room's last state during this game. The next game resets the list of who played. Null if the room never had this
- * game.
+ * game. `withLeavers`: those who left after its end are still members.
  */
 export async function roomAsOfGame(
   {
@@ -18,6 +18,7 @@ export async function roomAsOfGame(
   }: { readonly protocols: Outlined; readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
   code: string,
   session: string,
+  { withLeavers = false } = {},
 ): Promise<RoomState | null> {
   let room = NO_ROOM;
   let isPast = false;
@@ -26,7 +27,8 @@ export async function roomAsOfGame(
     if (isPast) return;
     const event = JSON.parse(line) as RoomEvent;
     isPast = room.session === session && (event.type === 'begun' || event.type === 'cleared');
-    if (!isPast) room = evolveRoom(protocols, room, event);
+    const isSkipped = withLeavers && event.type === 'left' && room.session === session && room.phase === 'over';
+    if (!isPast && !isSkipped) room = evolveRoom(protocols, room, event);
   });
   return room.session === session ? room : null;
 }

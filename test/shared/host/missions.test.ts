@@ -191,7 +191,7 @@ describe('a class on missions', () => {
     const { world, classroom, arrive, missions, placeOf } = await classOf(size);
     await arrive();
     const late = `s${size + 1}`;
-    expect(placeOf(late)?.role).toBe('partner');
+    expect(placeOf(late)?.role).toBe(size < 6 ? 'player' : 'partner');
     await world.pass(400, () => missions()[0] === 2);
     expect(placeOf(late)?.role).toBe('player');
     expect(classroom().state.rooms).toHaveLength(1);

@@ -16,6 +16,7 @@ import type { Store } from '../../../shared/host/base/store.ts';
 import { classStream, shelfStream, snapshotStream } from '../../../shared/host/base/stream-names.ts';
 import { assignmentViews } from '../../../shared/host/class/assignment-views.ts';
 import { ClassLog } from '../../../shared/host/class/class-log.ts';
+import { ClassPresence } from '../../../shared/host/class/class-presence.ts';
 import type { ClassDeps } from '../../../shared/host/class/deps.ts';
 import { pack, unpack } from '../../../shared/host/class/packed-text.ts';
 import { NO_LOG, readClass } from '../../../shared/host/class/snapshots.ts';
@@ -42,7 +43,11 @@ async function opened(store: Store): Promise<ClassLog> {
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
   const stored = (await readClass(deps, 'C')) ?? NO_LOG;
-  return new ClassLog('C', deps, stored, { changed: () => undefined, outdated: () => undefined });
+  return new ClassLog('C', deps, stored, {
+    presence: () => new ClassPresence(deps.clock, () => null),
+    changed: () => undefined,
+    outdated: () => undefined,
+  });
 }
 
 function append(log: ClassLog, events: readonly ClassEvent[], id: string | null = null): Promise<unknown> {

@@ -78,6 +78,18 @@ test('a partner is not called idle', async () => {
   expect([await live.cause('s1'), await live.cause('s2')]).toEqual(['idle', 'partner']);
 });
 
+test('a partner who gets a seat in another room is still marked for the game that they shared', async () => {
+  const live = await idleClass(13, [GUIDED, { kind: 'missions' }]);
+  await live.teach({ type: 'settle', settings: { ...(await live.view()).settings, leftovers: 'pairs' } });
+  await live.next();
+  live.drop('s2');
+  await live.teach({ type: 'dismiss', student: 's2' });
+  await live.next();
+  const { rooms, students } = await live.view();
+  expect(students.at(-1).place).toMatchObject({ room: rooms[1], role: 'player' });
+  expect(await live.cause('s13')).toBe('partner');
+});
+
 test('a latecomer answers only for their own time, and not for a night that was nearly over', async () => {
   const live = await idleClass(1, [{ kind: 'missions' }]);
   const { code } = await live.view();
