@@ -48,7 +48,7 @@ export function install() {
   }
   const driver = packagesIn('node_modules/.package-lock.json')?.[`node_modules/${DRIVER}`];
   if (OLDER_DRIVER !== null && driver !== undefined && driver.version !== OLDER_DRIVER) {
-    console.error('Installing the SQLite driver for Node 20. If it has to be compiled, this takes a few minutes…');
+    console.error('Installing the SQLite driver for Node 20. If it has to be compiled, this takes a minute or two…');
     runNpm('install', '--no-save', `${DRIVER}@${OLDER_DRIVER}`);
   }
 }
@@ -64,6 +64,8 @@ function runNpm(...args) {
   const flags = ['--include=dev', '--global=false', '--no-audit', '--no-fund'];
   const done = spawnSync(command, [...first, ...args, ...flags], {
     cwd: root,
+    // SQLite compiles in less than half the time that it takes with the driver's own -O3 (ADR 25). The last level wins.
+    env: { ...process.env, CFLAGS: `-O1 ${process.env['CFLAGS'] ?? ''}` },
     stdio: ['ignore', 2, 2],
     shell: npm === undefined && process.platform === 'win32',
   });

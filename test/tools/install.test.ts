@@ -1,0 +1,47 @@
+/** What a script does first in a clone, on each version of Node. A stand-in for npm reports how it was called. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const ROOT = path.join(import.meta.dirname, '../..');
+
+/** The clone has exactly the locked packages. */
+function runOn(version: string, env: NodeJS.ProcessEnv = {}) {
+  const clone = temporaryFolder();
+  for (const file of ['tools/run.mjs', 'tools/install.mjs', 'server/system/node-version.mjs', 'package-lock.json'])
+    cpSync(path.join(ROOT, file), path.join(clone, file));
+  cpSync(path.join(ROOT, 'package-lock.json'), path.join(clone, 'node_modules/.package-lock.json'));
+  const standIns = {
+    'version.cjs': `Object.defineProperty(process.versions, 'node', { value: '${version}' });`,
+    'npm.cjs': 'console.log(`CFLAGS="${process.env.CFLAGS}" npm`, ...process.argv.slice(2));',
+    'tools/typescript-loader.mjs': '',
+    'script.mjs': 'console.log("started");',
+  };
+  for (const [file, text] of Object.entries(standIns)) writeFileSync(path.join(clone, file), text);
+  return spawnSync(process.execPath, ['--require=./version.cjs', 'tools/run.mjs', 'script.mjs'], {
+    cwd: clone,
+    env: { npm_execpath: path.join(clone, 'npm.cjs'), ...env },
+    encoding: 'utf8',
+  });
+}
+
+test.each(['22.14.0', '23.6.0', '24.0.0'])('Node %s starts with the locked driver', (version) => {
+  expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
+});
+
+test.each([
+  ...['20.18.3', '21.7.3'].map((version) => [version, 'Install a supported version']),
+  ...['22.13.1', '23.0.0', '23.5.0'].map((version) => [version, 'That version lacks Node-API 10']),
+])('Node %s is told: %s', (version, advice) => {
+  const stderr = expect.stringContaining(`found ${version}. ${advice}`);
+  expect(runOn(version)).toMatchObject({ status: 1, stdout: '', stderr });
+});
+
+test('on Node 20, a clone gets the same driver as the package, and compiles it with -O1 unless told otherwise', () => {
+  const { dependencies } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
+  const [older] = dependencies['better-sqlite3'].split(' || ');
+  expect(runOn('20.19.0').stderr).toContain(`CFLAGS="-O1 " npm install --no-save better-sqlite3@${older} `);
+  expect(runOn('20.19.0', { CFLAGS: '-O3' }).stderr).toContain('CFLAGS="-O1 -O3"');
+});
