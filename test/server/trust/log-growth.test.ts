@@ -62,6 +62,14 @@ function typesOf(schema: unknown): readonly string[] {
   return options.flatMap(({ entries: { type } }) => type.options ?? [type.literal ?? '']).sort();
 }
 
+/** These add nothing in the situations below, so their bound isn't shown. Every other command must add something. */
+const UNEXERCISED = [
+  // Each has an effect only once or a few times for a question, a puzzle, a game or a class.
+  ...['choose', 'reply', 'hunch', 'linger', 'release', 'pick', 'try', 'end-rehearsal'],
+  // They need an absent host, a sheet that was handed in, and the film of a game.
+  ...['take-over', 'drop-sheets', 'show-shot'],
+];
+
 async function expectBounded(all: Readonly<Record<string, Again>>, schema: unknown, allowed: number): Promise<void> {
   // A command may have several shapes.
   expect(Object.keys(all).sort()).toEqual([...new Set(typesOf(schema))]);
@@ -82,7 +90,8 @@ async function expectEachBounded(all: Readonly<Record<string, Again | null>>, al
       largest = Math.max(largest, written - soFar);
       idle = written === soFar ? idle + 1 : 0;
     }
-    expect(written - before, type).toBeLessThanOrEqual(FOLLOWS * (allowed + largest));
+    if (!UNEXERCISED.includes(type)) expect.soft(written, `${type} had no effect`).toBeGreaterThan(before);
+    expect.soft(written - before, type).toBeLessThanOrEqual(FOLLOWS * (allowed + largest));
   }
 }
 
@@ -152,6 +161,17 @@ test('every command for a room', async () => {
   const host = await new LivePlayer(server.origin, 'host').open();
   const guest = await new LivePlayer(server.origin, 'guest').join(host.code);
   const other = await new LivePlayer(server.origin, 'other').join(host.code);
+  // Between two nights of a campaign, which waits for its other player.
+  const leader = await new LivePlayer(server.origin, 'leader').open({
+    ...settingsWith({}),
+    mission: 1,
+    campaign: true,
+  });
+  const friend = await new LivePlayer(server.origin, 'friend').join(leader.code);
+  for (const player of [leader, friend]) await player.arrange({ type: 'sit', seat: 'any' });
+  await leader.arrange({ type: 'start' });
+  now += HOUR;
+  await leader.act({ type: 'end' });
   const commands: Readonly<Record<RoomCommand['type'], Again>> = {
     sit: (i) => guest.arrange(i % 2 === 0 ? { type: 'sit', seat: 'any' } : { type: 'stand' }),
     command: (i) => guest.arrange({ type: i % 2 === 0 ? 'command' : 'stand' }),
@@ -160,8 +180,8 @@ test('every command for a room', async () => {
     fill: (i) => host.arrange(i % 2 === 0 ? { type: 'fill' } : { type: 'bot', seat: 'P1', on: false }),
     settle: () => host.arrange({ type: 'settle', settings: LARGE }),
     speed: (i) => host.arrange({ type: 'speed', speed: i % 2 === 0 ? 8 : 0.5 }),
-    ready: (i) => guest.arrange({ type: 'ready', on: i % 2 === 0 }),
-    react: (i) => guest.arrange({ type: 'react', with: i % 2 === 0 ? 'cheer' : 'gasp' }),
+    ready: (i) => friend.arrange({ type: 'ready', on: i % 2 === 0 }),
+    react: (i) => friend.arrange({ type: 'react', with: i % 2 === 0 ? 'cheer' : 'gasp' }),
     hunch: () => guest.arrange({ type: 'hunch', yes: true }),
     reply: () => guest.arrange({ type: 'reply', question: 5, answer: ['P1', 'P2', 'P3'] }),
     start: async (i) => {
@@ -204,29 +224,37 @@ describe('in a class', () => {
     const teach = (command: ClassCommand) => instructor.teach(command);
     const lesson = { ...oneOfficer, id: 'our-own' };
     const steps = Array.from({ length: 40 }, () => ({ kind: 'play', minutes: 180, lesson: 'all-at-once' }) as const);
-    const room = (): string => instructor.desk.rooms[0] ?? '';
+    // Pushed views lag behind, and a command that names an outdated step has no effect.
+    const desk = async () => {
+      await instructor.enterClass(instructor.token);
+      return instructor.desk;
+    };
+    const room = async () => (await desk()).rooms[0] ?? '';
     const turns = (i: number, ...commands: readonly ClassCommand[]) =>
       teach(commands[i % commands.length] ?? { type: 'thaw' });
-    const freeze = (): ClassCommand => ({ type: 'freeze', rooms: instructor.desk.rooms });
+    const freeze = async (): Promise<ClassCommand> => ({ type: 'freeze', rooms: (await desk()).rooms });
     const assign = { type: 'assign', lesson: 'our-own', own: true, title: 'x'.repeat(60), until: HOUR } as const;
+    const task = { kind: 'own', questions: [{ text: 'Why?', options: ['Because', 'No'], answer: 0 }], sealed: false };
+    let assignment = 0;
     const commands: Readonly<Record<ClassCommand['type'], Again>> = {
       settle: () => teach({ type: 'settle', settings: { ...QUICK, room: LARGE } }),
       lock: (i) => teach({ type: 'lock', on: i % 2 === 0 }),
       keep: (i) => teach({ type: 'keep', days: i % 2 === 0 ? 90 : null }),
       seat: () => teach({ type: 'seat', all: true }),
-      move: (i) =>
+      move: async (i) =>
         turns(
           i,
           { type: 'move', student: 's1', place: null },
-          { type: 'move', student: 's1', place: { room: room(), seat: null, role: 'watcher' } },
+          { type: 'move', student: 's1', place: { room: await room(), seat: null, role: 'watcher' } },
         ),
       swap: () => teach({ type: 'swap', students: ['s2', 's3'] }),
       'next-round': () => teach({ type: 'next-round', rotate: true }),
+      close: async () => teach({ type: 'close', room: await room() }),
       'keep-lesson': () => teach({ type: 'keep-lesson', lesson }),
       assign: (i) => turns(i, assign, { type: 'drop-assignment', assignment: i / 2 + 0.5 }),
       'set-assignment': async (i) => {
         if (i === 0) await teach(assign);
-        for (const { assignment } of instructor.desk.assignments)
+        for (const { assignment } of (await desk()).assignments)
           await teach({ type: 'set-assignment', assignment, open: i % 2 === 0, until: null });
       },
       'drop-assignment': (i) => teach({ type: 'drop-assignment', assignment: i + 1 }),
@@ -236,7 +264,7 @@ describe('in a class', () => {
           homework: { lesson: 'crossing', own: false, title: null, until: i },
           ...(i > 0 && { replaces: i }),
         }),
-      'drop-draft': (i) => teach({ type: 'drop-draft', draft: i + 1 }),
+      'drop-draft': async () => teach({ type: 'drop-draft', draft: (await desk()).drafts[0]?.id ?? 1 }),
       'add-material': () =>
         teach({ type: 'add-material', material: { lessons: [lesson], meetings: [], homework: [] } }),
       'drop-lesson': (i) => turns(i, { type: 'drop-lesson', lesson: 'our-own' }, { type: 'keep-lesson', lesson }),
@@ -255,7 +283,13 @@ describe('in a class', () => {
       'rename-section': (i) => teach({ type: 'rename-section', section: `S${i + 1}`, to: `S${i + 2}` }),
       'move-to-section': (i) => teach({ type: 'move-to-section', records: ['rs1'], section: i % 2 ? null : 'S0' }),
       'label-sitting': (i) => teach({ type: 'label-sitting', sitting: 1, section: i % 2 ? null : 'S0' }),
-      'set-section-deadline': (i) => teach({ type: 'set-section-deadline', assignment: 1, section: 'S0', until: i }),
+      'set-section-deadline': async (i) => {
+        if (i === 0) {
+          await instructor.rule({ type: 'assign', task, title: null, until: null });
+          assignment = (await desk()).assignments.at(-1).assignment;
+        }
+        await teach({ type: 'set-section-deadline', assignment, section: 'S0', until: i });
+      },
       'hold-meeting': (i) => teach({ type: 'hold-meeting', from: i + 1, meeting: 2 - (i % 2), section: null }),
       'next-meeting': (i) => teach({ type: 'next-meeting', from: i + 1 }),
       'name-class': (i) => teach({ type: 'name-class', name: `Class ${i}` }),
@@ -269,7 +303,7 @@ describe('in a class', () => {
           steps: [{ kind: 'end', minutes: 1 }],
         }),
       'move-meeting': (i) => teach({ type: 'move-meeting', meeting: `m${i % 2}`, before: null }),
-      'swap-meeting': () => teach({ type: 'swap-meeting', meeting: 'm0', current: instructor.desk.meeting }),
+      'swap-meeting': async () => teach({ type: 'swap-meeting', meeting: 'm0', current: (await desk()).meeting }),
       'remove-meeting': (i) => teach({ type: 'remove-meeting', meeting: `m${i}` }),
       plan: () => teach({ type: 'plan', steps }),
       slide: async (i) => {
@@ -278,40 +312,48 @@ describe('in a class', () => {
       },
       discuss: async (i) => {
         if (i === 0) await teach({ type: 'plan', steps: steps.map(() => ({ kind: 'discuss', minutes: 1 })) });
-        await teach({ type: 'discuss', after: instructor.desk.discussion?.number ?? 0 });
+        await teach({ type: 'discuss', after: (await desk()).discussion?.number ?? 0 });
       },
-      'show-shortlist': (i) =>
-        teach({ type: 'show-shortlist', after: instructor.desk.discussion?.number ?? 0, moment: `moment ${i}` }),
+      'show-shortlist': async (i) =>
+        teach({ type: 'show-shortlist', after: (await desk()).discussion?.number ?? 0, moment: `moment ${i}` }),
       'open-moment': async () => {
-        await teach({ type: 'show-shortlist', after: instructor.desk.discussion?.number ?? 0, moment: null });
+        await teach({ type: 'show-shortlist', after: (await desk()).discussion?.number ?? 0, moment: null });
         await teach({ type: 'open-moment' });
       },
-      'show-shot': (i) =>
-        teach({ type: 'show-shot', discussion: instructor.desk.discussion?.number ?? 1, shot: i % 2 }),
-      'advance-discussion': (i) =>
+      'show-shot': async (i) =>
+        teach({ type: 'show-shot', discussion: (await desk()).discussion?.number ?? 1, shot: i % 2 }),
+      'advance-discussion': async (i) =>
         teach({
           type: 'advance-discussion',
-          discussion: instructor.desk.discussion?.number ?? 1,
+          discussion: (await desk()).discussion?.number ?? 1,
           stage: STAGES[i % 4] ?? 'talk',
         }),
       'hold-wall': (i) => teach({ type: 'hold-wall', scene: i % 2 === 0 ? 'question' : null }),
-      close: () => teach({ type: 'close', room: room() }),
       freeze: async (i) => {
         if (i === 0) {
           for (const one of students) await one.enterClass(instructor.code, one.token);
           await instructor.rule({ type: 'seat', all: true });
-          for (const one of instructor.desk.rooms) await instructor.begin(one);
+          for (const one of (await desk()).rooms) await instructor.begin(one);
         }
-        await turns(i, freeze(), { type: 'thaw' });
+        await turns(i, await freeze(), { type: 'thaw' });
       },
-      show: (i) => turns(i, freeze(), { type: 'show' }, { type: 'thaw' }),
-      thaw: (i) => turns(i, { type: 'thaw' }, freeze()),
-      step: (i) => teach({ type: 'step', from: instructor.desk.plan.at, to: i % 40 }),
-      go: (i) => teach({ type: 'go', from: instructor.desk.agenda.at, to: i % 40 }),
-      'set-steps': () => teach({ type: 'set-steps', steps: instructor.desk.agenda.steps }),
-      'correct-key': (i) => teach({ type: 'correct-key', meeting: 1, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
+      show: async (i) => turns(i, await freeze(), { type: 'show' }, { type: 'thaw' }),
+      thaw: async (i) => turns(i, { type: 'thaw' }, await freeze()),
+      step: async (i) => teach({ type: 'step', from: (await desk()).plan.at, to: i % 40 }),
+      go: async (i) => teach({ type: 'go', from: (await desk()).agenda.at, to: i % 40 }),
+      'set-steps': async () => teach({ type: 'set-steps', steps: (await desk()).agenda.steps }),
+      'correct-key': (i) => teach({ type: 'correct-key', assignment, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
       'hold-nights': (i) => teach({ type: 'hold-nights', on: i % 2 === 0 }),
-      'count-activity': (i) => teach({ type: 'count-activity', activity: 'ticket', on: i % 2 === 0 }),
+      'count-activity': async (i) => {
+        if (i === 0) {
+          const { agenda } = await desk();
+          const withTicket = agenda.steps.with((agenda.at + 1) % 40, { kind: 'ticket', minutes: 5 });
+          await instructor.rule({ type: 'set-steps', steps: withTicket });
+          await instructor.rule({ type: 'go', from: agenda.at, to: (agenda.at + 1) % 40 });
+          now += HOUR;
+        }
+        await teach({ type: 'count-activity', activity: 'ticket', on: i % 2 === 0 });
+      },
       dismiss: () => teach({ type: 'dismiss', student: 's1' }),
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };

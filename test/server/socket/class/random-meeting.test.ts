@@ -75,7 +75,8 @@ function watch({ socket }) {
   return seen;
 }
 
-test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', async (seed) => {
+/** Makes the scripted moves, or else random ones, and checks the meeting after each. Returns where they led. */
+async function walk(seed: number, script?: readonly string[]): Promise<readonly string[]> {
   const { students, dice, moves, view, ask, pass, errors } = await openMeeting(seed);
   const watched = students.slice(0, 3).map(watch);
   const [votes, done, history] = [new Map(), new Map(), [] as string[]];
@@ -84,8 +85,8 @@ test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', asy
     counts.set(key, count);
   };
 
-  for (let i = 0; i < MOVES; i += 1) {
-    const [before, name] = [await view(), dice.pick(Object.keys(moves))];
+  for (let i = 0; i < (script?.length ?? MOVES); i += 1) {
+    const [before, name] = [await view(), script?.[i] ?? dice.pick(Object.keys(moves))];
     await moves[name](before);
     await view();
     await pass(dice.pick([3, 3, 30]));
@@ -116,4 +117,12 @@ test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', asy
     }
   }
   expect([...errors, ...watched.flatMap(({ leaks }) => leaks)]).toEqual([]);
+  return history;
+}
+
+test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', (seed) => walk(seed));
+
+test('no game starts or goes on while the class is several steps back, which few random meetings are', async () => {
+  const history = await walk(2, ['next', 'next', 'next', 'back', 'back', 'next', 'next']);
+  expect(history.slice(3).map((move) => move.split(':').at(-1))).toEqual(['paused', 'paused', 'paused', 'on']);
 });
