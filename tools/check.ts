@@ -17,6 +17,7 @@ const git = (...args: readonly string[]): readonly string[] =>
 function testsOf(file: string): string {
   const [top = '', folder = ''] = file.split('/');
   if (top === 'test' && folder === 'support') return 'test/';
+  if (top === 'bench') return 'test/tools/';
   if (top === 'shared') return `test/shared/${folder}/`;
   return `test/${top === 'test' ? folder : top}/`;
 }

@@ -9,37 +9,14 @@ import { buildIfStale } from './build.ts';
 import { ensureChromium } from './chromium.ts';
 import { packageStep, ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
+import { playwrightResults, summaryOf, vitestResults, type TestResult } from './test-reports.ts';
 
 const RESULTS = path.join(ROOT, 'test-results');
-
-interface Summary {
-  readonly passed: number;
-  /** One line for each failure. */
-  readonly failures: readonly string[];
-}
 
 interface Runner extends Step {
   /** The JSON report's name in test-results/. */
   readonly report: string;
-  readonly summarise: (report: never) => Summary;
-}
-
-interface VitestReport {
-  readonly numPassedTests: number;
-  readonly testResults: readonly {
-    readonly name: string;
-    readonly message: string;
-    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
-  }[];
-}
-
-interface PlaywrightSuite {
-  readonly specs?: readonly { readonly ok: boolean; readonly file: string; readonly title: string }[];
-  readonly suites?: readonly PlaywrightSuite[];
-}
-
-interface PlaywrightReport extends PlaywrightSuite {
-  readonly stats: { readonly expected: number; readonly flaky: number };
+  readonly read: (report: never) => readonly TestResult[];
 }
 
 const vitest = (args: readonly string[]): Runner => ({
@@ -48,21 +25,8 @@ const vitest = (args: readonly string[]): Runner => ({
     ...args,
   ]),
   report: 'vitest.json',
-  summarise: ({ numPassedTests, testResults }: VitestReport) => ({
-    passed: numPassedTests,
-    // A file that fails to load has a message, but no failed test.
-    failures: testResults.flatMap(({ name, message, assertionResults }) =>
-      [...assertionResults.filter(({ status }) => status === 'failed').map(({ fullName }) => fullName), message]
-        .filter((what) => what !== '')
-        .map((what) => `${path.relative(ROOT, name)}: ${what}`),
-    ),
-  }),
+  read: vitestResults,
 });
-
-const failedSpecs = ({ specs = [], suites = [] }: PlaywrightSuite): readonly string[] => [
-  ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `test/e2e/${file}: ${title}`),
-  ...suites.flatMap(failedSpecs),
-];
 
 const playwright = (args: readonly string[]): Runner => ({
   name: 'browser',
@@ -73,10 +37,7 @@ const playwright = (args: readonly string[]): Runner => ({
     return 1;
   },
   report: 'playwright.json',
-  summarise: (report: PlaywrightReport) => ({
-    passed: report.stats.expected + report.stats.flaky,
-    failures: failedSpecs(report),
-  }),
+  read: playwrightResults,
 });
 
 function runnersFor(args: readonly string[]): readonly Runner[] {
@@ -85,10 +46,12 @@ function runnersFor(args: readonly string[]): readonly Runner[] {
   return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
 }
 
-function summaryOf({ name, report, summarise }: Runner): Summary {
+const failure = (title: string): TestResult => ({ file: 'tools/test.ts', title, outcome: 'failed' });
+
+function resultsOf({ name, report, read }: Runner): readonly TestResult[] {
   const file = path.join(RESULTS, report);
-  if (!existsSync(file)) return { passed: 0, failures: [`The ${name} tests did not run.`] };
-  return summarise(JSON.parse(readFileSync(file, 'utf8')) as never);
+  if (!existsSync(file)) return [failure(`The ${name} tests did not run.`)];
+  return read(JSON.parse(readFileSync(file, 'utf8')) as never);
 }
 
 rmSync(RESULTS, { recursive: true, force: true });
@@ -101,8 +64,7 @@ if (runners.length > 1) await buildIfStale();
 if (process.env['SEEDS'] === 'all') for (const runner of runners) await runAll([runner]);
 else await runAll(runners);
 
-const summaries = runners.map(summaryOf);
-const failures = summaries.flatMap((summary) => summary.failures);
-if (process.exitCode === 1 && failures.length === 0) failures.push('A test runner reported an error. See above.');
-const passed = summaries.reduce((total, summary) => total + summary.passed, 0);
-console.log(['', ...failures, `${passed} passed, ${failures.length} failed`].join('\n'));
+const results = runners.flatMap(resultsOf);
+if (results.some(({ outcome }) => outcome === 'failed')) process.exitCode = 1;
+else if (process.exitCode === 1) results.push(failure('A test runner reported an error. See above.'));
+console.log(['', ...summaryOf(results)].join('\n'));
