@@ -1,9 +1,13 @@
-/** Following the rules reaches every lesson's goals with little paperwork. Pressing the most prominent control doesn't. */
-import type { Page } from '@playwright/test';
+/**
+ * Following the rules reaches every lesson's goals with little paperwork. Pressing the most prominent control doesn't.
+ * Only the long run plays every seat here. Every run plays them on simulated time, in desk-lessons.test.ts.
+ */
+import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
+import { isLong } from '../support/seeds.ts';
 import type { Role } from '../../shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
-import { endNow, recordGame, startLesson, verdictOn } from './table/lesson.ts';
+import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
 import { Person } from './table/person.ts';
 import { RuleFollower } from './table/rule-follower.ts';
 
@@ -12,22 +16,38 @@ test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 /** The first lessons teach the routine presses. Each later one may ask for this many. */
 const ROUTINE = { taughtIn: 3, most: 4 };
 
+/** The masher's sample: a wrong time, a wrong reply, a used number, and two lessons that rest on their question. */
+const MASHED = ['crossing as P1', 'one-general as A2', 'retry as P1', 'vanished as P2', 'two-armies as P1'];
+
+/** In these parts the first stamp is always right, so only the question stops the masher. Don't add to them lightly. */
+const QUESTION_ONLY = [
+  // The officer has only one time to choose from.
+  ...['one-officer as P1', 'crossing as P2', 'overtaken as P2', 'same-raid as P2'],
+  // The stamps are in the order of the clock, and the reported time is the earlier one.
+  ...['one-after-another as P2', 'vanished as P2'],
+];
+
 for (const [index, lesson] of LESSONS.entries()) {
   for (const role of lesson.seats) {
     const part = `${lesson.id} as ${role}`;
 
-    test(`the masher misses a goal: ${part}`, async ({ page }) => {
-      await startLesson(page, lesson.id, role);
-      const pressed = await mash(page, role);
-      expect(pressed).not.toEqual([]);
-      const missed = await page.getByRole('listitem').filter({ hasText: 'not reached' }).allInnerTexts();
-      test.info().annotations.push({ type: 'presses', description: `${pressed.join(' | ')} → ${missed.join(' ')}` });
-      // One option of a question is right, and sometimes it comes first.
-      if (missed.length === 0) expect(lesson.goals, 'only a lucky guess may do').toContainEqual({ kind: 'answer' });
-    });
+    if (isLong || MASHED.includes(part)) {
+      test(`the masher misses a goal: ${part}`, async ({ page }) => {
+        await recordGame(page);
+        await startLesson(page, lesson.id, role);
+        // Where there is a decision to make, even a masher who guesses every answer must fail.
+        const isLucky = lesson.goals.some(({ kind }) => kind === 'decide') && !QUESTION_ONLY.includes(part);
+        const pressed = await mash(page, role, isLucky);
+        expect(pressed).not.toEqual([]);
+        const missed = await page.getByRole('listitem').filter({ hasText: 'not reached' }).allInnerTexts();
+        test.info().annotations.push({ type: 'presses', description: `${pressed.join(' | ')} → ${missed.join(' ')}` });
+        expect(missed, pressed.join(' | ')).not.toEqual([]);
+        if (QUESTION_ONLY.includes(part)) expect(missed).toEqual([expect.stringContaining('You missed a question')]);
+      });
+    }
 
     // The red army has no rules to follow, and red-alone.spec.ts plays it.
-    if (role === 'red') continue;
+    if (role === 'red' || (!isLong && role !== lesson.seats[0])) continue;
 
     test(`the rule follower reaches all goals: ${part}`, async ({ page }) => {
       await recordGame(page);
@@ -51,7 +71,7 @@ const MOST_PRESSES = 600;
 const LOOK_MS = 100;
 
 /** Presses the most prominent control until the lesson ends or nothing changes any more. Returns what it pressed. */
-async function mash(page: Page, role: Role): Promise<readonly string[]> {
+async function mash(page: Page, role: Role, isLucky: boolean): Promise<readonly string[]> {
   const pressed: string[] = [];
   const screens: string[] = [];
   const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat .controls';
@@ -65,13 +85,23 @@ async function mash(page: Page, role: Role): Promise<readonly string[]> {
     if (screens.filter((one) => one === screen).length >= REPEATS) break;
     screens.push(screen);
     pressed.push(name);
+    const target = (await control.getAttribute('data-option')) === null ? control : await guess(page, isLucky);
     // The desk may change before the press.
-    await control.click().catch(() => pressed.pop());
+    await target.click().catch(() => pressed.pop());
     await page.waitForTimeout(LOOK_MS);
   }
   if (!(await verdictOn(page).isVisible())) await endNow(page);
   await expect(page.getByRole('heading', { name: /goals? reached$/ })).toBeVisible();
   return pressed;
+}
+
+/** Options are shuffled, so pressing the first would leave the test's result to chance. */
+async function guess(page: Page, isLucky: boolean): Promise<Locator> {
+  const right = await rightOption(page);
+  if (isLucky) return right;
+  return optionsOn(page)
+    .and(page.locator(`:not([data-option="${await right.getAttribute('data-option')}"])`))
+    .first();
 }
 
 /**
@@ -90,7 +120,7 @@ function mostProminent(desk: string): Element | true | null {
     );
   const OPTION = '[aria-pressed], [data-option], label:has(input[type=radio], input[type=checkbox])';
   const board = dialog === null ? offered('.board', document.body) : [];
-  const unmade = [...board, ...offered('[role=group], fieldset')].filter(
+  const unmade = [...board, ...offered('[role=group], fieldset, ul:has([data-option])')].filter(
     (choice) => choice.querySelector('[aria-pressed=true], :checked') === null,
   );
   const area = (one: Element): number => one.clientWidth * one.clientHeight;
