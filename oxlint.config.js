@@ -24,6 +24,12 @@ const UNTYPED = /** @type {const} */ ({
   'typescript/no-unsafe-return': 'off',
 });
 
+const UNWATCHED = {
+  name: '@playwright/test',
+  importNames: ['test', 'default'],
+  message: 'Import test from fixtures.ts, which watches every page for errors.',
+};
+
 export default defineConfig({
   plugins: ['eslint', 'typescript'],
   categories: { correctness: 'off' },
@@ -48,6 +54,12 @@ export default defineConfig({
       files: ['test/**'],
       env: { builtin: true, node: true, browser: true },
       rules: { ...UNTYPED, 'no-undef': 'error' },
+    },
+    {
+      files: ['test/e2e/*.spec.ts'],
+      // That one drives its browsers by WebDriver, and watches them itself.
+      excludeFiles: ['test/e2e/other-browsers.spec.ts'],
+      rules: { 'no-restricted-imports': ['error', { paths: [UNWATCHED] }] },
     },
   ],
 });

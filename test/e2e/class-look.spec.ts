@@ -28,13 +28,13 @@ async function pageAt(
   options: BrowserContextOptions,
 ) {
   const context = await browser.newContext(options);
-  await context.addInitScript(
+  const page = await context.newPage();
+  await page.addInitScript(
     ([key, value]) => {
       localStorage.setItem(key, value);
     },
     [place, token] as const,
   );
-  const page = await context.newPage();
   await page.goto(path);
   return page;
 }

@@ -1,5 +1,5 @@
 /** The home page, a lesson, a puzzle and a replay ask for their files before the first script has come. */
-import { expect, test } from '@playwright/test';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 
 test.use({ locale: 'zh-CN' });
 
@@ -9,7 +9,8 @@ for (const [address, part, shared] of [
   ['/puzzles/accept-everything', 'PuzzlePage', 'paxos-puzzles.js'],
   ['/replay/some-game', 'ReplayPage', 'paxos-viewer.js'],
 ] as const) {
-  test(`${address} asks early for its script and for one language's catalogue`, async ({ page }) => {
+  test(`${address} asks early for its script and for one language's catalogue`, async ({ page, tolerate }) => {
+    tolerate(NO_NETWORK);
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url().replace(/^.*\/(.*)-[\w-]{8}\.([\w.]+)$/, '$1.$2')));
     await page.route('**/index-*.js', (route) => route.abort());
@@ -48,5 +49,8 @@ test('a visitor who never opens Raft downloads none of it', async ({ page }) => 
   page.on('request', (request) => asked.push(request.url()));
   for (const address of ['/', '/lessons', '/practice', '/glossary'])
     await page.goto(address, { waitUntil: 'networkidle' });
-  expect(asked.filter((url) => url.includes('/assets/raft-'))).toEqual([]);
+  const ofRaft = () => asked.filter((url) => url.includes('/assets/raft-'));
+  expect(ofRaft()).toEqual([]);
+  await page.goto('/puzzles/figure-8');
+  await expect.poll(ofRaft).not.toEqual([]);
 });

@@ -1,5 +1,5 @@
-/** The page of every test is watched: nothing leaves the origin, and the page and its policy are at peace. */
-import { expect, test as base, type ConsoleMessage } from '@playwright/test';
+/** Every page that a test opens is watched: no request leaves its origin, nothing is thrown, and the console stays clean. */
+import { expect, test as base, type BrowserContext } from '@playwright/test';
 
 /** Playwright reads the stack at each step, and looks for a source map for each frame. Only our own files have one. */
 const withSourceMaps = Error.prepareStackTrace.bind(Error);
@@ -12,38 +12,50 @@ Error.prepareStackTrace = (error, frames) => {
   return head + frames.map(lineOf).join('');
 };
 
-export const test = base.extend<{ readonly othersLeave: null }>({
-  // A page that a test has opened besides would go on playing, and slow all later tests.
-  othersLeave: [
+/** A connection that the server has just closed may still have a request on its way, which Engine.IO answers with 400. */
+const LATE_POLL = /status of 400.*\/socket\.io\/\?/;
+
+/** A page may close its connection while the WebSocket is still opening. */
+const LATE_UPGRADE = /WebSocket is closed before the connection is established/;
+
+/** For `tolerate`: what the browser reports of requests and WebSockets while the network or the server is away. */
+export const NO_NETWORK = /^console: (Failed to load resource: net::ERR_|WebSocket connection to .* failed)/;
+
+interface Fixtures {
+  /** Declares trouble that the test causes on purpose, such as failed requests while it has cut the network. */
+  readonly tolerate: (...patterns: readonly RegExp[]) => void;
+}
+
+export const test = base.extend<Fixtures>({
+  tolerate: [
     async ({ browser }, use) => {
-      // Those of a beforeAll stay.
-      const before = browser.contexts();
-      await use(null);
-      for (const context of browser.contexts()) if (!before.includes(context)) await context.close();
+      const trouble = new Set<string>();
+      const tolerated = [LATE_POLL, LATE_UPGRADE];
+      const onContext = (context: BrowserContext): void => watch(context, (line) => trouble.add(line));
+      browser.on('context', onContext);
+      await use((...patterns) => tolerated.push(...patterns));
+      browser.off('context', onContext);
+      // A page that is left open would go on playing, and slow all later tests.
+      for (const context of browser.contexts()) await context.close();
+      const unexpected = [...trouble].filter((line) => !tolerated.some((pattern) => pattern.test(line)));
+      expect(unexpected, 'trouble on a page').toEqual([]);
     },
     { auto: true },
   ],
-  page: async ({ page, baseURL }, use) => {
-    const trouble: string[] = [];
-    page.on('request', (request) => {
-      const url = request.url();
-      if (!url.startsWith(`${baseURL}/`) && !url.startsWith(`blob:${baseURL}/`))
-        trouble.push(`left the origin: ${url}`);
-    });
-    page.on('console', (message) => {
-      if (message.type() !== 'error' && message.type() !== 'warning') return;
-      if (isLateLine(message)) return;
-      trouble.push(`console: ${message.text()} ${message.location().url}`);
-    });
-    page.on('pageerror', (error) => trouble.push(`page error: ${error.message}`));
-    await use(page);
-    expect(trouble).toEqual([]);
-  },
 });
 
-/** A line that the server has just closed may still have a request on its way, which Engine.IO answers with 400. */
-function isLateLine(message: ConsoleMessage): boolean {
-  return message.text().includes('status of 400') && message.location().url.includes('/socket.io/?');
+function watch(context: BrowserContext, report: (line: string) => void): void {
+  // Some tests start servers of their own, so an origin is ours if it is on this machine and a tab has opened it.
+  const origins = new Set<string>();
+  context.on('request', (request) => {
+    const { origin, hostname } = new URL(request.url());
+    if (request.isNavigationRequest() && hostname === '127.0.0.1') origins.add(origin);
+    if (!origins.has(origin)) report(`left the origin: ${request.url()}`);
+  });
+  context.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) report(`console: ${message.text()} ${message.location().url}`);
+  });
+  context.on('weberror', (thrown) => report(`page error: ${thrown.error().message}`));
 }
 
 export { expect };

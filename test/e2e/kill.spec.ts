@@ -3,11 +3,10 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { test as base } from '@playwright/test';
 import type { Acceptor } from '../../shared/engine/game/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
-import { expect } from './fixtures.ts';
+import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 import { accept, preparePromise, promise } from './table/general.ts';
 import { announce, ask, propose } from './table/officer.ts';
 import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './table/table.ts';
@@ -67,7 +66,9 @@ const test = base.extend<{ server: Server }>({
 test('a game reaches consensus although its server is killed twice, and no letter is repeated', async ({
   browser,
   server,
+  tolerate,
 }) => {
+  tolerate(NO_NETWORK);
   const people = await sixPeople(browser, { baseURL: server.origin });
   const table = await sitDown(people, { level: 'Exam', walk: '1–2 s' });
   const officer = table.at('P1');

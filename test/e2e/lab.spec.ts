@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
 
 test.use({ locale: 'en-US' });
 
@@ -19,11 +19,8 @@ async function withReplay(page, [role, file, bug], look) {
   child.stderr.on('data', (chunk) => (printed += String(chunk)));
   try {
     await expect.poll(() => printed).toContain('Open the address yourself');
-    const errors: string[] = [];
-    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
     await page.goto(/http:\/\/127\.0\.0\.1:\S+/.exec(printed)?.[0] ?? '');
     await look();
-    expect(errors).toEqual([]);
   } finally {
     child.kill('SIGINT');
   }

@@ -1,7 +1,8 @@
 /** A page cannot be fetched: the network is away, or the server has a new version. */
-import { expect, test } from '@playwright/test';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 
-test('a page that cannot be fetched says so, and opens once the network is back', async ({ page }) => {
+test('a page that cannot be fetched says so, and opens once the network is back', async ({ page, tolerate }) => {
+  tolerate(NO_NETWORK);
   await page.goto('/');
   const away = '**/assets/GlossaryPage*';
   await page.route(away, (route) => route.abort());
@@ -13,7 +14,8 @@ test('a page that cannot be fetched says so, and opens once the network is back'
   await expect(page.getByText(/^This page can’t be loaded right now/)).toBeHidden();
 });
 
-test('after an update of the server, a page whose old files are gone is loaded whole', async ({ page }) => {
+test('after an update of the server, a page whose old files are gone is loaded whole', async ({ page, tolerate }) => {
+  tolerate(/status of 404/);
   await page.goto('/glossary');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   // The files of this version are gone. A new document gets those of the new version.

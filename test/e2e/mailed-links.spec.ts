@@ -1,6 +1,6 @@
 /** Links that went through mail, and pages that were left open. */
 import { LiveInstructor } from '../support/live-class.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
 import { look } from './table/look.ts';
 import { serveSite } from './table/site.ts';
@@ -76,7 +76,9 @@ test('a phone that was left open joins the next meeting by a press or a reload, 
   instructor.close();
 });
 
-test('the static site opens a link that has taken in the punctuation after it', async ({ browser }, info) => {
+test('the static site opens a link that has taken in the punctuation after it', async ({ browser, tolerate }, info) => {
+  // The host answers with its 404 page, which has to search for the site's root.
+  tolerate(/status of 404.*one-officer/, NO_NETWORK);
   const { server, home } = await serveSite(info.outputPath('site'));
   const page = await browser.newPage({ locale: 'en-US' });
   await page.goto(`${home}lessons/one-officer/)。`, { waitUntil: 'commit' });

@@ -143,6 +143,7 @@ test('a desk that has just changed ignores a tap on a reply, but not one that wr
   const write = general.stamp('Write down #22 as promised');
   await general.press(write);
   await expect(write).toHaveAttribute('aria-pressed', 'true');
+  await expect(general.stamp('Promise')).toBeVisible();
   await expect(general.stamp('Promise').tap({ timeout: 1000 })).rejects.toThrow();
 });
 

@@ -1,9 +1,8 @@
 /** The page in a browser that lacks what came after Chrome 109 and Safari 15.4, and in one that cannot start it at all. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { measureSlowness } from '../support/slowness.ts';
 import { parseAst } from 'vite';
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { Person } from './table/person.ts';
 
 const SCRIPTS = path.join(import.meta.dirname, '../../dist/client/assets');
@@ -74,13 +73,16 @@ test('no script holds an expression that Safari reads from 16.4 on only: the who
   expect(names.filter(isLost)).toEqual([]);
 });
 
-test('where the page cannot start it says so, in both languages, without any script', async ({ browser, baseURL }) => {
-  const context = await browser.newContext({ ...(baseURL === undefined ? {} : { baseURL }) });
-  const page = await context.newPage();
+test('where the page cannot start it says so, in both languages, without any script', async ({ page, tolerate }) => {
+  tolerate(NO_NETWORK);
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('/');
   // The first page is seen before any script has run.
   await expect(page.locator('h1:visible')).toHaveCount(1);
-  await expect(page.getByText('Your browser may be out of date.')).toBeVisible({ timeout: 30_000 * measureSlowness() });
+  // The notice is delayed by an animation.
+  await page.locator('#not-started').evaluate((notice) => {
+    for (const delay of notice.getAnimations()) delay.currentTime = 30_000;
+  });
+  expect(await page.getByText('Your browser may be out of date.').isVisible()).toBe(true);
   await expect(page.getByText('你的浏览器可能太旧')).toBeVisible();
 });

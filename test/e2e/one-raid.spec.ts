@@ -44,12 +44,8 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   // A new document has to fetch all of its code again.
   await page.goto('about:blank');
   scripts = [];
-  // The home page prefetches what a Paxos lesson needs.
-  await page.goto('/');
-  for (const meta of await page.locator('meta[name=soon]').all()) {
-    const address = (await meta.getAttribute('content')) ?? '';
-    if (isOfPage(address)) scripts.push((await context.request.get(address)).text());
-  }
+  // What the home page prefetches counts too. It starts the worker at the same moment.
+  await Promise.all([page.waitForEvent('worker'), page.goto('/')]);
   await startLesson(page, 'same-raid');
   await new RuleFollower(player, sameRaid).play();
   await expect(verdictOn(page)).toBeVisible();

@@ -64,6 +64,7 @@ test('the judge, the library and a replay', async ({ page }) => {
   await fits(page, 'library');
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
+  await expect(page.getByRole('tab').first()).toBeVisible();
   for (const tab of await page.getByRole('tab').all()) {
     await tab.click();
     await unfold(page);

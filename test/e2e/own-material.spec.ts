@@ -61,8 +61,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   const { page: phone } = await attend(browser, instructor.code, 'Ada', { viewport: PHONE });
   const wall = await page.context().newPage();
   await wall.goto(`/desk/${instructor.code}/wall`);
-  const expectStep = (name = '') =>
-    expect(instructor.rail.locator('[aria-current=step]')).toContainText(name, { timeout: 15_000 });
+  const expectStep = (name = '') => expect(instructor.rail.locator('[aria-current=step]')).toContainText(name);
   const back = instructor.rail.getByRole('button', { name: /^Back/ });
   /** Goes on to this step, back from it, and on again. */
   async function reach(name: string, expectKept = () => Promise.resolve()): Promise<void> {

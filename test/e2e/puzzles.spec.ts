@@ -1,5 +1,5 @@
 /** The puzzles and the sandbox, played through the page on a phone. */
-import { test as unwatched, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
@@ -33,60 +33,58 @@ function misplacedMoves(page: Page): Promise<readonly unknown[]> {
   );
 }
 
-// The site has an origin of its own, which the usual fixture would report.
-unwatched(
-  'offline, every puzzle is solved on par and repaired, and an attack opens in the replay',
-  async ({ page }, info) => {
-    const { server, home } = await serveSite(info.outputPath('site'));
-    await page.goto(home);
-    await goOffline(page, server);
+test('offline, every puzzle is solved on par and repaired, and an attack opens in the replay', async ({
+  page,
+}, info) => {
+  const { server, home } = await serveSite(info.outputPath('site'));
+  await page.goto(home);
+  await goOffline(page, server);
 
-    for (const id of PUZZLE_IDS) {
-      const puzzle = PUZZLES[id];
-      await page.goto(`${home}puzzles/${id}`);
-      if (puzzle.isImpossible) {
-        await move(page, 's10 d11 d12 d11 d12');
-        await expect(page.getByText('will hear of 06:00 and adopt it')).toBeVisible();
-        await button(page, 'I’m convinced').click();
-        await expect(page.getByText('The red army tried every attack')).toBeVisible();
-        continue;
-      }
-      if (puzzle.repeats) await button(page, 'Skip to the result').click();
-      else {
-        await move(page, solutionOf(id));
-        await expect(page.getByRole('heading', { name: 'Perfectly played!' })).toBeVisible();
-      }
-      if (id === 'first-report') {
-        await button(page, 'Replay').click();
-        await expect(page.getByText('Agreement broke').first()).toBeVisible();
-        await page.getByRole('link', { name: 'Back to the puzzle' }).click();
-      }
-      if (puzzle.flaw !== null) {
-        await button(page, 'Repair the plan').click();
-        const choices = new Dice(`${id}/repairs`).shuffled(puzzle.flaw.repairs);
-        await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
-        await page.locator('[data-guess]').first().click();
-      }
-      if (id === 'one-reply') {
-        await button(page, 'Continue').click();
-        for (const general of [3, 4, 5]) await page.getByRole('button', { name: `General ${general}` }).click();
-      }
-      if (id === 'first-report') {
-        for (const n of [3, 4]) {
-          await button(page, 'Continue').click();
-          for (const general of [1, 2]) await button(page, `Ask general ${general}`).click();
-          await expect(page.getByText(`#${n} must carry 07:00.`)).toBeVisible();
-        }
-      }
-      await expect(page.locator('.next a.primary')).toBeVisible();
+  for (const id of PUZZLE_IDS) {
+    const puzzle = PUZZLES[id];
+    await page.goto(`${home}puzzles/${id}`);
+    if (puzzle.isImpossible) {
+      await move(page, 's10 d11 d12 d11 d12');
+      await expect(page.getByText('will hear of 06:00 and adopt it')).toBeVisible();
+      await button(page, 'I’m convinced').click();
+      await expect(page.getByText('The red army tried every attack')).toBeVisible();
+      continue;
     }
+    if (puzzle.repeats) await button(page, 'Skip to the result').click();
+    else {
+      await move(page, solutionOf(id));
+      await expect(page.getByRole('heading', { name: 'Perfectly played!' })).toBeVisible();
+    }
+    if (id === 'first-report') {
+      await button(page, 'Replay').click();
+      await expect(page.getByText('Agreement broke').first()).toBeVisible();
+      await page.getByRole('link', { name: 'Back to the puzzle' }).click();
+    }
+    if (puzzle.flaw !== null) {
+      await button(page, 'Repair the plan').click();
+      const choices = new Dice(`${id}/repairs`).shuffled(puzzle.flaw.repairs);
+      await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
+      await page.locator('[data-guess]').first().click();
+    }
+    if (id === 'one-reply') {
+      await button(page, 'Continue').click();
+      for (const general of [3, 4, 5]) await page.getByRole('button', { name: `General ${general}` }).click();
+    }
+    if (id === 'first-report') {
+      for (const n of [3, 4]) {
+        await button(page, 'Continue').click();
+        for (const general of [1, 2]) await button(page, `Ask general ${general}`).click();
+        await expect(page.getByText(`#${n} must carry 07:00.`)).toBeVisible();
+      }
+    }
+    await expect(page.locator('.next a.primary')).toBeVisible();
+  }
 
-    await page.goto(`${home}sandbox?off=promise`);
-    await button(page, 'Face the red army').click();
-    await button(page, 'Skip to the result').click();
-    await expect(page.getByText(/^\s*orders \d\d:00/).first()).toBeAttached();
-  },
-);
+  await page.goto(`${home}sandbox?off=promise`);
+  await button(page, 'Face the red army').click();
+  await button(page, 'Skip to the result').click();
+  await expect(page.getByText(/^\s*orders \d\d:00/).first()).toBeAttached();
+});
 
 test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @journey', async ({
   page,

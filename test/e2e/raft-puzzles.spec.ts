@@ -7,6 +7,7 @@ test('Figure 8 is broken without scrolling, repaired, and set beside the paperâ€
   await page.goto('/puzzles/figure-8');
   for (const name of ['How we got here', 'Skip to the result', 'Attack this plan']) await press(name);
   for (const id of ['vAB3', 'aAB3-1', 'tC', 'vCB4', 'aCB4-1']) {
+    await page.locator(`[data-move=${id}]`).waitFor();
     for (const part of await page.locator('[data-move], [data-server]').all())
       await expect(part).toBeInViewport({ ratio: 0.99 });
     await page.locator(`[data-move=${id}]`).click();

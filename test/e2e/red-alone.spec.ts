@@ -1,8 +1,10 @@
 /** The red army's lesson, played by a person alone: messengers are captured by hand until a minute has passed. */
+import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { startLesson } from './table/lesson.ts';
+import { startLesson, verdictOn } from './table/lesson.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { startOnStoppedClock } from './table/solo-clock.ts';
 
 test.use({ locale: 'en-US' });
 
@@ -33,13 +35,14 @@ test('a red army that captures only accept letters holds out within its budget, 
   page,
 }) => {
   const red = new Person(page, 'Player');
-  await page.addInitScript(capture, 'accept #');
-  await startLesson(page, 'red-army');
+  const pass = await startOnStoppedClock(page, 'red-army');
   await expect(page.getByText('Failures and real systems', { exact: true })).toBeVisible();
   await expect(page.getByText('Let no time be chosen for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Captures left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
-  for (const left of [/0:3\d/, /0:0\d/]) await expect(page.getByRole('timer')).toContainText(left);
+  for (const left of [/0:3\d/, /0:0\d/]) await captureUntil(page, pass, 'accept #', timer(page, left));
+  await captureUntil(page, pass, 'accept #', verdictOn(page));
+  await page.clock.resume();
   await expect(page.getByRole('heading', { name: 'You held them off for 60 seconds' })).toBeVisible();
 
   const debrief = page.getByRole('region', { name: 'All goals reached' });
@@ -50,19 +53,32 @@ test('a red army that captures only accept letters holds out within its budget, 
 });
 
 test('a red army that captures every messenger holds out, but misses its goal', async ({ page }) => {
-  await page.addInitScript(capture, '');
-  await startLesson(page, 'red-army');
+  const pass = await startOnStoppedClock(page, 'red-army');
+  for (const left of [/0:3\d/, /0:0\d/]) await captureUntil(page, pass, '', timer(page, left));
   await expect(page.getByText(/^Over budget: \d+ stopped, 20 allowed$/)).toBeInViewport();
-  for (const left of [/0:3\d/, /0:0\d/]) await expect(page.getByRole('timer')).toContainText(left);
+  await captureUntil(page, pass, '', verdictOn(page));
+  await page.clock.resume();
   await expect(page.getByRole('heading', { name: 'You stopped too many messengers' })).toBeVisible();
   await expect(page.getByRole('region', { name: /^0 of 1 goal/ })).toContainText('But your budget was 20.');
 });
 
-/**
- * Runs in the page, and twice a second captures the messengers whose letters have this text. From outside, a busy machine
- * would take longer than a messenger walks.
- */
-function capture(text: string): void {
+const timer = (page: Page, left: RegExp): Locator => page.getByRole('timer').filter({ hasText: left });
+
+const STEP_MS = 500;
+/** Twice the length of the game. */
+const MOST_STEPS = 240;
+
+/** Lets time pass until `goal` is shown, and twice a second captures the messengers whose letters have this text. */
+async function captureUntil(page: Page, pass, text: string, goal: Locator): Promise<void> {
+  for (let step = 0; step < MOST_STEPS && !(await goal.isVisible()); step += 1) {
+    await pass(STEP_MS);
+    await page.evaluate(capture, text);
+  }
+  await expect(goal).toBeVisible();
+}
+
+/** Runs in the page. */
+async function capture(text: string): Promise<void> {
   /** Presses only what a finger would hit. */
   function tap(button: HTMLElement | null): boolean {
     if (button === null) return false;
@@ -71,12 +87,10 @@ function capture(text: string): void {
     if (isHit) button.click();
     return isHit;
   }
-  async function captureAll(): Promise<void> {
-    for (const messenger of document.querySelectorAll<HTMLElement>('.messenger')) {
-      if (messenger.textContent.includes(text) && tap(messenger)) tap(document.querySelector('.stamp'));
-      await new Promise(requestAnimationFrame);
-    }
-    setTimeout(() => void captureAll(), 500);
+  for (const messenger of document.querySelectorAll<HTMLElement>('.messenger')) {
+    if (!messenger.textContent.includes(text) || !tap(messenger)) continue;
+    // Lets the page enable the stamps.
+    await Promise.resolve();
+    tap(document.querySelector('.stamp'));
   }
-  void captureAll();
 }

@@ -42,6 +42,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
   });
   await page.goto(address);
   await expect(page.getByText(/^Shared until/)).toBeVisible();
+  expect(answers).not.toEqual([]);
   return { page, urls, answers: await Promise.all(answers) };
 }
 
@@ -113,7 +114,10 @@ test('a host shares everything and a player the own view: a stranger sees that, 
   });
 });
 
-test('a link that is damaged or has expired says so, and what to do', async ({ browser }) => {
+const REFUSED_LINK = /status of (403|410).*\/shared$/;
+
+test('a link that is damaged or has expired says so, and what to do', async ({ browser, tolerate }) => {
+  tolerate(REFUSED_LINK);
   const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
   await page.goto('/replay/shared#eyJz.cut');
   await expect(page.getByRole('alert')).toContainText('This link is broken');
@@ -136,7 +140,9 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   browser,
   page,
   context,
+  tolerate,
 }) => {
+  tolerate(REFUSED_LINK);
   const host = new Person(page, 'Clementine');
   await played(browser, host);
   await host.button('Replay the game').click();

@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { LADDER } from '../support/built-in-lessons.ts';
-import { expect, type Page, test } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { CLI } from '../support/server-process.ts';
+import { expect, test } from './fixtures.ts';
 import { violations } from './table/axe.ts';
 import { recordGame } from './table/lesson.ts';
 import { Person } from './table/person.ts';

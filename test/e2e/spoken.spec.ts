@@ -82,13 +82,13 @@ test('a class: a place, a game, a question, a vote, the answer', async ({ page, 
   const ann = new LiveStudent(origin, 'ann');
   expect(await ann.attend(instructor.code, 'Ann')).toMatchObject({ ok: true });
   const context = await browser.newContext({ locale: 'en-US', baseURL: origin });
-  await context.addInitScript(
+  const student = await context.newPage();
+  await student.addInitScript(
     ([key, token]) => {
       localStorage.setItem(key, token);
     },
     [`class/${instructor.code}`, ann.token] as const,
   );
-  const student = await context.newPage();
   await listen(student);
   const ear = new Ear(student);
   await student.goto(`/class/${instructor.code}`);

@@ -50,6 +50,7 @@ test('under a path: links, a room, its address for others, a reload, a record, a
   await expect(page.getByRole('heading', { level: 2 }).first()).toBeVisible();
 
   await page.goto(`${home}/room/K7Q4MX`);
+  await expect(page.getByRole('main').getByRole('link').first()).toBeVisible();
   for (const link of await page.getByRole('link').all()) {
     const href = (await link.getAttribute('href')) ?? '';
     expect(href.startsWith('#') || href.startsWith('/paxos/')).toBe(true);

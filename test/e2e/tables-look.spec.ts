@@ -1,7 +1,7 @@
 /** How the desks of generals and officers look in each of their states, in a game whose other players are programs. */
 import { settingsWith } from '../support/live-table.ts';
 import { LivePlayer } from '../support/live-player.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { lookAround, LOOKS, NARROW, PHONE } from './table/look.ts';
 import { read } from './table/officer.ts';
 import type { Person } from './table/person.ts';
@@ -30,7 +30,7 @@ async function lookAtWritingFreely(person: Person, state: string): Promise<void>
   await drawer.getByRole('button', { name: '关闭', exact: true }).click();
 }
 
-test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL }) => {
+test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL, tolerate }) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const host = await new LivePlayer(origin, 'Ms Wu').open(settingsWith({}, { level: 'coached', dawn: 3_600_000 }));
@@ -101,6 +101,7 @@ test('the desks, from the first letter to a broken agreement', async ({ browser,
   await host.do({ type: 'dawn', within: 3_600_000 });
   await expect(general.getByText(/Dawn is near|天快亮了/).first()).toBeVisible();
   await lookAround(general, 'general-dawn');
+  tolerate(NO_NETWORK);
   await general.context().setOffline(true);
   await expect(general.getByText(/Connection lost|正在重连/).first()).toBeVisible();
   await lookAround(general, 'general-offline');

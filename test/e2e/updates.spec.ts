@@ -1,15 +1,19 @@
 /** Nothing is lost by an update of the static site or of a server, or when the browser's storage is full. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test as base, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { startServer } from '../support/live-server.ts';
 import { writeSite } from '../../server/commands/site.ts';
 import { built } from '../../server/system/package-root.ts';
+import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 import { goOffline, serveFolder, untilCached, type StaticHost } from './table/site.ts';
 
+const OLD_FILE = /status of 404.*\/assets\//;
+
 const test = base.extend<{ host: StaticHost & { readonly folder: string } }>({
-  host: async ({ context: _ }, use, info) => {
+  host: async ({ context: _, tolerate }, use, info) => {
+    tolerate(OLD_FILE, NO_NETWORK);
     const folder = info.outputPath('site');
     const host = await serveFolder(folder);
     await use({ ...host, folder });
@@ -133,7 +137,8 @@ test('a browser that the released worker left blank recovers by itself', async (
   await expect.poll(() => cacheNames(page)).toEqual([expect.stringMatching(/^three-armies \/some\/where\/ /)]);
 });
 
-test('a page from the HTTP cache whose scripts are gone reloads', async ({ browser, host }) => {
+test('a page from the HTTP cache whose scripts are gone reloads', async ({ browser, host, tolerate }) => {
+  tolerate(/Service Worker registration blocked/);
   const page = await browser.newPage({ serviceWorkers: 'block' });
   publish(host.folder, 'v1');
   await page.goto(`${host.home}licenses.txt`);
@@ -144,7 +149,8 @@ test('a page from the HTTP cache whose scripts are gone reloads', async ({ brows
   await page.close();
 });
 
-test('a dashboard and its projector view reload after a server upgrade', async ({ page, context }, info) => {
+test('a dashboard and its projector view reload after a server upgrade', async ({ page, context, tolerate }, info) => {
+  tolerate(OLD_FILE, NO_NETWORK);
   const options = { store: memoryStore(Date.now), page: info.outputPath('page') };
   const build = (version: string): void => {
     for (const [name, content] of buildOf(version, 'client')) {
