@@ -13,7 +13,7 @@ import { moveFor } from '../../../../../shared/protocols/two-phase-commit/scenes
 import { ALL_LESSONS } from '../../../../support/built-in-lessons.ts';
 import { scriptLesson } from '../../../../support/script-lesson.ts';
 import { isLong } from '../../../../support/seeds.ts';
-import { canTap, prompt, showMe, shown, stamps, tap, warning } from '../../../support/desk.ts';
+import { canTap, page, prompt, showMe, shown, stamps, tap, warning } from '../../../support/desk.ts';
 import { soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
 import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
 import { protocolIn } from '../../../../../shared/engine/game/protocol-id.ts';
@@ -118,13 +118,11 @@ const byTaps = (lesson: Lesson, game: SoloLesson) =>
     tap(...(lesson.protocol === undefined ? paxosTaps(move, game.view()) : commitTaps(move))),
   );
 
-/** Each lesson is played in its first seat. The long run plays every seat. */
-const PLAYED = seatsIn(ALL_LESSONS).filter(
-  ([, seat, { seats }]) => isLong || seat === seats.find((one) => one !== 'red'),
-);
-
-test.each(PLAYED)('%s is finished as %s', async (id, seat, lesson) => {
+test.each(seatsIn(ALL_LESSONS))('%s is finished as %s, with all its goals', async (id, seat, lesson) => {
   expect(await byTaps(lesson, await soloLesson(id, seat))).toEqual(toBreak(lesson));
+  await expect.poll(page).toContain('All goals reached');
+  expect(document.querySelector('header.won')).not.toBeNull();
+  expect(page()).not.toMatch(/defeat|stalemate/i);
 });
 
 test.each(seatsIn([scriptLesson('one-after-another'), scriptLesson('lost-notebook')]))(
