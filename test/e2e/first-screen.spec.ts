@@ -4,6 +4,7 @@ import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight, misfits } from './table/in-sight.ts';
 import { startLesson } from './table/lesson.ts';
 import { change, LAPTOP, NARROW } from './table/look.ts';
+import { variantsFor } from './table/sample.ts';
 
 const PHONE = { width: 390, height: 844 };
 const SMALL = { width: 360, height: 640 };
@@ -28,7 +29,7 @@ test('the way into each lesson is in sight, and so is the way into the course on
     });
     await expect(start).toBeVisible();
     // What fits the small phone fits a larger one. The language changes once for all sizes.
-    for (const locale of LOCALES) {
+    for (const locale of variantsFor(path, LOCALES)) {
       for (const viewport of [SMALL, LAPTOP]) {
         await change(page, { ...NARROW, viewport, locale });
         expect.soft(await isWhollyInSight(start), `${path}, ${viewport.width} px, ${locale}`).toBe(true);

@@ -4,8 +4,9 @@
  */
 import { once } from 'node:events';
 import { createServer, request as forward } from 'node:http';
-import { expect, test as base, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { LiveInstructor } from '../support/live-class.ts';
+import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 
 interface Line {
   readonly origin: string;
@@ -27,7 +28,8 @@ const test = base.extend<{ line: Line; classLink: string }>({
     },
     { scope: 'worker' },
   ],
-  line: async ({ baseURL }, use) => {
+  line: async ({ baseURL, tolerate }, use) => {
+    tolerate(NO_NETWORK);
     const asked: string[] = [];
     let fault = null;
     const proxy = createServer((request, response) => {

@@ -1,5 +1,5 @@
 /** A battle and a vote on lecture-hall Wi-Fi. Nobody reloads a page or presses anything twice. */
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { AccessPoint } from './table/access-point.ts';
 import { besideDesk, Instructor } from './table/class.ts';
 import { accept, preparePromise, promise, refuse } from './table/general.ts';
@@ -12,7 +12,7 @@ const STEPS = [{ kind: 'arrive' }, { kind: 'vote', question }].map((step) => ({ 
 
 for (const transport of ['polling', 'websocket'] as const) {
   test(`a battle and a vote survive stalls and cuts, by ${transport}`, async ({ browser, baseURL, tolerate }) => {
-    tolerate(/net::ERR_/, /WebSocket connection to .* failed/);
+    tolerate(NO_NETWORK);
     const phone = await AccessPoint.before(baseURL, transport);
     const laptop = await AccessPoint.before(baseURL, 'websocket');
     const bo = await Person.arrive(browser, 'Bo', { ...IPHONE, baseURL: phone.origin });
