@@ -22,13 +22,13 @@ export default defineConfig({
   // WebKit and Firefox are part of the long run's matrix.
   testIgnore: isLong ? [] : 'other-browsers.spec.ts',
   fullyParallel: true,
-  // Two cores: while one test waits for its bots, others go on.
-  workers: 5,
+  // Two for each of two cores, because a test spends about half of its time waiting for bots and messengers.
+  workers: 4,
   // A busy machine is slow, not wrong. Each step has a limit; that of a whole test only ends an endless loop.
   timeout: 15 * PATIENCE_MS,
   expect: { timeout: PATIENCE_MS, toPass: { timeout: 2 * PATIENCE_MS } },
   forbidOnly: process.env['CI'] !== undefined,
-  // A browser on a busy machine may stumble once; what fails twice is broken.
+  // A browser on a busy machine may stumble once; what fails twice is broken. The summary names each stumble.
   retries: process.env['CI'] === undefined ? 0 : 1,
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   use: {

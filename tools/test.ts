@@ -41,8 +41,8 @@ const playwright = (args: readonly string[]): Runner => ({
 });
 
 function runnersFor(args: readonly string[]): readonly Runner[] {
-  if (args.length === 0) return [playwright(['--grep=@journey']), vitest(['--project=!slow*'])];
-  if (args[0] === '--rest') return [playwright(['--grep-invert=@journey']), vitest(['--project=slow*'])];
+  if (args.length === 0) return [playwright(['--grep=@journey', '--workers=2']), vitest(['--project=!slow*'])];
+  if (args[0] === '--rest') return [vitest(['--project=slow*']), playwright(['--grep-invert=@journey'])];
   return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
 }
 
@@ -57,12 +57,13 @@ function resultsOf({ name, report, read }: Runner): readonly TestResult[] {
 rmSync(RESULTS, { recursive: true, force: true });
 mkdirSync(RESULTS);
 compileMessages();
-const runners = runnersFor(process.argv.slice(2));
+const args = process.argv.slice(2);
+const runners = runnersFor(args);
 // Both runners have tests that start the built server, and they must not both build it.
 if (runners.length > 1) await buildIfStale();
-// The long run's browser tests would leave the unit tests too little of the processor to finish in time.
-if (process.env['SEEDS'] === 'all') for (const runner of runners) await runAll([runner]);
-else await runAll(runners);
+// Linux gives each browser as much of the processor as all of Vitest, so only the few journeys may run beside it.
+if (args.length === 0 && process.env['SEEDS'] !== 'all') await runAll(runners);
+else for (const runner of runners) await runAll([runner]);
 
 const results = runners.flatMap(resultsOf);
 if (results.some(({ outcome }) => outcome === 'failed')) process.exitCode = 1;
