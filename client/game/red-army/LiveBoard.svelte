@@ -152,6 +152,7 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .screen {
+    --camp-width: 2rem;
     --valley-height: 6rem;
     max-width: 70rem;
     /* Whatever is above the board takes its height from the board's, so that the page never scrolls. */

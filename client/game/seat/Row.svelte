@@ -7,7 +7,7 @@
     bare?: boolean;
     /** Whether its step is due now, lies ahead or was missed. Its stamps work either way. */
     step?: 'current' | 'ahead' | 'missed' | undefined;
-    /** Gives every stamp the same width, however many there are. */
+    /** How many stamps of equal width make a line. */
     columns?: number;
     children?: Snippet;
   }
@@ -26,17 +26,36 @@
     gap: 0.375rem;
     min-height: 3rem;
   }
+  /* The desk is fixed to the bottom, so a line that is added above moves no stamp. */
   .fixed {
-    display: grid;
-    grid-auto-columns: max(3.25rem, (100% + 0.375rem) / var(--columns) - 0.375rem);
-    grid-auto-flow: column;
-    grid-template-rows: 3.25rem;
-    overflow: auto hidden;
+    flex-wrap: wrap-reverse;
+    min-height: 3.25rem;
+  }
+  /* A little under its share, so that rounding never wraps a full line. */
+  .fixed > :global(*) {
+    width: calc((100% + 0.375rem) / var(--columns) - 0.38rem);
   }
   .fixed > :global(.stamp) {
+    flex: none;
     min-width: 0;
+    height: 3.25rem;
     padding: 0;
     outline-offset: -4px;
+  }
+  @media (max-width: 36rem), (max-height: 500px) {
+    .fixed > :global(.wordy b) {
+      font-size: var(--text-1);
+      line-height: 1;
+    }
+  }
+  /* A new line ignores a tap that was meant for what it has pushed up. */
+  .fixed > :global(.added) {
+    animation: arrive var(--t-settle) step-end;
+  }
+  @keyframes arrive {
+    from {
+      pointer-events: none;
+    }
   }
   span {
     align-self: center;

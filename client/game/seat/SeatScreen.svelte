@@ -195,6 +195,7 @@
     inset-block: clamp(0rem, 100% - 18rem, 4.5rem) auto;
   }
   .field {
+    --camp-width: 2rem;
     position: relative;
     grid-area: field;
     min-height: 9rem;

@@ -14,30 +14,49 @@
   /** A row of stamps that arriving letters may add to or take from. No stamp moves until the row is created anew. */
   interface Props extends Pick<ComponentProps<typeof Row>, 'label' | 'step'> {
     offers: readonly Offer[];
-    /** How many stamps to leave room for. Any more are reached by scrolling. */
+    /** How many stamps to leave room for. Any more get another line, above the first. */
     room?: number;
     /** Says what that room is for. */
     spare?: string;
   }
   let { label, step, offers, room = 1, spare = '' }: Props = $props();
 
-  const places = new Places(() => offers);
-  const columns = untrack(() => Math.max(room, offers.length));
+  /** What a phone has room for: stamps side by side, and characters of full size in a row. */
+  const MOST_COLUMNS = 5;
+  const MOST_CHARACTERS = 45;
+
+  const columns = untrack(() => Math.min(MOST_COLUMNS, Math.max(room, offers.length)));
+  const places = new Places(
+    () => offers,
+    (count) => columns * Math.ceil(count / columns),
+  );
+  /** A Chinese character is as wide as two letters. */
+  const isWordy = (title: string): boolean =>
+    title.replaceAll(/\p{Script=Han}/gu, 'xx').length * columns > MOST_CHARACTERS;
   const free = $derived(columns - places.items.length);
 </script>
 
 <Row {label} {step} {columns} bare>
   {#each places.items as offer, i (offer?.key ?? i)}
-    {#if offer === null}<span></span>{:else}
+    {#if offer === null}<span class="vacant"></span>{:else}
       {@const { key, ...stamp } = offer}
-      <Stamp {...stamp} move={key} aria-keyshortcuts={i < 9 ? String(i + 1) : undefined} />
+      <Stamp
+        {...stamp}
+        class={[stamp.class, { wordy: isWordy(stamp.title), added: i >= columns }]}
+        move={key}
+        aria-keyshortcuts={i < 9 ? String(i + 1) : undefined}
+      />
     {/if}
   {/each}
-  {#if free > 1 && spare !== ''}<span class="small muted" style:grid-column="span {free}">{spare}</span>{/if}
+  {#if free > 1 && spare !== ''}<span class="spare small muted">{spare}</span>{/if}
 </Row>
 
 <style>
-  span {
+  .vacant {
+    height: 3.25rem;
+  }
+  .spare {
+    flex-grow: 1;
     align-self: center;
     padding-left: var(--s-1);
     line-height: 1.2;

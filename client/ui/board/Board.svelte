@@ -68,6 +68,7 @@
   const WIDE = 240;
   const NARROW = 170;
   const CROWDED = 110;
+  const PACKED = 64;
 
   const uid = $props.id();
   const cast = castHere();
@@ -118,7 +119,14 @@
   class={[
     'board',
     sky,
-    { fog, compact, wide: room >= WIDE, narrow: compact || room < NARROW, crowded: room < CROWDED },
+    {
+      fog,
+      compact,
+      wide: room >= WIDE,
+      narrow: compact || room < NARROW,
+      crowded: room < CROWDED,
+      packed: room < PACKED,
+    },
   ]}
   style:--camps={Math.max(far.length, near.length)}
   style:--ridge="{ridgeOf(layout)}px"
@@ -166,10 +174,13 @@
   .board {
     position: relative;
     display: grid;
-    grid-template: auto minmax(var(--valley-height, 4.5rem), 1fr) auto / minmax(calc(var(--camps) * 4.25rem), 1fr);
+    grid-template: auto minmax(var(--valley-height, 4.5rem), 1fr) auto / minmax(
+        calc(var(--camps) * var(--camp-width, 4.25rem)),
+        1fr
+      );
     height: 100%;
     min-width: 0;
-    /* More than five armies don't fit side by side on a phone. */
+    /* More than five armies scroll on a phone, unless a live game lowers `--camp-width` to keep every move in sight. */
     overflow-x: auto;
     background: var(--paper);
   }
@@ -184,6 +195,9 @@
     place-content: start center;
     gap: var(--s-1);
     padding: var(--s-1) 3px;
+  }
+  .packed .row > * {
+    padding-inline: 1px;
   }
   .camps > li {
     position: relative;

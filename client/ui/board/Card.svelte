@@ -78,6 +78,13 @@
   :global(.crowded) b {
     font-size: var(--text-1);
   }
+  :global(.packed) .face :is(b, small) {
+    font-family: var(--font-body);
+    font-size: min(0.75rem, 22vw / var(--camps));
+    font-weight: 400;
+    letter-spacing: -0.06em;
+    overflow-wrap: anywhere;
+  }
   .blank {
     border: 1px dashed var(--line);
     background: none;

@@ -281,7 +281,7 @@
     {@render scripted()}
   {:else}
     {#key `${ownMoves} ${closingOffers.length > 0}`}
-      <Stamps label={m.order_heading()} offers={closingOffers} room={3} />
+      <Stamps label={m.order_heading()} offers={closingOffers} room={orders && !desk.lesson ? header.armies + 1 : 3} />
     {/key}
   {/if}
 {/snippet}
@@ -376,7 +376,7 @@
     {#if step.move?.type !== 'order'}{#key ownMoves}<Stamps
           label={m.desk_tell()}
           offers={tellOffers}
-          room={2}
+          room={header.armies}
         />{/key}{/if}
   {/if}
 </PlayerBoard>

@@ -115,7 +115,7 @@
       label={stepName(turn.step)}
       {offers}
       spare={turn.step === 'propose' && due === null ? m.desk_reports_here() : ''}
-      room={turn.step === 'ask' ? 1 : choices.room}
+      room={turn.step === 'ask' ? 1 : choices.room * (turn.step === 'propose' ? choices.rounds.length : 1)}
       step={due === undefined || turn.step === 'ask' || due === turn.step ? undefined : 'ahead'}
     />
   {/if}

@@ -1,0 +1,47 @@
+/** Every offered move is inside a small phone's screen, in every seat. seats/play.ts plays the games in the page. */
+import path from 'node:path';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { build } from 'vite';
+import { seedsFrom } from '../support/seeds.ts';
+import { expect, test } from './fixtures.ts';
+
+/** The seeds take these numbers of armies in turn, so the first two have the usual game and the largest. */
+const [UP_TO_FIVE, UP_TO_NINE] = [
+  [3, 5, 4],
+  [3, 9, 5, 2, 4, 6, 7, 8],
+];
+const SEATS = [
+  ...['P1', 'A2'].flatMap((seat) => [
+    { game: 'Paxos', seat, sizes: UP_TO_NINE },
+    { game: 'the march', seat, sizes: UP_TO_FIVE },
+    { game: 'two-phase commit', seat, sizes: UP_TO_FIVE },
+  ]),
+  { game: 'the valley', seat: 'red', sizes: UP_TO_NINE },
+];
+
+test.use({ viewport: { width: 360, height: 640 } });
+
+test('every offered move is in sight, and no stamp moves', async ({ page }, info) => {
+  const outDir = info.outputPath('seats');
+  await build({
+    configFile: false,
+    root: path.join(import.meta.dirname, 'seats'),
+    logLevel: 'error',
+    plugins: [svelte({ configFile: false })],
+    build: { outDir, minify: false, rolldownOptions: { output: { codeSplitting: false } } },
+  });
+  await page.route('**/*', (route) => route.fulfill({ path: outDir + new URL(route.request().url()).pathname }));
+  await page.goto('/index.html');
+  await page.waitForFunction(() => 'playSeat' in globalThis);
+  const run = (name: string, input: object) =>
+    expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;
+
+  for (const locale of ['en', 'zh']) {
+    await run('lateReports', { armies: 3, reports: 1, locale }).toContain('propose 5 08:00');
+    await run('lateReports', { armies: 7, reports: 4, locale }).toContain('propose 9 11:00');
+    for (const seed of seedsFrom(locale === 'en' ? 0 : 25, 16)) {
+      for (const { sizes, ...seat } of SEATS)
+        await run('playSeat', { ...seat, armies: sizes[seed % sizes.length], locale, seed }).toBeGreaterThan(0);
+    }
+  }
+});

@@ -1,0 +1,204 @@
+/** Runs in the browser: seeded games on the real engine, in simulated time, with one seat's screen measured at each turn. */
+import '../../../client/ui/styles/tokens.css';
+import '../../../client/ui/styles/base.css';
+import '../../../client/ui/styles/parts.css';
+import '../../../client/platform/i18n/preloaded.ts';
+import { fakeClock } from '../../../bench/support/fake-clock.ts';
+import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
+import { RedGame } from '../../../client/game/model/red-army-game.svelte.ts';
+import RedTable from '../../../client/game/red-army/RedTable.svelte';
+import { language } from '../../../client/platform/i18n/language.svelte.ts';
+import MarchSeat from '../../../client/protocols/paxos/march/seat/Seat.svelte';
+import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
+import { Dice } from '../../../shared/engine/game/dice.ts';
+import { newRedactor } from '../../../shared/engine/game/evolve.ts';
+import { nextMove as marchMove, USUAL } from '../../../shared/protocols/paxos/march/bots.ts';
+import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
+import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
+import { nextMove as commitMove } from '../../../shared/protocols/two-phase-commit/help.ts';
+import { settled } from '../../client/support/desk.ts';
+import { cleanup, march, render } from '../../client/support/render.ts';
+import { roomView } from '../../client/support/rooms.ts';
+import { accept, paxos, prepare, twoPhaseCommit } from '../../client/support/seated-game.ts';
+import { Night } from '../../support/march.ts';
+
+const TURNS = 40;
+
+// The clock expects Node's function, which nothing here calls.
+Object.assign(globalThis, { setImmediate: queueMicrotask });
+const clock = fakeClock();
+const stop = (cancel) => cancel?.();
+function every(ring, milliseconds = 4) {
+  let cancel;
+  const next = () => (cancel = clock.after(milliseconds, () => (next(), ring())));
+  next();
+  return () => cancel();
+}
+Object.assign(globalThis, {
+  setTimeout: (ring, milliseconds = 0) => clock.after(milliseconds, ring),
+  setInterval: every,
+  clearTimeout: stop,
+  clearInterval: stop,
+});
+
+const paxosMove = (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now));
+const levelOf = (dice) => dice.pick(['exam', 'coached', 'guided']);
+const timeOf = (army) => `${String(5 + army).padStart(2, '0')}:00`;
+const wishesOf = (armies) => Object.fromEntries(Array.from({ length: armies }, (_, i) => [`P${i + 1}`, timeOf(i + 1)]));
+
+function turnOfOthers(game, seat, dice, think) {
+  for (const other of Object.keys(game.views).filter((one) => one !== seat && dice.below(2) === 0)) {
+    const move = think(game.views[other], game.now);
+    if (move !== null) game.by(other, move);
+  }
+  game.wait(1000);
+}
+
+/** Each shows a seat, and returns one turn of the rest of the world. */
+const GAMES = {
+  async Paxos(seat, armies, dice) {
+    const game = paxos(seat, { armies, wishes: wishesOf(armies), level: levelOf(dice) });
+    await game.sit(dice.below(2) ? { ondawn() {} } : {});
+    return () => {
+      // Careless officers put many times into the valley, and each becomes a stamp.
+      const army = 2 + dice.below(armies - 1);
+      const letter = dice.pick([
+        accept(army, timeOf(army), [`A${army}`]),
+        { type: 'announce', to: [seat], value: timeOf(army) },
+      ]);
+      if (game.play.header.level !== 'guided' && dice.below(4) === 0) game.by(`P${army}`, letter);
+      if (dice.below(25) === 0 && game.play.view.ends === null) game.by('host', { type: 'dawn', within: 60_000 });
+      turnOfOthers(game, seat, dice, paxosMove);
+    };
+  },
+  async 'two-phase commit'(seat, armies, dice) {
+    const ready = Array.from({ length: armies }, () => dice.below(8) > 0);
+    const game = await twoPhaseCommit(seat, { armies, ready, level: levelOf(dice) }).sit({ ondawn() {} });
+    return () => turnOfOthers(game, seat, dice, (view, now) => commitMove(view, now, 5000));
+  },
+  'the march'(seat, armies, dice) {
+    const night = new Night(dice.pick(['storm', 'raids', 'first', 'road']), { seed: String(dice.below(1000)), armies });
+    const play = new LivePlayerGame(night.views[seat].header, seat, march);
+    const follow = () => play.take(night.logs[seat].slice(play.view.count));
+    const act = (move) => Promise.resolve(night.act(seat, move)).finally(follow);
+    follow();
+    render(MarchSeat, { play, act, now: () => night.game.now(), connected: true, paused: false }, march);
+    return () => {
+      for (const other of night.seats.filter((one) => one !== seat && dice.below(2) === 0)) {
+        const move = marchMove(night.views[other], night.game.now(), { ...USUAL, takeOver: 5000 });
+        if (move !== null) night.act(other, move);
+      }
+      night.wait(1000);
+      follow();
+    };
+  },
+  'the valley'(_, armies, dice) {
+    const game = paxos('P1', { armies });
+    const [red, seenBy] = [new RedGame(), newRedactor(protocol, game.state.referee)];
+    const model = { red, rule() {}, now: () => game.now, ends: null, lesson: null };
+    const view = roomView({ seat: null, role: 'red', game: { header: game.play.header }, rest: { armies } });
+    render(RedTable, { model, view });
+    let taken = 0;
+    return () => {
+      turnOfOthers(game, null, dice, paxosMove);
+      // The red army stays at the moment before this turn's letters arrive.
+      const upTo = game.record.events.findLastIndex(({ type }) => type === 'departed') + 1;
+      red.take(game.record.events.slice(taken, upTo).flatMap((event) => seenBy(event, { role: 'red' }) ?? []));
+      taken = upTo;
+    };
+  },
+};
+
+const offered = () =>
+  [...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button:enabled')].filter((one) =>
+    one.checkVisibility({ visibilityProperty: true }),
+  );
+
+/** Whether the window, or anything that scrolls or clips, hides part of a control, or a stamp's words outgrow it. */
+function isCut(control) {
+  const box = control.getBoundingClientRect();
+  const isOutside = ({ left, right, top, bottom }) =>
+    box.left < left - 1 || box.right > right + 1 || box.top < top - 1 || box.bottom > bottom + 1;
+  for (let around = control.parentElement; around && !around.matches('body'); around = around.parentElement) {
+    if (getComputedStyle(around).overflow !== 'visible' && isOutside(around.getBoundingClientRect())) return true;
+  }
+  const spills = control.scrollWidth > control.offsetWidth || control.scrollHeight > control.offsetHeight;
+  return isOutside(new DOMRect(0, 0, innerWidth, innerHeight)) || (control.matches('.stamp') && spills);
+}
+
+const nameOf = (control) => control.ariaLabel ?? control.textContent.trim();
+const placeOf = (control) => JSON.stringify(control.getBoundingClientRect());
+
+/** Makes a change, and throws if a control is then out of sight. Returns the number of stamps. */
+async function look(change) {
+  await change();
+  await settled();
+  const cut = offered().filter(isCut);
+  if (cut.length > 0) throw new Error(`Out of sight: ${cut.map(nameOf).join(' | ')}`);
+  return document.querySelectorAll('.stamp').length;
+}
+
+/** The same for what the player didn't do, which must also move no stamp. */
+async function lookSteadily(change) {
+  const before = [...document.querySelectorAll('.stamp[data-move]')].map((stamp) => [stamp, placeOf(stamp)]);
+  await look(change);
+  const stamps = await look(() => clock.advance(1000));
+  const moved = before.find(([stamp, place]) => stamp.isConnected && placeOf(stamp) !== place);
+  if (moved) throw new Error(`Moved: ${nameOf(moved[0])}`);
+  return stamps;
+}
+
+/** A board learns its size at the end of a frame. */
+async function laidOut() {
+  for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+}
+
+function begin(locale) {
+  cleanup();
+  localStorage.clear();
+  sessionStorage.clear();
+  language.choose(locale);
+  document.documentElement.lang = language.tag;
+}
+
+/** Taps at random, and returns how many stamps were measured. */
+async function playSeat({ game, seat, armies, locale, seed }) {
+  begin(locale);
+  const dice = new Dice(`${game} ${seat} ${seed}`);
+  const world = await GAMES[game](seat, armies, dice);
+  await laidOut();
+  let measured = 0;
+  for (let turn = 0; turn < TURNS; turn += 1) {
+    measured += await lookSteadily(world);
+    const moves = offered().filter(
+      (one) => one.matches('.face, .controls *, .messenger') || (one.dataset.fort && dice.below(12) === 0),
+    );
+    if (moves.length > 0 && dice.below(2) === 0) await look(() => dice.pick(moves).click());
+  }
+  return measured;
+}
+
+/** An officer holds promises for #2, asks for #5, and waits. Then each of `reports` generals reports another time. */
+async function lateReports({ armies, reports, locale }) {
+  begin(locale);
+  const game = paxos('P2', { armies, wishes: wishesOf(armies), level: 'guided' });
+  const generals = Object.keys(game.views).filter((seat) => seat.startsWith('A'));
+  const late = generals.slice(2, 2 + reports);
+  game.by('P2', prepare(2, generals)).answer(...generals);
+  for (const [i, general] of late.entries()) {
+    const [n, fresh] = [3 + i, generals.filter((one) => !late.slice(0, i).includes(one))];
+    game.by(`P${n}`, prepare(n, fresh)).answer(...fresh);
+    game.by(`P${n}`, accept(n, timeOf(n), [general])).answer(general);
+  }
+  await game.by('P2', prepare(2 + armies, generals)).sit();
+  await laidOut();
+  await look(() => document.querySelectorAll('.controls ol button')[1].click());
+  await lookSteadily(() => game.answer('A1').wait(60_000));
+  if (!document.querySelector('[data-move=again]')) throw new Error('“Ask again” was not offered');
+  for (const general of late) await lookSteadily(() => game.answer(general));
+  return [...document.querySelectorAll('.stamp')].map(({ dataset }) => dataset.move);
+}
+
+document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+Object.assign(globalThis, { playSeat, lateReports });
