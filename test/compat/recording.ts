@@ -18,7 +18,7 @@ export interface Reply {
   readonly material: object;
 }
 
-export interface Proposal {
+interface Proposal {
   readonly n: number;
   readonly value: string;
 }
