@@ -13,6 +13,10 @@ const SPACE_IN_PATH = 'The build can fail in a path with a space, so first insta
 
 /** Why the driver can't be loaded and how to build it, or null if it works. It opens no file, so no folder is at fault. */
 export function driverFailure(): string | null {
+  // Loading it would crash the process. Commands that need no driver work on these versions, so only this check refuses them.
+  if (/^23\.[0-5]\./.test(process.versions.node)) {
+    return `Cannot load the SQLite driver, because Node ${process.versions.node} lacks Node-API 10. Install Node 23.6 or newer from https://nodejs.org`;
+  }
   try {
     new Database(':memory:').close();
     return null;

@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { driverFailure } from '../../server/store/sqlite-driver.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -27,15 +28,23 @@ function runOn(version: string, env: NodeJS.ProcessEnv = {}) {
   });
 }
 
-test.each(['22.14.0', '23.6.0', '24.0.0'])('Node %s starts with the locked driver', (version) => {
+test.each(['22.14.0', '23.0.0', '23.6.0', '24.0.0'])('Node %s runs a script with the locked driver', (version) => {
   expect(runOn(version)).toMatchObject({ status: 0, stdout: 'started\n', stderr: '' });
 });
 
 test.each([
-  ...['20.18.3', '21.7.3'].map((version) => [version, 'Install a supported version']),
-  ...['22.13.1', '23.0.0', '23.5.0'].map((version) => [version, 'That version lacks Node-API 10']),
-])('Node %s is told: %s', (version, advice) => {
-  const stderr = expect.stringContaining(`found ${version}. ${advice}`);
+  ['23.0.0', expect.stringContaining('Node 23.0.0 lacks Node-API 10. Install')],
+  ['23.5.0', expect.stringContaining('Node 23.5.0 lacks Node-API 10. Install')],
+  ['23.6.0', null],
+  ['23.11.0', null],
+])('Node %s is told whether it can load the driver', (node, failure) => {
+  const versions = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node });
+  onTestFinished(() => versions.mockRestore());
+  expect(driverFailure()).toEqual(failure);
+});
+
+test.each(['20.18.3', '21.7.3', '22.13.1'])('Node %s is refused', (version) => {
+  const stderr = expect.stringContaining(`found ${version}. Install a supported version`);
   expect(runOn(version)).toMatchObject({ status: 1, stdout: '', stderr });
 });
 
