@@ -44,6 +44,8 @@ export default defineConfig({
         '--js-flags=--max-lazy --no-maglev --no-opt --single-threaded-gc',
         ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
         ...['--disable-component-update', '--disable-sync'],
+        // A seat keeps its audio open, and would otherwise wake a hundred times a second to fill a buffer.
+        '--audio-buffer-size=8192',
         // Pages are laid out and painted as ever. They become pixels only where pictures are kept.
         ...(process.env['SCREENS'] !== undefined ? [] : ['--force-gpu-mem-available-mb=0']),
         `--disable-features=${LEFT_OUT.join(',')}`,

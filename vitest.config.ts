@@ -12,15 +12,17 @@ const WITH_SERVER = files('server/**/*', 'compat/**/*', 'tools/**/*', 'conforman
 /** `npm run test:rest` runs these, and `npm test` doesn't. They replay releases, start many processes or search many games. */
 const SLOW = files(
   ...['compat/*', 'compat/mixed/*', 'tools/{fences,package,start,bench/teaching}'],
-  ...['server/{fleet,kill,many-servers,two-versions}', 'server/{programs,trust,commands}/*'],
+  ...['server/{damaged-records,fleet,kill,many-servers,two-versions}', 'server/{programs,trust,commands}/*'],
   ...['server/store/{mend-file,store-processes}', 'server/socket/class/records-property'],
-  ...['shared/host/march', 'shared/protocols/{raft/search,paxos/march/any-night}'],
+  ...['shared/host/march', 'shared/protocols/{raft/search,paxos/march/any-night,paxos/march/near-miss}'],
   'shared/learning/{questions/pinned,questions/answer-keys,puzzles/design,puzzles/puzzles,lessons/any-play}',
 );
 const SLOW_CLIENT = files(
   ...['client/game/{dawn/one-account,seat/steady-controls}', 'client/ui/diagram/diagram-labels'],
   'client/learning/{puzzles/puzzle-repairs,puzzles/puzzle-words,questions/question-words,course/pinned-exams}',
-  'client/protocols/paxos/desk/desk-{lessons,scenes}',
+  'client/protocols/paxos/desk/desk-{lessons,mistakes,scenes}',
+  'client/protocols/raft/raft-{board,workshop}',
+  'client/learning/{puzzles/puzzle-wins,questions/question-board,workshop/workshop}',
 );
 
 /** Longer than any wait within a test, so that the wait says first what did not come. */

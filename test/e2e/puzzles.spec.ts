@@ -4,6 +4,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
+import { isLong } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';
 import { check, lookAround } from './table/look.ts';
 import { goOffline, serveSite } from './table/site.ts';
@@ -33,14 +34,17 @@ function misplacedMoves(page: Page): Promise<readonly unknown[]> {
   );
 }
 
-test('offline, every puzzle is solved on par and repaired, and an attack opens in the replay', async ({
-  page,
-}, info) => {
+/** One puzzle for each kind of ending. The long run solves them all. */
+const SOLVED = PUZZLE_IDS.filter(
+  (id) => isLong || ['one-reply', 'first-report'].includes(id) || PUZZLES[id].isImpossible || PUZZLES[id].repeats,
+);
+
+test('offline, puzzles are solved on par and repaired, and an attack opens in the replay', async ({ page }, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));
   await page.goto(home);
   await goOffline(page, server);
 
-  for (const id of PUZZLE_IDS) {
+  for (const id of SOLVED) {
     const puzzle = PUZZLES[id];
     await page.goto(`${home}puzzles/${id}`);
     if (puzzle.isImpossible) {

@@ -11,6 +11,8 @@ export function partsAtOnce(): Plugin {
     transform(code, id) {
       if (!id.endsWith('.svelte')) return null;
       if (id.endsWith('/Soon.svelte')) return AT_ONCE;
+      // Hills are only scenery, which the browser tests draw. Their strokes would take a tenth of a desk's test.
+      if (id.endsWith('/Hill.svelte')) return '<g></g>';
       const names = [...new Set([...code.matchAll(PART)].map(([, name = '']) => name))];
       if (names.length === 0) return null;
       const imports = names.map((name, i) => `import * as part${i} from '${name}';`).join(' ');

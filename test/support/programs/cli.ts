@@ -8,9 +8,12 @@ import { CLI } from '../server-process.ts';
 
 export const PATIENT = [`--startup=${PATIENCE_MS / 1000}`, `--per-line=${PATIENCE_MS / 1000}`];
 
+/** A check starts hundreds of programs that use no network. Reading extra certificates would double Node's start-up time. */
+export const LAB_ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+
 /** A program can add its process ids to the file that `$PIDS` names. */
 export function start(cwd, ...args) {
-  const env = { ...process.env, PIDS: path.join(cwd, 'pids') };
+  const env = { ...LAB_ENV, PIDS: path.join(cwd, 'pids') };
   const child = spawn(process.execPath, [...CLI, ...args], { cwd, env });
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr']) child[name].on('data', (text) => (output[name] += text));

@@ -34,10 +34,15 @@ const press = (name: string | RegExp) => tap(screen.getByRole('button', { name }
 const text = () => document.body.textContent;
 const ATTACK = 's10.d11.d12.s20.d21.d22';
 
+/** Many tests open the same puzzle, whose search may take a second. */
+const analyses = new Map();
+
 function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   // There is no worker here.
   vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge) {
-    this.result = finish(analyse(kitOf(id).model, challenge, []));
+    const key = JSON.stringify([id, challenge]);
+    if (!analyses.has(key)) analyses.set(key, finish(analyse(kitOf(id).model, challenge, [])));
+    this.result = analyses.get(key);
     return () => undefined;
   });
   localStorage.setItem(`puzzle:${id}`, stored);
