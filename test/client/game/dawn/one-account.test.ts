@@ -15,7 +15,7 @@ import { repair } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { randomNight } from '../../../support/random-night.ts';
-import { seedsFrom } from '../../../support/seeds.ts';
+import { seedsFrom, shareOf } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { naiveVerdict } from '../../../shared/protocols/two-phase-commit/naive-referee.ts';
 import { castOf, cleanup, march, paxos, render, twoPhaseCommit } from '../../support/render.ts';
@@ -95,7 +95,13 @@ describe.each([
     const [dawn, sheet, blindSheet, own] = [GameEnding, VerdictSheet, VerdictSheet, OwnVerdict].map((one) =>
       surface(one, protocol),
     );
-    for (const { seed, record, verdict, index, replayed, account, seats, cast } of games) {
+    // Rendering is slow, so only the long run shows every game. Other runs show a share of each kind.
+    const kindOf = ({ verdict }) => `${verdict.outcome} ${verdict.quadrant}`;
+    const shown = [...new Set(games.map(kindOf))].flatMap((kind) => {
+      const alike = games.filter((game) => kindOf(game) === kind);
+      return alike.slice(0, shareOf(alike.length));
+    });
+    for (const { seed, record, verdict, index, replayed, account, seats, cast } of shown) {
       const story = replay.story(account, { cast });
       const [outcome, count] = [oracle.headline(verdict), account.mistakes.length];
       const props = { story, headline: story.headline, cause: story.cause, isScored: true, onjudge() {}, lead };
