@@ -6,11 +6,11 @@ import { ROOT } from './command.ts';
 
 export type Import = readonly [from: string, to: string];
 
+/** A worker's URL doesn't count, because it brings none of the worker's code. */
 export function importsOf(file: string, text: string): readonly Import[] {
-  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*['"](\.[^'"?]+)/g)].map(([, to = '']) => [
-    file,
-    path.join(path.dirname(file), to),
-  ]);
+  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*['"](\.[^'"?]+)(?=['"]|\?(?!worker&url))/g)].map(
+    ([, to = '']) => [file, path.join(path.dirname(file), to)],
+  );
 }
 
 export function importsIn(...trees: readonly string[]): readonly Import[] {
