@@ -35,6 +35,8 @@ interface EngineConnection extends Connection {
  * connection is. The page ignores it.
  */
 const HEARTBEAT_MS = 700;
+/** Engine.IO's default limit for the upgrade to a WebSocket. */
+const UPGRADE_MS = 10_000;
 
 export type Sockets = Server<ClientToServer, ServerToClient>;
 
@@ -48,6 +50,8 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // A connection can die silently. Both sides notice within the sum of these two times, which the browser is told.
     pingInterval: PING_MS,
     pingTimeout: limits.pongMs,
+    // A client whose upgrade is ended halfway sends nothing more until its ping times out, so don't end one before that.
+    upgradeTimeout: Math.max(UPGRADE_MS, PING_MS + limits.pongMs),
     maxHttpBufferSize: limits.messageBytes,
     // With `cors` set a foreign origin would still connect by WebSocket: only this refuses it on both transports.
     allowRequest: (request, decide) => {
