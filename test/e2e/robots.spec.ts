@@ -17,7 +17,7 @@ test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 const ROUTINE = { taughtIn: 3, most: 4 };
 
 /** The masher's sample: a wrong time, a wrong reply, a used number, and two lessons that rest on their question. */
-const MASHED = ['crossing as P1', 'one-general as A2', 'retry as P1', 'vanished as P2', 'two-armies as P1'];
+const MASHED = ['five-armies as P2', 'one-general as A2', 'retry as P1', 'vanished as P2', 'two-armies as P1'];
 
 /** In these parts the first stamp is always right, so only the question stops the masher. Don't add to them lightly. */
 const QUESTION_ONLY = [
@@ -25,6 +25,16 @@ const QUESTION_ONLY = [
   ...['one-officer as P1', 'crossing as P2', 'overtaken as P2', 'same-raid as P2'],
   // The stamps are in the order of the clock, and the reported time is the earlier one.
   ...['one-after-another as P2', 'vanished as P2'],
+  // The general gets no letter that must be refused. No lesson recommends these seats, apart from the first.
+  ...['no-general-knows as A1', 'no-general-knows as A3', 'one-officer as A2', 'crossing as A3', 'overtaken as A2'],
+  ...['one-after-another as A1', 'one-after-another as A2', 'one-after-another as A3', 'five-armies as A4'],
+  ...['retry as A1', 'retry as A2', 'vanished as A1', 'vanished as A2'],
+];
+
+/** In these it gets no decision wrong, but never finishes: it keeps asking with a used number, or ordering the wrong time. */
+const STUCK = [
+  ...['retry as P1', 'ghost-letter as P1', 'sleeping-officer as P1', 'duel as P1', 'duel as P2'],
+  ...['crossing as A1', 'overtaken as A1', 'sleeping-officer as A1', 'five-armies as A2'],
 ];
 
 for (const [index, lesson] of LESSONS.entries()) {
@@ -42,6 +52,7 @@ for (const [index, lesson] of LESSONS.entries()) {
         const missed = await page.getByRole('listitem').filter({ hasText: 'not reached' }).allInnerTexts();
         test.info().annotations.push({ type: 'presses', description: `${pressed.join(' | ')} → ${missed.join(' ')}` });
         expect(missed, pressed.join(' | ')).not.toEqual([]);
+        if (isLucky && !STUCK.includes(part)) expect(missed.join(), pressed.join(' | ')).toContain('key decision');
         if (QUESTION_ONLY.includes(part)) expect(missed).toEqual([expect.stringContaining('You missed a question')]);
       });
     }
