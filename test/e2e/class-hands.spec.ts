@@ -31,7 +31,8 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   baseURL,
 }) => {
   const instructor = await instructorAt(page);
-  const [first] = await fill(instructor, baseURL ?? '', 7);
+  const students = await fill(instructor, baseURL ?? '', 7);
+  const [first] = students;
   const tab = (name: string) => page.getByRole('tab', { name });
   await byKeyboard(page, tab('Teach'), 'ArrowRight');
   await byKeyboard(page, instructor.button('Seat waiting students (7)'));
@@ -45,6 +46,8 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   await byKeyboard(page, instructor.button('Seat waiting students (1)'));
   await first?.until(() => first.desk.place !== null, 'a seat');
   expect(room).not.toBe('');
+  // A student who hasn't entered their room is soon listed as offline.
+  for (const student of students) await student.enterRoom();
 
   await byKeyboard(page, tab('Students'), 'ArrowLeft');
   await planOneGame(page);
