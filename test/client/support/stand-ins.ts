@@ -37,6 +37,7 @@ export function fakeWays(params: Readonly<Record<string, string>> = {}): Readonl
   const ways = Object.fromEntries(names.map((name) => [name, vi.fn()])) as Record<WayTo, Mock>;
   beforeEach(() => {
     vi.spyOn(navigation.route, 'params', 'get').mockReturnValue(params);
+    vi.spyOn(navigation, 'searchOf').mockImplementation((name) => new URLSearchParams(location.search).get(name));
     for (const name of names)
       vi.spyOn(navigation, name).mockImplementation(ways[name].mockReset().mockResolvedValue(null));
   });
