@@ -22,8 +22,11 @@ function packagesIn(file) {
 }
 
 const DRIVER = 'better-sqlite3';
-/** The locked driver ships its binaries, but crashes on Node 20, which gets the other version in package.json (ADR 25). */
-const OLDER_DRIVER = process.versions.node.startsWith('20.') ? '12.11.1' : null;
+/**
+ * The locked driver ships its binaries, but crashes on Node 20, which gets the other version in package.json (ADR 25).
+ * Don't raise it: from 12.10.0, there are no binaries for Node 20 to download.
+ */
+const OLDER_DRIVER = process.versions.node.startsWith('20.') ? '12.9.0' : null;
 /** The locked driver and the package that only it needs. */
 const REPLACED = OLDER_DRIVER === null ? [] : [`node_modules/${DRIVER}`, 'node_modules/node-addon-api'];
 
