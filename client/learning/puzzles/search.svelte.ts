@@ -10,6 +10,7 @@ type Calls = BirpcReturn<SearchWorker, SearchListener>;
 
 const listeners: Partial<Record<number, (progress: Progress) => void>> = {};
 /** One worker for each protocol. */
+// eslint-disable-next-line svelte/prefer-svelte-reactivity -- No page reads it.
 const workers = new Map<string, Calls>();
 let lastId = 0;
 
