@@ -130,6 +130,8 @@
   {/if}
   {#if refusal !== null}
     <Notice icon="warn" kind="bad" onclose={() => (model.refusal = null)}>{refusalWords(refusal)}</Notice>
+  {:else if model.wasLate && model.refusal === null}
+    <Notice icon="wait">{m.class_answer_late()}</Notice>
   {/if}
 {/snippet}
 

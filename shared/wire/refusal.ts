@@ -147,5 +147,8 @@ export function nameTaken(name: string, holders: readonly string[], only = false
   return refused('name-taken', { name, ...(isNumbered && { names: names.join('\n') }), ...(only && { only: 1 }) });
 }
 
+/** A student's vote, answer or solution gets one of these if it arrives after its activity or round has closed. */
+export const CLOSED: ReadonlySet<WireRefusal> = new Set(['vote-closed', 'not-offered']);
+
 /** After these codes, the client should retry the same command unchanged. */
 export const RETRY: ReadonlySet<WireRefusal> = new Set(['store-down', 'moved', 'too-fast', 'not-entered']);

@@ -89,8 +89,11 @@ for (const transport of ['polling', 'websocket'] as const) {
       await whileCut(() => bo.button(/Certainly/).click());
       await expect(bo.page.getByText('Your vote for A is in')).toBeVisible();
       await expect(bo.page.getByText('That vote has closed')).toBeHidden();
+      await bo.page.close();
+      phone.close();
+      await expect(ann.page.getByText('Offline: Bo')).toBeVisible();
     });
 
-    for (const point of [phone, laptop]) point.close();
+    laptop.close();
   });
 }

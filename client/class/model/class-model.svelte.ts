@@ -7,7 +7,7 @@ import type { ClassCommand, StudentCommand } from '../../../shared/class/model/c
 import { roundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
 import type { ClassView, SittingView } from '../../../shared/wire/class-view.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { CLOSED, refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
 import type { RoomProtocols } from '../../replay/library/room-games.ts';
@@ -32,6 +32,8 @@ type ClassOrder =
 /** For this long after a student came, a reconnect brings them back into that meeting if the roll call has missed them. */
 const ARRIVAL_MS = 3_600_000;
 
+const LATE_NOTICE_MS = 5000;
+
 /** After these, students can earn marks, and so those who are expected can be absent. */
 const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'discuss', 'open-moment'];
 
@@ -50,6 +52,8 @@ export class ClassModel {
   elsewhere = $state(false);
   /** Why the last command or `ask` was refused, until the class moves on. */
   refusal = $state.raw<Refused | Offline | null>(null);
+  /** True for a moment after this student's answer has missed its step or round, unless they can vote again now. */
+  wasLate = $state(false);
   /** Rooms by code. The instructor has every room of the class. A student has only their own. */
   rooms = $state.raw<Rooms>(new Map());
   /** How often the instructor has asked this student to go on. */
@@ -205,7 +209,19 @@ export class ClassModel {
     if (kind === 'teach')
       return this.#connection.request('teach', { id, command, ...(session !== null && { step: session }) });
     const round = session === null ? null : roundIn(session);
-    return this.#connection.request('study', { id, command: { ...command, ...(round !== null && { round }) } });
+    return this.#connection.request(
+      'study',
+      { id, command: { ...command, ...(round !== null && { round }) } },
+      (reply) => {
+        if (!reply.ok && CLOSED.has(reply.code) && command.type !== 'pose') this.#noteLate();
+      },
+    );
+  }
+
+  #noteLate(): void {
+    const stage = this.view?.discussion?.stage;
+    this.wasLate = stage === undefined || roundOf(stage) === null;
+    setTimeout(() => (this.wasLate = false), LATE_NOTICE_MS);
   }
 
   /** Only an act of the student's counts as attending. A reconnect doesn't. */
@@ -232,7 +248,7 @@ export class ClassModel {
   }
 
   #show(view: ClassView): void {
-    if (screenOf(view) !== screenOf(this.view)) this.refusal = null;
+    if (screenOf(view) !== screenOf(this.view)) [this.refusal, this.wasLate] = [null, false];
     this.view = view;
     this.seenAt = performance.now();
     const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];

@@ -19,7 +19,12 @@
   }
   let { activities = [], onexcuse }: Props = $props();
 
-  const CAUSES = { idle: m.activity_idle, offline: m.activity_offline, partner: m.activity_missed };
+  const CAUSES = {
+    late: m.activity_late,
+    idle: m.activity_idle,
+    offline: m.activity_offline,
+    partner: m.activity_missed,
+  };
 
   const protocols = offeredProtocols();
   const uid = $props.id();
@@ -56,6 +61,7 @@
 
   function whyWords({ cause, seconds, offline }: NonNullable<ActivityView['why']>): string {
     if (cause === 'partner') return m.activity_why_partner();
+    if (cause === 'late') return m.activity_why_late();
     const whole = formatGameTime(seconds * 1000);
     return cause === 'offline'
       ? m.activity_why_offline({ time: formatGameTime(offline * 1000), whole })

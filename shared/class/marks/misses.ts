@@ -1,17 +1,19 @@
 /** Why a student missed an activity. It explains a participation mark, and never changes one. */
+import type { StudentCommand } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { workIn, type Miss } from '../model/evidence.ts';
+import { workIn, type Activity, type Miss } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { currentDiscussion } from '../state/discussion.ts';
 import { currentActivity } from './counting.ts';
 
-export type MissCause = 'offline' | 'partner' | 'idle';
+export type MissCause = 'late' | 'offline' | 'partner' | 'idle';
 
 /** An outage explains a miss once it reaches either limit. A reload or a change of access point is shorter. */
 const LONG_OUTAGE = { seconds: 30, share: 1 / 4 };
 
-export function causeOf({ seconds, offline, partner }: Miss): MissCause {
+export function causeOf({ seconds, offline, partner, late }: Miss): MissCause {
+  if (late) return 'late';
   if (offline > 0 && offline >= Math.min(LONG_OUTAGE.seconds, seconds * LONG_OUTAGE.share)) return 'offline';
   return partner ? 'partner' : 'idle';
 }
@@ -22,18 +24,45 @@ type Participated = Extract<ClassEvent, { type: 'participated' }>;
 export function withMisses(
   state: ClassState,
   event: Participated,
-  missOf: (student: Student, since: number) => Miss | null,
+  missOf: (student: Student, since: number, activity: Activity) => Miss | null,
 ): Participated {
   const { activity, since = null } = currentActivity(state) ?? {};
-  if (event.done || event.activity !== activity || since === null) return event;
+  if (event.done || event.misses || event.activity !== activity || since === null) return event;
   const work = workIn(state.portfolio, event.scope);
   // Voters are credited only after this event.
   const vote = currentDiscussion(state);
   const tookPart = (who: Student): boolean =>
     [work.get(who)?.activities[activity], vote?.first.has(who), vote?.second.has(who)].includes(true);
   const misses = event.who.flatMap((who) => {
-    const miss = tookPart(who) ? null : missOf(who, since);
+    const miss = tookPart(who) ? null : missOf(who, since, activity);
     return miss === null ? [] : [[who, miss] as const];
   });
   return misses.length === 0 ? event : { ...event, misses: Object.fromEntries(misses) };
+}
+
+/** The event that adds a refused answer to the miss that it would have prevented. Null if there is none, or it says so already. */
+export function lateMiss(
+  { portfolio, meeting }: ClassState,
+  student: Student,
+  answer: StudentCommand,
+): Participated | null {
+  const { misses = {} } = workIn(portfolio, { meeting }).get(student) ?? {};
+  const activity = activitiesFor(answer).find((one) => one in misses);
+  const miss = activity && misses[activity];
+  if (activity === undefined || miss === undefined || miss.late) return null;
+  return {
+    type: 'participated',
+    scope: { meeting },
+    who: [student],
+    activity,
+    done: false,
+    misses: { [student]: { ...miss, late: true } },
+  };
+}
+
+/** A warm-up's name includes its puzzle only if the plan names that. */
+function activitiesFor(answer: StudentCommand): readonly Activity[] {
+  if (answer.type === 'vote') return [`vote ${answer.discussion}`];
+  if (answer.type === 'pick') return ['ticket'];
+  return 'puzzle' in answer ? [`warm-up ${answer.puzzle}`, 'warm-up'] : [];
 }

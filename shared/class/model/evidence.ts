@@ -95,6 +95,8 @@ export interface Miss {
   readonly offline: number;
   /** They shared another student's seat, and so couldn't move. */
   readonly partner?: true;
+  /** They did answer, but it arrived after the activity or its round had closed. */
+  readonly late?: true;
 }
 
 /** One student's work in one scope. */

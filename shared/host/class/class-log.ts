@@ -1,6 +1,7 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
-import { withMisses } from '../../class/marks/misses.ts';
-import type { InternalClassCommand } from '../../class/model/commands.ts';
+import { lateMiss, withMisses } from '../../class/marks/misses.ts';
+import type { Activity } from '../../class/model/evidence.ts';
+import type { InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
 import { decideAnyClassInternal } from '../../compat/class/decide.ts';
@@ -90,6 +91,8 @@ export class ClassLog implements StreamOwner {
   readonly archive: ClassArchive;
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
+  /** Each student's last vote that missed its round. Its activity may close only after another round. */
+  readonly #lateVotes = new Map<string, Activity>();
   readonly #presence: Listeners['presence'];
   readonly #deps: Pick<ClassDeps, 'protocols' | 'limits' | 'wallTime'>;
   readonly #stream: EventStream<ClassState, StoredEvent>;
@@ -196,11 +199,27 @@ export class ClassLog implements StreamOwner {
     this.writer.run(id, payer, carryOut, answer);
   }
 
+  /** Notes an answer that came too late to count, so that the evidence doesn't call its student idle. */
+  noteLate(student: string, answer: StudentCommand): void {
+    if (answer.type === 'vote') this.#lateVotes.set(student, `vote ${answer.discussion}`);
+    const event = lateMiss(this.decided, student, answer);
+    if (event !== null)
+      this.run(
+        null,
+        { who: student },
+        () => ({ ok: true, events: [event] }),
+        () => undefined,
+      );
+  }
+
   /** Many commands can close an activity, and none of their decisions knows who was connected. */
   #add(before: ClassState, event: StoredEvent): void {
     const { history } = this.#presence();
     if (event.type === 'arrived') history.arrived(event.student);
-    const missOf = (student: string, since: number) => history.missOf(student, this.#deps.wallTime() - since);
+    const missOf = (student: string, since: number, activity: Activity) => {
+      const miss = history.missOf(student, this.#deps.wallTime() - since);
+      return miss && this.#lateVotes.get(student) === activity ? ({ ...miss, late: true } as const) : miss;
+    };
     this.#stream.add(event.type === 'participated' ? withMisses(before, event, missOf) : event);
   }
 }

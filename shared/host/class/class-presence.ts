@@ -79,10 +79,13 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return left;
   }
 
-  /** A student who has not connected since the class was loaded is away since then. `awayFor` is in seconds. */
+  /** A student who has not connected since the class was loaded is away since then, or since they joined. `awayFor` is in seconds. */
   whereabouts(student: Student): { readonly is: Whereabouts; readonly awayFor: number } {
     if (this.#isHere(student)) return { is: 'here', awayFor: 0 };
-    const [now, left] = [this.clock.now(), this.#leftAt.get(student) ?? this.#since];
+    const [now, left] = [
+      this.clock.now(),
+      this.#leftAt.get(student) ?? Math.max(this.#since, this.history.arrivalOf(student)),
+    ];
     // Counts the clock's own seconds. They tick for everybody at once, so one number in a patch updates them all.
     const awayFor = Math.max(0, Math.floor(now / 1000) - Math.ceil(left / 1000));
     return { is: now - left >= GONE_MS ? 'gone' : 'away', awayFor };

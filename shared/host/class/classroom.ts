@@ -13,7 +13,7 @@ import { upgradedPlan, upgradedSteps } from '../../compat/rounds/stored-plans.ts
 import { viewForVersion } from '../../compat/wire/own-questions.ts';
 import { withOldFields, withoutAbsence } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
-import type { CheckedCommand, InternalClassCommand } from '../../class/model/commands.ts';
+import type { CheckedCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -22,7 +22,7 @@ import { findGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
 import type { Worksheet } from '../../class/model/homework.ts';
-import { refused } from '../../wire/refusal.ts';
+import { CLOSED, refused } from '../../wire/refusal.ts';
 import type { ClassView, DeskView, Keeping, LimitWarning } from '../../wire/class-view.ts';
 import type { Running } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
@@ -219,7 +219,11 @@ export class Classroom implements Running {
     const own = `${student}:${id}`;
     const aliases = this.names.recordOf(student)?.pseudonyms;
     const decide = () => decideAnyStudent(this.protocols, this.decided, command, student, this.now(), aliases);
-    this.#log.run(own, payerOf(command, { who: student }), decide, answer);
+    this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
+      // None of the retired student commands is refused in this way.
+      if (refusal !== null && CLOSED.has(refusal.code)) this.#log.noteLate(student, command as StudentCommand);
+      answer(refusal);
+    });
   }
 
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */

@@ -28,6 +28,11 @@ export class ConnectionHistory {
     this.#timelineOf(student).arrivedAt = this.#clock.now();
   }
 
+  /** Minus infinity for a student who joined before the class was loaded. */
+  arrivalOf(student: Student): number {
+    return this.#timelines.get(student)?.arrivedAt ?? -Infinity;
+  }
+
   connected(student: Student): void {
     const timeline = this.#timelineOf(student);
     timeline.visits.push({ from: this.#clock.now(), to: Infinity });

@@ -8,6 +8,8 @@
   import { isDemo } from '../../../platform/net/demo-class.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import { listed } from '../../../ui/words/text.ts';
+  import { nameWords } from '../../rooms/seat-options.ts';
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { titleOf, viewsOf } from '../../steps/table.ts';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
@@ -29,6 +31,7 @@
   /** A step with games or a puzzle has its own list. Hiding the outcomes there hides it here too. */
   const listsHelp = $derived(during === 'talk' && tabMemory.recall('outcomes') !== 'hidden');
   const people = $derived(listsHelp ? peopleOf(view, []) : []);
+  const offline = $derived(view.students.filter(({ is }) => is !== 'here').map(nameWords));
   /** The notes start folded where they would push the boards off the screen. */
   const open = $state({ games: false, talk: untrack(() => !isDemo(view.code)) });
   let readsAll = $state(false);
@@ -44,7 +47,12 @@
           </button>{/if}
       </NotesEditor>{/if}
   </Fold>
-  {#if view.counting}<CountsBox {model} counting={view.counting} />{/if}
+  {#if view.counting}
+    <CountsBox {model} counting={view.counting} />
+    <p class={['small breaks', offline.length === 0 ? 'muted' : 'bold']}>
+      {offline.length === 0 ? m.people_all_online() : m.people_offline_names({ names: listed(offline) })}
+    </p>
+  {/if}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
       {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
       <Dashboard {...props} {protocol} {step} />

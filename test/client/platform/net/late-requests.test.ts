@@ -130,6 +130,11 @@ test('the game’s clock is right again after a view was stuck in a stall', asyn
   expect(Math.abs(model.now() - host.model.now())).toBeLessThan(1000);
 });
 
+async function missedBy({ model }, who) {
+  const { activities } = await hall.answerTo(model.request('evidence', { scope: { meeting: 1 }, who }));
+  return activities.filter(({ done: tookPart }) => !tookPart).map(({ why }) => why.cause);
+}
+
 describe('in a class', () => {
   const question = { text: 'Is it chosen?', options: ['Yes', 'No'], answer: 0 };
   const slides = { kind: 'slides', slides: ['One', 'Two'] };
@@ -150,6 +155,44 @@ describe('in a class', () => {
     expect(await hall.answerTo(voted)).toMatchObject({ code: 'vote-closed' });
     await hall.pass(1000);
     expect([model.view.discussion.second, model.refusal]).toEqual([null, null]);
+  });
+
+  test.each([[['talk']], [['talk', 'second-vote', 'revealed']]])(
+    'a student whose vote arrives after %j is told briefly, and is not called idle',
+    async (stages) => {
+      const [desk, , { model, line }] = await hall.class(plan, 2);
+      const advance = (stage) => done(desk.model.teach({ type: 'advance-discussion', discussion: 1, stage }));
+      await done(desk.model.teach({ type: 'go', from: 0, to: 3 }));
+      await hall.pass(50_000);
+      line.stall(5000);
+      const voted = model.study({ type: 'vote', discussion: 1, option: model.view.discussion.question.options[0].id });
+      for (const stage of stages) await advance(stage);
+      await hall.answerTo(voted);
+      expect(model.wasLate).toBe(true);
+      await hall.pass(5000);
+      expect(model.wasLate).toBe(false);
+      for (const stage of ['talk', 'second-vote', 'revealed'].slice(stages.length)) await advance(stage);
+      expect([await missedBy(desk, 's1'), await missedBy(desk, 's2')]).toEqual([['late'], ['idle']]);
+    },
+  );
+
+  test('a puzzle that was solved offline shows in the evidence', async () => {
+    const [desk, , { model, line }] = await hall.class([plan[0], { kind: 'warm-up', minutes: null }, plan[1]], 1);
+    await done(desk.model.teach({ type: 'go', from: 0, to: 1 }));
+    await hall.pass(50_000);
+    line.cut(5000);
+    const solved = model.study({ type: 'solve', puzzle: model.view.warmUp.puzzle, moves: [] });
+    await done(desk.model.teach({ type: 'go', from: 1, to: 2 }));
+    await hall.answerTo(solved);
+    expect(await missedBy(desk, 's1')).toEqual(['late']);
+  });
+
+  test('a latecomer whose page has yet to load is away only since they joined', async () => {
+    const [{ code, model }] = await hall.class(plan, 0);
+    await hall.pass(100_000);
+    await hall.answerTo(hall.server.connect().ask('attend', { code, name: 'Lee', token: 'l'.repeat(32) }));
+    await hall.pass(1000);
+    expect(model.view.students[0].awayFor).toBeLessThan(2);
   });
 
   test('a stalled Next shows as waiting, and turns no slide of a later step', async () => {
