@@ -89,11 +89,11 @@ for (const transport of ['polling', 'websocket'] as const) {
       await whileCut(() => bo.button(/Certainly/).click());
       await expect(bo.page.getByText('Your vote for A is in')).toBeVisible();
       await expect(bo.page.getByText('That vote has closed')).toBeHidden();
-      await bo.page.close();
-      phone.close();
-      await expect(ann.page.getByText('Offline: Bo')).toBeVisible();
+      const vanished = { code: ann.code, name: 'Cy', token: 'c'.repeat(32) };
+      await besideDesk(ann.page, (line) => line.request('attend', vanished));
+      await expect(ann.page.getByText('Offline: Cy')).toBeVisible();
     });
 
-    laptop.close();
+    for (const point of [phone, laptop]) point.close();
   });
 }
