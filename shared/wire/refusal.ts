@@ -148,7 +148,7 @@ export function nameTaken(name: string, holders: readonly string[], only = false
 }
 
 /** A student's vote, answer or solution gets one of these if it arrives after its activity or round has closed. */
-export const CLOSED: ReadonlySet<WireRefusal> = new Set(['vote-closed', 'not-offered']);
+export const CLOSED: ReadonlySet<string> = new Set<WireRefusal>(['vote-closed', 'not-offered']);
 
 /** After these codes, the client should retry the same command unchanged. */
 export const RETRY: ReadonlySet<WireRefusal> = new Set(['store-down', 'moved', 'too-fast', 'not-entered']);
