@@ -74,6 +74,8 @@ test('a general’s stamps keep their places, and a tap just after the next lett
   await expect(page.locator('.queues button')).toHaveCount(2);
   await preparePromise(general, 1);
   const places = await placesOf(general, ...stamps);
+  // The first letter's stamps must take taps before the animations stop.
+  await general.stamp('Promise').tap({ trial: true });
 
   // The desk times this with an animation. Stopping those makes "just after" last, however slow the machine is.
   const devtools = await page.context().newCDPSession(page);
