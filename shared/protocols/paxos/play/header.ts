@@ -23,6 +23,12 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
   readonly alone?: true;
   /** In a game with a scene: the officers who take part. */
   readonly officers?: readonly Proposer[];
+  /** The server plays the red army, which reads letters and delays them. */
+  readonly cunning?: true;
+  /** The room has moved on from the first opening. Which one it plays instead is secret. */
+  readonly varied?: true;
+  /** This player has played both roles, so their `level` is `exam` although the room's is `coached`. */
+  readonly uncoached?: true;
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
