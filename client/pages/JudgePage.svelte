@@ -17,6 +17,7 @@
   import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
   import { playableProtocols } from '../protocol.ts';
   import { recordErrorWords } from '../ui/words/by-id.ts';
+  import { sentences } from '../ui/words/text.ts';
 
   const protocols = playableProtocols();
   // Most records are of the default protocol.
@@ -42,7 +43,7 @@
     const focused = document.activeElement;
     status = () => m.judging({ name: submissions.map(({ name }) => name).join(m.list_comma()) });
     const done = await judgedFiles.submit(submissions);
-    status = () => done.map(announcement).join(' ');
+    status = () => sentences(done.map(announcement));
     await tick();
     const first = done[0];
     const heading = first && verdicts?.querySelector<HTMLElement>(`#case-${first.id}`);

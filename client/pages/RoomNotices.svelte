@@ -15,6 +15,7 @@
   import RoomSound from '../game/seat/RoomSound.svelte';
   import { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
+  import { sentenceGap } from '../ui/words/text.ts';
 
   interface Props {
     model: RoomModel;
@@ -51,7 +52,7 @@
   <!-- A player's own screen already shows this countdown. -->
   {#if playing && untilDawn !== null && !hasSeatBar(model)}
     <Notice icon="dawn" kind="dawn">
-      {m.room_dawn()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>
+      {m.room_dawn()}{sentenceGap()}<b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>
     </Notice>
   {/if}
   <!-- A partner only watches a seat, and is told who acts for it. -->

@@ -1,6 +1,7 @@
 /** One word for each thing, in every message and lesson. docs/contributors/words.md has the terms. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { readMessages } from '../../messages/catalogue.ts';
+import { readLessonTexts, readMessages } from '../../messages/catalogue.ts';
 import { LESSON_TEXTS } from '../../tools/messages.ts';
 
 const en = readMessages('en');
@@ -44,6 +45,10 @@ const RETIRED = {
     收到通告: /被告知/,
     席位: /座位|同席/,
     天亮: /黎明/,
+    战场: /棋盘/,
+    通告: /宣布|宣告/,
+    认定: /(^|[…，就声宣])称[ （…]/,
+    错误: /失误|差错/,
     夜: /回合|开始任务|^任务( …)?$/,
   },
 };
@@ -60,6 +65,30 @@ describe.each(['en', 'zh'] as const)('messages and lessons in %s', (language) =>
   test.each(Object.entries(RETIRED[language]))('use no other word for “%s”', (_, retired) => {
     expect(matching(language, retired)).toEqual([]);
   });
+});
+
+test('Chinese neither stutters on 时间 nor has a space after its punctuation', () => {
+  expect(matching('zh', /时间时|[。！？；，：、] /)).toEqual([]);
+});
+
+test('Chinese gives the English name of a Paxos letter only to explain the term', () => {
+  const paxos = Object.entries(readMessages('zh', 'story', 'messages/protocols/paxos'));
+  const texts = paxos.flatMap(([key, text]) => (/^terms?_/.test(key) ? [] : text));
+  const lessons = readLessonTexts(LESSON_TEXTS, 'messages/protocols/paxos').map(({ story }) => story.zh);
+  expect([...texts, ...lessons].filter((text) => /(?<!（)\b(prepare|commit)\b(?! \{)/.test(text))).toEqual([]);
+});
+
+test('no code puts a space of its own after a sentence', () => {
+  const spaced = /\bm\.(?<!\w=\{[^<>\n]*)(\w+)\((?:\{[^{}]*\}|\w*)\)\}(?:<\/b>)?\s+\$?\{[^#:/@]/g;
+  const files = readdirSync('client', { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /\.(svelte|ts)$/.test(file),
+  );
+  const found = files.flatMap((file) => {
+    const source = readFileSync(`client/${file}`, 'utf8');
+    const inText = [...source.matchAll(spaced)].filter(([, key]) => /[。！？：]$/.test(zh[key] ?? ''));
+    return [...inText, ...source.matchAll(/sentence\)\]?\.join\(' '\)/g)].map(([code]) => `${file}: ${code}`);
+  });
+  expect(found).toEqual([]);
 });
 
 test('an attack time never reads as an occasion', () => {

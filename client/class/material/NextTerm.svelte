@@ -14,6 +14,7 @@
   import LoadClassButton from './LoadClassButton.svelte';
   import NewClassDialog from './NewClassDialog.svelte';
   import { fetchMaterial } from './transfer.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Says when the class expires, and copies its material to a new class or a file. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -53,8 +54,7 @@
 <section class="card pad-4 stack-2" aria-labelledby={uid}>
   <h2 class="heading-4" id={uid}>{m.material_heading()}</h2>
   <p class="readable">
-    {m.material_words()}
-    {#if personal > 0}{m.material_personal({ count: personal })}{/if}
+    {m.material_words()}{sentenceGap()}{#if personal > 0}{m.material_personal({ count: personal })}{/if}
   </p>
   <p class="readable muted">
     {scheduled === undefined ? m.material_expires({ days, day }) : m.material_scheduled({ day })}

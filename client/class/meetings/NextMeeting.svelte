@@ -5,6 +5,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import NextSitting from './NextSitting.svelte';
   import { meetingTitle } from './meeting-list.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   interface Props {
     model: Pick<ClassModel, 'teach' | 'may'>;
@@ -26,8 +27,9 @@
 {:else}
   <div class="card line-1-2 pad-4">
     <p id={uid} style:flex="1 1 20rem">
-      {m.term_next_words({ meeting: view.meeting })}
-      {#if next}<b class="breaks">{m.term_next_is({ title: meetingTitle(view, next) })}</b>{/if}
+      {m.term_next_words({ meeting: view.meeting })}{sentenceGap()}{#if next}<b class="breaks">
+          {m.term_next_is({ title: meetingTitle(view, next) })}
+        </b>{/if}
     </p>
     <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
       {m.term_next()}

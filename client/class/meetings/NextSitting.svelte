@@ -8,6 +8,7 @@
   import { onlySitting, ownSections } from './sections.ts';
   import SectionSelect from './SectionSelect.svelte';
   import SittingFields from './SittingFields.svelte';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Ends the current sitting, and prepares a meeting for a section or for the whole class. */
   interface Props {
@@ -37,8 +38,9 @@
 
 <div class="card stack-2 pad-4 breaks">
   <p id={uid}>
-    <b>{m.sitting_next()}</b>
-    {#if current?.began}{m.sitting_next_words({ sitting: sittingWords(current) })}{/if}
+    <b>{m.sitting_next()}</b>{sentenceGap()}{#if current?.began}{m.sitting_next_words({
+        sitting: sittingWords(current),
+      })}{/if}
   </p>
   <div class="line-2">
     <SittingFields {view} sitting={next} onchange={(sitting) => (chosen = sitting)} />

@@ -10,6 +10,7 @@
   import { presenterOf } from '../../learning/questions/words.ts';
   import { replaysHere } from '../model/replays.ts';
   import { namedRules, ruleWords } from '../../ui/words/by-id.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
@@ -34,7 +35,9 @@
 
 <p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
-{#if rule !== null}<p class="muted">{fate({ rule: namedRules([rule]) })} {ruleWords(rule, 'right')}</p>{/if}
+{#if rule !== null}<p class="muted">
+    {fate({ rule: namedRules([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}
+  </p>{/if}
 {#if open !== null}
   <p>
     <button class="button" onclick={async () => (error = await open(seq).catch(() => m.replay_failed()))}>

@@ -9,6 +9,7 @@
   import { awaitsFirstNight } from '../../game/model/room-view.ts';
   import type { ProjectorProps } from './step-views.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
@@ -69,7 +70,7 @@
         </span>{/if}
     </p>
     <h1>{heading}</h1>
-    <p>{lines.join(' ')}</p>
+    <p>{sentences(lines)}</p>
     <!-- The tally of a single game would tell its players what their letters don't say. -->
     {#if tally !== undefined}<p class="bold">{running.length > 1 ? tally(running) : '\u00a0'}</p>{/if}
   </header>

@@ -15,6 +15,7 @@
   import { allStudents, attendanceOf, rollOf } from '../../ui/words/identities.ts';
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { watchRecords } from '../model/records.svelte.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
@@ -84,8 +85,7 @@
 {/if}
 {#if view.meeting > 1}
   <p class="readable">
-    <b>{m.term_meeting({ meeting: view.meeting })}</b> · {m.term_welcome()}
-    {#if view.revisit.length > 0}
+    <b>{m.term_meeting({ meeting: view.meeting })}</b> · {m.term_welcome()}{sentenceGap()}{#if view.revisit.length > 0}
       {m.term_revisit({ concepts: view.revisit.map(conceptWords).join(m.list_comma()) })}
     {/if}
   </p>

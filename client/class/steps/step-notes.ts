@@ -4,6 +4,7 @@ import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { titleOf, viewsOf } from './table.ts';
+import { sentences } from '../../ui/words/text.ts';
 
 export interface StepNotes<Of extends Step = Step> {
   /** The index of the slide that they belong to. Null: the whole step. */
@@ -17,7 +18,7 @@ export interface StepNotes<Of extends Step = Step> {
 
 export function textOf(notes: Notes | null): string {
   if (notes === null) return '';
-  return `${m.notes_goal()} ${notes.goal()}\n${m.notes_say()} ${notes.say()}\n${m.notes_tip()} ${notes.tip()}`;
+  return `${sentences([m.notes_goal(), notes.goal()])}\n${sentences([m.notes_say(), notes.say()])}\n${sentences([m.notes_tip(), notes.tip()])}`;
 }
 
 function withText<Holder extends object>(holder: Holder, key: string, text: string, builtIn: Notes | null): Holder {

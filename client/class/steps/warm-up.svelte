@@ -6,6 +6,7 @@
   import { atMove } from './warm-up/attempt-frame.ts';
   import PuzzleDesk from './warm-up/PuzzleDesk.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** Next and Back step through a projected attempt, so that a clicker can present it. */
   function stepBy(moves: 1 | -1, { view }: AtStep<'warm-up'>): Press | null {
@@ -74,7 +75,7 @@
         </div>
         <div class="brief">
           <p>{kit.puzzleWords(id).brief}</p>
-          <p class="bold">{m.puzzle_goal()} {kit.taskWords(id)}</p>
+          <p class="bold">{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
         </div>
       </div>
     {:else}

@@ -5,6 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lookAtAssignment } from '../../platform/net/student-requests.ts';
   import Notice from '../../game/room/notices/Notice.svelte';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Leads from homework to a meeting that is under way. It polls, because entering the class would count as attending. */
   interface Props {
@@ -36,8 +37,9 @@
 <div role="status">
   {#if isOn}
     <Notice icon="person">
-      {m.homework_meeting_on()}
-      <a class="bold" href={withBase(`/class/${code}`)}>{m.homework_meeting_join()}</a>
+      {m.homework_meeting_on()}{sentenceGap()}<a class="bold" href={withBase(`/class/${code}`)}>
+        {m.homework_meeting_join()}
+      </a>
     </Notice>
   {/if}
 </div>

@@ -6,6 +6,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
   import { playableProtocols } from '../../protocol.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /**
    * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
@@ -29,9 +30,9 @@
 <div>
   <p class="line-2">
     <Badge {seat} />
-    <b>{m.class_now_player({ who: cast.label(seat) })}</b>
-    <span>{table.value?.classWords?.job(seat)}</span>
-    {#if taken}<span>{m.class_now_taken()}</span>{/if}
+    <b>{m.class_now_player({ who: cast.label(seat) })}</b>{sentenceGap()}<span>
+      {table.value?.classWords?.job(seat)}
+    </span>{sentenceGap()}{#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
   <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>
 </div>

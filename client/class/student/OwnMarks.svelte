@@ -11,6 +11,7 @@
   import { outcomeWords } from '../../ui/words/marks.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import EvidenceList from '../results/EvidenceList.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
   let { work, corrected = false }: { work: WorkView; corrected?: boolean } = $props();
@@ -61,7 +62,7 @@
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
         <dd class="small muted readable">
           {marks.graded
-            ? `${m.marks_graded_right(marks.graded)} ${m.marks_graded_rule()}`
+            ? sentences([m.marks_graded_right(marks.graded), m.marks_graded_rule()])
             : m.marks_understanding_rule()}
         </dd>
       {/if}

@@ -15,6 +15,7 @@
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { reportProgress, type SendProgress } from './report-progress.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */
   interface Props {
@@ -90,7 +91,7 @@
       heading: scoreWords(attempt.spent, attempt.par(search.win?.length), attempt.isAided),
       stars: attempt.stars(search.win?.length),
       faulty: puzzle.flaw?.line,
-      words: `${status} ${words.why}`.trim(),
+      words: sentences([status, words.why]),
     }}
   >
     {#snippet onward()}
@@ -102,7 +103,7 @@
 {:else}
   <Screen heading={m.assign_about({ what: eyebrow, title: puzzleTitle(id) })} code={{ plan: kit.planOf(puzzle) }}>
     <p>{words.brief}</p>
-    <p class="bold">{m.puzzle_goal()} {kit.taskWords(id)}</p>
+    <p class="bold">{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
     {#if share}<p class="muted small">{m.quiz_board_shared()}</p>{/if}
     {#if solved}<Note tone="good">{m.quiz_solution_sent()}</Note>{/if}
     {#snippet actions()}

@@ -8,6 +8,7 @@
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
   interface Props {
@@ -82,8 +83,9 @@
   {#if answered >= size}
     <div class="card stack-2 pad-4">
       <p class="bold">
-        {m.quiz_done()}
-        {right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
+        {m.quiz_done()}{sentenceGap()}{right === null
+          ? m.homework_sealed()
+          : m.practice_score({ right, count: answered })}
       </p>
       {@render children?.()}
     </div>

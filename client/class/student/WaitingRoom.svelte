@@ -10,6 +10,7 @@
   import Term from '../../ui/parts/Term.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import PersonName from '../../game/room/PersonName.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** `children`: what the student can do meanwhile. */
   let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
@@ -44,7 +45,7 @@
     {@const { cast } = played}
     <section class="stack-1">
       <h2 class="heading-4">{m.class_waiting_game()}</h2>
-      <p>{words?.task()} {m.class_waiting_captured()}</p>
+      <p>{sentences([words?.task(), m.class_waiting_captured()])}</p>
       {#each ROLES as seat (seat)}
         <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
       {/each}

@@ -5,6 +5,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import type { Answered } from './answers.ts';
   import { askWords } from './script-words.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   let { answers }: { answers: readonly Answered[] } = $props();
 
@@ -20,8 +21,7 @@
     <li>
       <b>{askWords(ask)}</b>
       <p>
-        {m.class_line_yours()}
-        {answerWords(answer)}
+        {sentences([m.class_line_yours(), answerWords(answer)])}
         <span class="chip">
           <Icon name={right ? 'check' : 'close'} />{right ? m.class_line_right() : m.class_line_wrong()}
         </span>

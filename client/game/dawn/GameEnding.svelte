@@ -14,6 +14,7 @@
   import type { Story } from '../../replay/viewer/story.ts';
   import TeamStars from './TeamStars.svelte';
   import TurningPoints from './TurningPoints.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** The result of a game: one judgement and its cause, the stars, the credits, what to do next, and the turning points. */
   interface Props {
@@ -45,7 +46,7 @@
   <div class="stack-3">
     <ResultHeader {headline} />
     {#if cause.length > 0}
-      <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
+      <p class="cause breaks">{sentences(cause.map(cast.sentence))}</p>
     {/if}
     <!-- A campaign is played for its stars, so there they come first. -->
     {#if setting.battle}{@render lead()}{/if}

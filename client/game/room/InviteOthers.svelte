@@ -10,6 +10,7 @@
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Takes a solo game to the server, so that others can join. A scene of the story starts again there, and keeps its plot. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -59,8 +60,9 @@
       {/if}
     </p>
     <p class="small quiet" id={uid}>
-      {scene === undefined ? m.alone_others_hint() : m.alone_scene_hint()}
-      {#if losesTask}<b>{m.alone_others_task()}</b>{/if}
+      {scene === undefined ? m.alone_others_hint() : m.alone_scene_hint()}{sentenceGap()}{#if losesTask}<b>
+          {m.alone_others_task()}
+        </b>{/if}
     </p>
     <p class="no-gap" role="status">
       {#if opening}{m.home_opening()}{:else if error !== null}<span class="fault-text">{error}</span>{/if}

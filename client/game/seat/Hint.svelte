@@ -5,6 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Hint } from './submission.svelte.ts';
   import { ruleWords, hintWords } from '../../ui/words/by-id.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** The referee's objection to a move, with the rule in words. `blocks`: this level of help forbids the move. */
   let { hint, blocks = false, children }: { hint: Hint; blocks?: boolean; children?: Snippet } = $props();
@@ -22,7 +23,7 @@
   </p>
   <p>
     {#if hint.part}<b>{hint.part}</b> ·{/if}
-    {explains ? `${ruleWords(rule, 'right')} ${ruleWords(rule, 'why')}` : hintWords(hint)}
+    {explains ? sentences([ruleWords(rule, 'right'), ruleWords(rule, 'why')]) : hintWords(hint)}
   </p>
   <div class="row-2">
     <button class="button" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>

@@ -37,6 +37,7 @@
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
   import { comingHome } from './walkers.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** A seat in a single game of any protocol, with its hints, its lesson and the history of its letters. */
   interface Props {
@@ -229,7 +230,9 @@
       <Note>{help.steps[hints - 1]}</Note>
     {:else}
       {#if isBriefing}
-        <Briefing header={play.header}>{m.class_now_player({ who: cast.seat(play.seat) })} {job}</Briefing>
+        <Briefing header={play.header}>
+          {m.class_now_player({ who: cast.seat(play.seat) })}{sentenceGap()}{job}
+        </Briefing>
       {/if}
       {#if mishap !== null}<Note tone="warning">{mishap}</Note>{/if}
       {#if play.view.narration !== null && isLive}<Note><Said text={play.view.narration} /></Note>{/if}

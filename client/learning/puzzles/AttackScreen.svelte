@@ -12,6 +12,7 @@
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
   import { Search } from './search.svelte.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   interface Props {
     attempt: Attempt<T>;
@@ -159,8 +160,10 @@
         <Note tone="good">{won.words}</Note>
       {:else if undo !== null}
         <Note tone="bad">
-          <b>{m.puzzle_lost()}</b>
-          {kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
+          <b>{m.puzzle_lost()}</b>{sentenceGap()}{kit.lossWords(
+            challenge,
+            positions.slice(0, positions.length - undo + 1),
+          )}
         </Note>
       {:else if hint !== undefined}
         <Note>{hint.text}</Note>

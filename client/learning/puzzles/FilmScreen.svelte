@@ -10,6 +10,7 @@
   import { narrated, paceOf, QUICK } from './pace.ts';
   import type { Guess } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
   interface Props {
@@ -145,8 +146,7 @@
       {@const { isRight, outcome } = guess}
       <p class="guess">
         <Icon name={isRight ? 'check' : 'close'} />
-        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>
-        {outcome}
+        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>{sentenceGap()}{outcome}
       </p>
     {/if}
     {#if isStopped && (guess === undefined || guess.at !== stopAt)}
@@ -156,8 +156,7 @@
     {:else if frame === from}<p>{intro}</p>
     {:else if isPlaying}<p>{captions[told]}</p>
     {:else}<p>
-        {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}
-        {kit.turnWords(setup, shown)}
+        {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}{sentenceGap()}{kit.turnWords(setup, shown)}
       </p>{/if}
   </div>
   {#snippet actions()}

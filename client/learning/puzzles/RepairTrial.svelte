@@ -7,6 +7,7 @@
   import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import { Search } from './search.svelte.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
@@ -23,7 +24,7 @@
   const leave = (): void => void (run.stage = 'choose');
 </script>
 
-{#snippet failure()}<Note tone="bad"><b>{m.puzzle_repair_fails()}</b> {reason}</Note>{/snippet}
+{#snippet failure()}<Note tone="bad"><b>{m.puzzle_repair_fails()}</b>{sentenceGap()}{reason}</Note>{/snippet}
 {#snippet another()}<button class="button primary" onclick={leave}>{m.puzzle_repair_another()}</button>{/snippet}
 
 {#if stage === 'rematch'}
@@ -41,7 +42,7 @@
   >
     {#snippet verdict()}
       {#if isBroken}{@render failure()}
-      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()}</Note>{/if}
+      {:else}<Note><b>{m.puzzle_attack_fails()}</b>{sentenceGap()}{m.puzzle_repair_weak()}</Note>{/if}
     {/snippet}
     {#snippet onward()}
       {#if isBroken}{@render another()}

@@ -5,7 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
-  import { listed } from '../../ui/words/text.ts';
+  import { listed, sentenceGap } from '../../ui/words/text.ts';
   import SceneBoard from './SceneBoard.svelte';
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
@@ -93,7 +93,7 @@
   <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
 {/snippet}
 
-{#snippet goal()}<b>{isAttacking ? m.puzzle_goal() : m.puzzle_goal_red()}</b> {task}{/snippet}
+{#snippet goal()}<b>{isAttacking ? m.puzzle_goal() : m.puzzle_goal_red()}</b>{sentenceGap()}{task}{/snippet}
 
 <div
   class="screen"

@@ -8,7 +8,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
-  import { listed } from '../../ui/words/text.ts';
+  import { listed, sentences } from '../../ui/words/text.ts';
   import type { Entry, Picture } from './presenter.ts';
   import { faceWords } from './words.ts';
 
@@ -52,7 +52,7 @@
 <div class="position">
   <!-- Screen readers get the story in order, instead of camp by camp. -->
   <div class="hidden">
-    <p>{setting.join(' ')}</p>
+    <p>{sentences(setting)}</p>
     {#if story.length > 0}
       <ol>
         {#each story as entry, index (index)}<li>{wayOf(entry)} {faceWords(entry)}</li>{/each}

@@ -7,6 +7,7 @@
   import PositionView from './PositionView.svelte';
   import WitnessGames from './WitnessGames.svelte';
   import AnswerText from './AnswerText.svelte';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** A question's position and options, and the explanation once it is answered. The caller shows the heading. */
   interface Props {
@@ -55,7 +56,7 @@
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
-      {:else}<p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>{/if}
+      {:else}<p class="bold">{m.question_wrong()}{sentenceGap()}<span class="hidden">{faceWords(right)}</span></p>{/if}
       <div class="breaks"><AnswerText of={keyed} text={explanationWords(protocols, keyed)} /></div>
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(protocols, misconception) })}</p>

@@ -15,6 +15,7 @@ import {
 import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import { sentences } from '../../ui/words/text.ts';
 import { optionLetter } from '../../ui/words/discussion.ts';
 import { firstLine } from '../../ui/words/first-line.ts';
 import type { OptionFace, Presenter } from './presenter.ts';
@@ -93,7 +94,7 @@ export function faceWords({ title, detail = '', notebook }: OptionFace): string 
   const face = `${title} ${detail}`.trim();
   if (notebook === undefined) return face;
   const lines = notebook.map(({ label, entry }) => `${label} ${entry === '' ? m.general_empty() : entry}`);
-  return `${m.question_notebook({ lines: lines.join(m.list_comma()) })} ${face}`.trim();
+  return sentences([m.question_notebook({ lines: lines.join(m.list_comma()) }), face]);
 }
 
 export function explanationWords(protocols: Presenters, question: ClassQuestion): string {

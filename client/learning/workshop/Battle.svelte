@@ -11,6 +11,7 @@
   import SearchStatus from '../puzzles/SearchStatus.svelte';
   import { faultWords, type WorkshopKit } from './kit.ts';
   import type { Fault } from './stored-work.ts';
+  import { sentenceGap } from '../../ui/words/text.ts';
 
   /** A design faces the red army, which first tries to make the armies disagree, and then to stop them. */
   interface Props {
@@ -72,7 +73,9 @@
     intro={m.workshop_attack_found({ count: win.length })}
     isNarrated
   >
-    {#snippet verdict()}<Note tone="bad"><b>{words.split()}</b> {faultWords(kit, design, fault)}</Note>{/snippet}
+    {#snippet verdict()}<Note tone="bad">
+        <b>{words.split()}</b>{sentenceGap()}{faultWords(kit, design, fault)}
+      </Note>{/snippet}
     {#snippet onward()}{@render lost(fault, split)}{/snippet}
   </FilmScreen>
 {:else if test === 'liveness' && (isLive || liveness.win !== null)}
@@ -87,7 +90,7 @@
   >
     {#snippet verdict()}
       {#if isLive}<Note tone="good">{words.survives(down)}</Note>
-      {:else}<Note tone="bad"><b>{words.stuck()}</b> {faultWords(kit, design, fault)}</Note>{/if}
+      {:else}<Note tone="bad"><b>{words.stuck()}</b>{sentenceGap()}{faultWords(kit, design, fault)}</Note>{/if}
     {/snippet}
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>

@@ -18,6 +18,7 @@
   import DesignEditor from './DesignEditor.svelte';
   import { choicesIn, gapOf, planOf, type Task, type WorkshopKit } from './kit.ts';
   import type { Fault } from './stored-work.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   /**
    * The student writes a design from blank lines, and repairs it until the red army can't beat it.
@@ -150,7 +151,7 @@
         <Screen heading={m.workshop_goal()} isWide>
           {#if battles === 0 || isChallenge}<p>{task.brief()}</p>{/if}
           {#if bench.defeatWords !== null}
-            <Note tone="bad">{bench.defeatWords} {bench.isUnchanged ? m.workshop_which_line() : ''}</Note>
+            <Note tone="bad">{sentences([bench.defeatWords, bench.isUnchanged ? m.workshop_which_line() : ''])}</Note>
           {/if}
           <p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>
           <DesignEditor

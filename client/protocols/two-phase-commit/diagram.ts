@@ -4,7 +4,7 @@ import { notation, type Mark } from '../../../shared/protocols/two-phase-commit/
 import type { DiagramPart } from '../../ui/diagram/diagram-part.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../ui/words/protocol-words.ts';
-import { listed } from '../../ui/words/text.ts';
+import { listed, sentences } from '../../ui/words/text.ts';
 import words from './words.ts';
 
 const DECISIONS = { commit: m.tpc_diagram_commit, abort: m.tpc_diagram_abort };
@@ -22,7 +22,7 @@ function outcome({ chosen, periods }: SpaceTime, cast: Cast): string {
   const [decision] = chosen as Mark[];
   const decided = decision === undefined ? m.tpc_diagram_open() : m.tpc_diagram_decided({ decision: label(decision) });
   const waiting = [...periods.open].filter(({ kind }) => kind === 'doubt').map(({ seat }) => cast.label(seat));
-  return waiting.length === 0 ? decided : `${decided} ${m.tpc_diagram_waiting({ who: listed(waiting) })}`;
+  return waiting.length === 0 ? decided : sentences([decided, m.tpc_diagram_waiting({ who: listed(waiting) })]);
 }
 
 export default {

@@ -2,6 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import type { Position } from './position.svelte.ts';
+  import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   /** How the game ended, and why. The verdict has the cause in full. `withheld`: the reader mustn't know yet. */
   let { position, withheld }: { position: Position; withheld: boolean } = $props();
@@ -23,12 +24,14 @@
     {@const before = correction.played.story(cast)?.headline.words ?? ''}
     <h2>{(correction.line.fault?.world ? m.why_dry : m.why_corrected)({ result: story.headline.words })}</h2>
     <p>
-      {#if correction.count > 1}{m.why_several({ count: correction.count })}{/if}
-      {before === story.headline.words ? m.why_same_result() : m.why_played_result({ result: before })}
+      {#if correction.count > 1}{m.why_several({ count: correction.count })}{/if}{sentenceGap()}{before ===
+      story.headline.words
+        ? m.why_same_result()
+        : m.why_played_result({ result: before })}
     </p>
   {:else}
     <h2 class:fault-text={story.upset === 'broken'}>{story.headline.words}</h2>
-    <p data-cuts>{story.cause.map(cast.sentence).join(' ')}</p>
+    <p data-cuts>{sentences(story.cause.map(cast.sentence))}</p>
   {/if}
 </div>
 

@@ -6,6 +6,7 @@
   import type { FullSession } from './open-session.ts';
   import type { Position } from './position.svelte.ts';
   import VerdictSheet from './VerdictSheet.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** The verdict in full, and what to take away from the game. */
   let { position, session }: { position: Position; session: FullSession } = $props();
@@ -18,7 +19,7 @@
 {#if story !== null && game.verdict !== null && game.account !== null}
   {@const takeaways = game.part.takeaways(session.index, game.account)}
   <p class="breaks">
-    {[...(game.followsPlan ? [m.replay_plan_followed()] : []), ...story.cause.map(cast.sentence)].join(' ')}
+    {sentences([...(game.followsPlan ? [m.replay_plan_followed()] : []), ...story.cause.map(cast.sentence)])}
   </p>
   {#if BesideParent && game.correction === null}<BesideParent {session} />{/if}
   {#if game.followsPlan || game.correction !== null}<FactList facts={story.facts} />

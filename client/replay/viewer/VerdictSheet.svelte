@@ -10,6 +10,7 @@
   import { countMistakes, type Story } from './story.ts';
   import ChargeList from './ChargeList.svelte';
   import FactList from './FactList.svelte';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** The whole account of a game: its result, its facts and its mistakes. */
   interface Props {
@@ -38,7 +39,7 @@
 {#if told === undefined}
   <div class="stack-1 readable">
     <p class="heading-4 breaks" class:fault-text={story.upset === 'broken'}>{story.headline.words}</p>
-    {#if story.cause.length > 0}<p class="breaks">{story.cause.map(cast.sentence).join(' ')}</p>{/if}
+    {#if story.cause.length > 0}<p class="breaks">{sentences(story.cause.map(cast.sentence))}</p>{/if}
   </div>
 {/if}
 <FactList facts={story.facts} />

@@ -6,6 +6,7 @@ import type { ReplayedGame } from './game.svelte.ts';
 import { lineIndexAt } from './moves.ts';
 import type { Playhead } from './playhead.svelte.ts';
 import type { Viewpoint } from './track.ts';
+import { sentences } from '../../ui/words/text.ts';
 
 interface Source {
   readonly game: ReplayedGame;
@@ -58,7 +59,7 @@ export class Position {
 
   readonly caption = $derived.by(() => {
     const [{ game, head, as, cast }, { here, line }] = [this.#source, this];
-    if (here.length > 0) return here.map((stop) => cast.sentence(stop.words(cast))).join(' ');
+    if (here.length > 0) return sentences(here.map((stop) => cast.sentence(stop.words(cast))));
     if (line?.change === 'dropped') return m.why_change_gone();
     if (this.#told === 0) return m.replay_before();
     return line === null || head.byEvent

@@ -7,7 +7,7 @@ import type { Hitch } from '../../../shared/engine/replay/letter-trails.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Words } from '../../ui/words/protocol-words.ts';
-import { listed } from '../../ui/words/text.ts';
+import { listed, sentences } from '../../ui/words/text.ts';
 import type { Beat, Charge, Credit, Reader, Story } from './story.ts';
 
 /** A star's reason names this many kinds of mistake. The verdict has them all. */
@@ -128,7 +128,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
       stars: {
         agreed: { earned: stars.agreed, label: misses.agreed[0], miss: misses.agreed[1] },
         together: { earned: stars.together, label: m.dawn_star_together(), miss: misses.together },
-        clean: { earned: stars.clean, label: m.dawn_star_clean(), miss: unclean.join(' ') },
+        clean: { earned: stars.clean, label: m.dawn_star_clean(), miss: sentences(unclean) },
       },
       charges: [
         ...wrong,

@@ -8,6 +8,7 @@ import { namedRules, ruleWords } from '../words/by-id.ts';
 import { mishapWords } from '../words/events.ts';
 import { partiesTo, vanguardCast } from '../words/vanguard.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
+import { sentences } from '../words/text.ts';
 
 export function pictureWords(part: DiagramWithWords): Words {
   return {
@@ -50,5 +51,5 @@ export function mermaidWords(part: DiagramWithWords): MermaidWords {
 /** Summarises the picture in two sentences, for screen readers. */
 export function summaryWords(part: DiagramWithWords, state: SpaceTime): string {
   const letters = m.diagram_summary({ letters: state.posted.size, walking: state.flights.open.size });
-  return `${letters} ${part.outcome(state, part.words.cast)}`.trimEnd();
+  return sentences([letters, part.outcome(state, part.words.cast)]);
 }

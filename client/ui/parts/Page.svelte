@@ -3,6 +3,7 @@
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import HeaderBar from './HeaderBar.svelte';
+  import { sentenceGap } from '../words/text.ts';
 
   interface Props {
     /** The page's title, without the name of the game. */
@@ -26,8 +27,7 @@
 <main class="no-outline" id="content" tabindex="-1">{@render children()}</main>
 {#if footer}
   <footer class="page-body small quiet screen-only">
-    {m.footer()}
-    <a href={withBase('/licenses.txt')} target="_blank">{m.footer_licenses()}</a>
+    {m.footer()}{sentenceGap()}<a href={withBase('/licenses.txt')} target="_blank">{m.footer_licenses()}</a>
   </footer>
 {/if}
 

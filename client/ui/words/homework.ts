@@ -5,6 +5,7 @@ import type { HomeworkSummary } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { chapterTitle } from './course.ts';
 import { localized } from './lesson-texts.ts';
+import { sentences } from './text.ts';
 
 export function taskWords(task: Task): string {
   if (task.kind === 'puzzles') return m.homework_puzzles({ count: task.puzzles.length });
@@ -17,7 +18,7 @@ export function taskWords(task: Task): string {
 /** How it is done and marked, for a student who is about to begin. */
 export function taskRules(task: Task): string {
   if (task.kind === 'own')
-    return task.sealed ? `${m.quiz_first_counts()} ${m.homework_sealed()}` : m.homework_own_how();
+    return task.sealed ? sentences([m.quiz_first_counts(), m.homework_sealed()]) : m.homework_own_how();
   return { questions: m.homework_questions_how, puzzles: m.homework_puzzles_how, course: m.homework_course_how }[
     task.kind
   ]();

@@ -1,11 +1,19 @@
 /** Joining and capitalising phrases, in the reader's language. */
 import { m } from '../../platform/i18n/generated/messages.js';
+import { language } from '../../platform/i18n/language.svelte.ts';
 
 /** "a", "a and b", "a, b and c". */
 export function listed(items: readonly (string | number)[]): string {
   const last = String(items.at(-1) ?? '');
   return items.length < 2 ? last : m.list_and({ most: items.slice(0, -1).join(m.list_comma()), last });
 }
+
+/** What stands between two sentences. Chinese punctuation includes its own space. */
+export const sentenceGap = (): string => (language.locale === 'zh' ? '' : ' ');
+
+/** Joins sentences into a paragraph, leaving out those that are missing. */
+export const sentences = (all: readonly (string | null | undefined)[]): string =>
+  all.filter(Boolean).join(sentenceGap());
 
 /** For a sentence that may begin with a seat's name, which is lower-case. */
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -10,7 +10,7 @@
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { allStudents } from '../../../ui/words/identities.ts';
-  import { capitalised } from '../../../ui/words/text.ts';
+  import { capitalised, sentences } from '../../../ui/words/text.ts';
   import type { Students } from '../gradebook/students.ts';
   import { titleWith } from '../../lessons/lesson-choices.ts';
   import GoalMark from '../../rooms/GoalMark.svelte';
@@ -73,7 +73,7 @@
           {@const { headline, cause, stars } = review.story({ people: peopleAmong(players) })}
           <div class="stack-1 breaks" style:width="100%">
             <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
-            <p class="readable">{cause.map(capitalised).join(' ')}</p>
+            <p class="readable">{sentences(cause.map(capitalised))}</p>
             {#if !review.isPlain}
               <!-- A march that took no fort misses the star without a mistake. -->
               {@const isClean = stars.clean.earned || review.account.mistakes.length === 0}

@@ -22,6 +22,7 @@
   import { columnWords } from '../../../ui/words/gradebook.ts';
   import type { GridColumn } from './row-order.ts';
   import ItemResults from './ItemResults.svelte';
+  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
@@ -71,12 +72,12 @@
 
   function understandingRule(): string {
     if (everyone.some(({ graded }) => graded !== undefined))
-      return `${homework === undefined ? m.book_ticket_rule() : ''} ${m.marks_graded_rule()}`;
+      return sentences([homework === undefined ? m.book_ticket_rule() : '', m.marks_graded_rule()]);
     if (homework === undefined) return m.marks_understanding_rule();
-    if ('lesson' in homework) return `${m.marks_understanding_rule()} ${m.marks_first_attempt()}`;
+    if ('lesson' in homework) return sentences([m.marks_understanding_rule(), m.marks_first_attempt()]);
     if (homework.task.kind === 'course') return m.assign_rule_course();
     if (homework.task.kind === 'puzzles') return m.assign_rule_puzzles();
-    return `${m.marks_understanding_rule()} ${m.assign_rule_questions()}`;
+    return sentences([m.marks_understanding_rule(), m.assign_rule_questions()]);
   }
 </script>
 
@@ -121,10 +122,9 @@
   {#if fetched.answer?.legacy === true && traitsOf(column).part !== 'continued'}
     {m.marks_legacy()}
   {:else if everyone.length > 0}
-    <b>{m.marks_understanding_label()}</b>
-    {understandingRule()}
-    <b>{m.marks_participation_label()}</b>
-    {homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
+    <b>{m.marks_understanding_label()}</b>{sentenceGap()}{understandingRule()}{sentenceGap()}<b>
+      {m.marks_participation_label()}
+    </b>{sentenceGap()}{homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
   {/if}
 </p>
 

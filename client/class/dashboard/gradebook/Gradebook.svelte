@@ -31,6 +31,7 @@
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { inSection } from '../../meetings/sections.ts';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** Every student's marks for the term. A column opens by concept. */
   interface Props {
@@ -235,7 +236,7 @@
           {/each}
         {/snippet}
       </MarksGrid>
-      <p class="small muted">{model.may('marker') ? m.book_help() : ''} {m.book_legend()}</p>
+      <p class="small muted">{sentences([model.may('marker') ? m.book_help() : '', m.book_legend()])}</p>
       {#if model.may('co-instructor')}<p class="small muted">{m.book_grade_by_help()}</p>{/if}
     {/if}
     {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}{@render diagnosis(

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Notes } from '../../model/protocol-parts.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** `own`: the instructor's text, which replaces the built-in notes. */
   let { notes, own }: { notes: Notes | null; own?: string | undefined } = $props();
@@ -10,9 +11,9 @@
   <p class="own breaks">{own}</p>
 {:else if notes !== null}
   <div class="notes stack-2">
-    <p><b>{m.notes_goal()}</b> {notes.goal()}</p>
-    <p class="say"><b>{m.notes_say()}</b> {notes.say()}</p>
-    <p class="muted"><b>{m.notes_tip()}</b> {notes.tip()}</p>
+    <p><b>{m.notes_goal()}</b>{sentenceGap()}{notes.goal()}</p>
+    <p class="say"><b>{m.notes_say()}</b>{sentenceGap()}{notes.say()}</p>
+    <p class="muted"><b>{m.notes_tip()}</b>{sentenceGap()}{notes.tip()}</p>
   </div>
 {/if}
 

@@ -5,6 +5,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
 import { stepName } from '../../../ui/words/by-id.ts';
+import { sentences } from '../../../ui/words/text.ts';
 
 /** The class, whichever step it is at. */
 export type Meeting = Omit<AtStep<StepKind>, 'step'>;
@@ -55,7 +56,7 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
   if (to < at) {
     const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;
     const warnings = [views.backWarning?.(here), isOver && viewsOf(target).returnWarning?.()];
-    return { name: titleOf(target), warning: warnings.filter(Boolean).join(' '), command };
+    return { name: titleOf(target), warning: sentences(warnings), command };
   }
   const resumes = to === gamesAt && isPlaying(model);
   const isNew = to !== gamesAt && !finished.includes(target.id);

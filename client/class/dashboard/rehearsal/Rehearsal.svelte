@@ -17,6 +17,7 @@
   import { openSocket } from '../../../platform/net/open-socket.ts';
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
   import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -107,15 +108,18 @@
 <aside class="wrap-2 screen-only" aria-label={m.rehearsal_label()}>
   {#if isOn && demo}
     <p>
-      <b>{m.rehearsal_heading()}</b>
-      {skipsTo !== null
+      <b>{m.rehearsal_heading()}</b>{sentenceGap()}{skipsTo !== null
         ? m.rehearsal_demo_soon()
         : view.agenda.games === 'on' && view.marching
           ? m.rehearsal_demo_words()
           : m.rehearsal_words()}
     </p>
   {:else if isOn}
-    <p><b>{m.rehearsal_heading()}</b> {m.rehearsal_apart()} <span class="muted">{m.rehearsal_words()}</span></p>
+    <p>
+      <b>{m.rehearsal_heading()}</b>{sentenceGap()}{m.rehearsal_apart()}{sentenceGap()}<span class="muted">
+        {m.rehearsal_words()}
+      </span>
+    </p>
   {:else}
     <p class="bold">{m.rehearsal_ended()}</p>
   {/if}

@@ -3,6 +3,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { allStudents, rosterByKey, withIdentifier } from '../../../ui/words/identities.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Requests from students who lost their credential and want to rejoin. One press admits a student. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -24,8 +25,9 @@
           {@const student = studentOf(one)}
           <li class="line-1-2">
             <p class="words" id="{uid}-{one.claim}">
-              {m.desk_claim({ name: withIdentifier(student?.name ?? m.room_nameless(), entries.get(student?.key)) })}
-              <span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
+              {m.desk_claim({
+                name: withIdentifier(student?.name ?? m.room_nameless(), entries.get(student?.key)),
+              })}{sentenceGap()}<span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
             </p>
             <div class="row-2">
               <button class="button primary" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}>

@@ -19,6 +19,7 @@
   import { moverWords, originWords } from '../../../ui/words/discussion.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { splitId } from '../../../../shared/engine/judge/instances.ts';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
   let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
@@ -116,7 +117,7 @@
         {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
         <p class="bold">{placeWords(chosen)} · {outcome}</p>
       {/if}
-      {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
+      {#if origin !== null}<p class="small">{sentences([originWords(origin), moverWords(origin, view)])}</p>{/if}
       <h3 class="heading-4">{questionWords(protocols, question)}</h3>
       {#key chosen.id}<PositionView {question} />{/key}
       <OptionStamps {question} key={question.key} lettered />

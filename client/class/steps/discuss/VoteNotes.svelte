@@ -19,6 +19,7 @@
     questionWords,
   } from '../../../learning/questions/words.ts';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** The instructor's notes on the current question: the answer, the usual wrong one, and who voted for what. */
   interface Props {
@@ -166,7 +167,7 @@
           {/snippet}
         </OptionStamps>
         {#if notes.origin !== null}
-          <p class="muted">{originWords(notes.origin)} {moverWords(notes.origin, view)}</p>
+          <p class="muted">{sentences([originWords(notes.origin), moverWords(notes.origin, view)])}</p>
         {/if}
       </div>
     {/if}

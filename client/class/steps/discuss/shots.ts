@@ -8,7 +8,7 @@ import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { Beat, Story } from '../../../replay/viewer/story.ts';
 import { originWords } from '../../../ui/words/discussion.ts';
 import type { Words } from '../../../ui/words/protocol-words.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
 
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions
@@ -57,6 +57,6 @@ export function partOfStory(
     return beat === undefined ? [] : [origin === null ? plain(beat) : beat];
   }
 
-  const ending = [story.charge ?? [], m.dawn_sentence({ words: story.headline.words })].flat().join(' ');
+  const ending = sentences([story.charge ?? [], m.dawn_sentence({ words: story.headline.words })].flat());
   return { ...story, beats: shots.flatMap(beatsOf), charge: origin && ending };
 }

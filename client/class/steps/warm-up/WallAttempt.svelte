@@ -6,6 +6,7 @@
   import PlanCard from '../../../ui/parts/PlanCard.svelte';
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import { frameOf, shownTitle } from './attempt-frame.ts';
+  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
 
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
   let { kit, id, attempt }: { kit: Kit; id: string; attempt: ShownAttempt } = $props();
@@ -16,7 +17,7 @@
 <div class="attempt">
   <header>
     <h1>{shownTitle(attempt)}</h1>
-    <p>{m.puzzle_goal()} {kit.taskWords(id)}</p>
+    <p>{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
   </header>
   <Fitted reflows>
     <PlanCard
@@ -29,8 +30,7 @@
   <div class="caption" role="status">
     <b class="count">{count}</b>
     <p>
-      {words}
-      {#if isWon}<b>{kit.puzzleWords(id).why}</b>
+      {words}{sentenceGap()}{#if isWon}<b>{kit.puzzleWords(id).why}</b>
       {:else if at === attempt.moves.length}<b>{m.attempts_unfinished()}</b>{/if}
     </p>
   </div>

@@ -7,6 +7,7 @@
   import PinnedBar from '../PinnedBar.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /**
    * The next night, this player's place in it, and Ready. On a phone the picture lies below last night's result, so the
@@ -66,8 +67,9 @@
   <div class="row-2">
     <PlaceBadge {place} />
     <p>
-      <b>{m.mission_next_seat({ who: place === 'red' ? m.lobby_red_seat() : cast.label(place) })}</b>
-      {#if place !== 'red' && campaign.newToNextRole}{cast.job?.(place)}{/if}
+      <b>
+        {m.mission_next_seat({ who: place === 'red' ? m.lobby_red_seat() : cast.label(place) })}
+      </b>{sentenceGap()}{#if place !== 'red' && campaign.newToNextRole}{cast.job?.(place)}{/if}
     </p>
   </div>
 {/if}

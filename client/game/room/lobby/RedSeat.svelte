@@ -5,6 +5,7 @@
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The red army's seat, which stands in the valley beside its camp. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -29,8 +30,7 @@
       {/if}
     </p>
     <p class="goal small" id={uid}>
-      {cast.redGoal()}
-      {#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
+      {cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
     </p>
   </div>
   {#if red === null}

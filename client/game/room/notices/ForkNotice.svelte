@@ -11,6 +11,7 @@
   import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: Parent } = $props();
@@ -31,7 +32,7 @@
 <!-- A fork has no lobby, so its invitation is here. -->
 {#if waits && !isAlone(code)}
   <Notice icon="share">
-    {m.fork_invite()} <b class="heading-4" translate="no">{formatCode(code)}</b>
+    {m.fork_invite()}{sentenceGap()}<b class="heading-4" translate="no">{formatCode(code)}</b>
     <span class="breaks" translate="no">
       {joinLink(chosenHost(hostsFor(location, model.view?.lan ?? [])), code, 'room')}
     </span>

@@ -5,6 +5,7 @@
   import type { Status } from '../../../platform/net/connection.svelte.ts';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import Notice from './Notice.svelte';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The notices at the top of a page. The first says if the connection is down. */
   interface Props {
@@ -33,7 +34,7 @@
     {:else if seconds !== null}
       <!-- Screen readers announce the notice, but not the ticking seconds. -->
       <Notice icon="offline" kind="bad">
-        {offline()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds })}</b>
+        {offline()}{sentenceGap()}<b class="bold" aria-hidden="true">{m.room_seconds({ seconds })}</b>
         {#if model.pending.length > 0}<br />{m.room_pending({ count: model.pending.length })}{/if}
       </Notice>
     {:else if model.view?.stalled}

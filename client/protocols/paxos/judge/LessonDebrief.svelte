@@ -20,6 +20,7 @@
   import LessonScore from '../lessons/LessonScore.svelte';
   import { indexOf } from '../replayed-session.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
   let { model, view, lesson, verdict, session, game, story: told, layout, next }: EndingProps<Verdict> = $props();
@@ -102,8 +103,7 @@
       {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
         <p class="saboteur">
           <SeatName who={seat} />
-          {m.lesson_saboteur({ name: ruleWords(rule) })}
-          {m.lesson_secret_words()}
+          {m.lesson_saboteur({ name: ruleWords(rule) })}{sentenceGap()}{m.lesson_secret_words()}
         </p>
       {/each}
       {@render story()}

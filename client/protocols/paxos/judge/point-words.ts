@@ -9,7 +9,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Beat, Reader } from '../../../replay/viewer/story.ts';
 import { moverOf, voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 
 export interface Telling extends Voice<Letter> {
@@ -151,7 +151,7 @@ function orderWords(
     numbers.length > 1
       ? m.fort_order_mixed({ who, pairs: listed(numbers.map((n) => pairSign({ n, value }))) })
       : m.fort_order_short({ who, pair: pairSign(pair), shown, quorum });
-  return isRefused ? `${flaw} ${m.fort_order_refused()}` : flaw;
+  return isRefused ? sentences([flaw, m.fort_order_refused()]) : flaw;
 }
 
 /** The commonest mistakes are told as what happened. The others go by their rule's name. */

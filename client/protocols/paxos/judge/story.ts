@@ -10,7 +10,7 @@ import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Fact, Reader, Story } from '../../../replay/viewer/story.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import { listed } from '../../../ui/words/text.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 import { beatOf, mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
 import { fortPlace } from '../words/forts.ts';
@@ -24,12 +24,12 @@ export function storyOf(account: Account, reader: Reader): Story {
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
   const isLucky = attacked !== null && !stars.agreed;
-  const orders = ordersWords(account.armies).map(cast.sentence).join(' ');
+  const orders = sentences(ordersWords(account.armies).map(cast.sentence));
   const headline = plain ? plainHeadline(account) : headlineOf(account);
   const won = plain ? attacked !== null : account.won;
   const unfought = isFought ? null : m.dawn_battle_unfought();
   const miss = { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle };
-  const shortfall = shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan();
+  const shortfall = sentences(shortfalls(telling).slice(0, 2).map(cast.sentence)) || m.dawn_miss_no_plan();
   return {
     ...telling.common(
       {

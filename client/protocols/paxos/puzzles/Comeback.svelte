@@ -8,6 +8,7 @@
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import BallotGrid from '../course/BallotGrid.svelte';
   import { reportsOf, type Row } from '../course/induction.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The student picks whom the next two numbers ask, and tries to bring back a time that has lost. */
   let { children }: { children: Snippet } = $props();
@@ -41,8 +42,9 @@
   <div class="stack-2" role="status">
     {#if value !== undefined}
       <Note tone="good">
-        <b>{m.puzzle_comeback_forced({ n, value })}</b>
-        {isFirst ? m.puzzle_comeback_overlap() : m.puzzle_comeback_induction()}
+        <b>{m.puzzle_comeback_forced({ n, value })}</b>{sentenceGap()}{isFirst
+          ? m.puzzle_comeback_overlap()
+          : m.puzzle_comeback_induction()}
       </Note>
       {#if !isFirst}<p><a class="button" href={withBase('/course/why-highest')}>{m.puzzle_comeback_proof()}</a></p>{/if}
     {/if}

@@ -4,7 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
   import { seatLabel } from '../../../ui/words/seats.ts';
-  import { capitalised, listed } from '../../../ui/words/text.ts';
+  import { capitalised, listed, sentenceGap } from '../../../ui/words/text.ts';
   import Note from '../../../learning/puzzles/Note.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
 
@@ -60,8 +60,9 @@
   <div class="result" role="status">
     {#if isMajority}
       <Note tone="good">
-        <b>{m.puzzle_overlap_hit({ count: shared.length, generals: listed(shared) })}</b>
-        {m.puzzle_overlap_why()}
+        <b>
+          {m.puzzle_overlap_hit({ count: shared.length, generals: listed(shared) })}
+        </b>{sentenceGap()}{m.puzzle_overlap_why()}
       </Note>
     {:else if asked.length > 0}
       <Note>{(shared.length === 0 ? m.puzzle_overlap_missed : m.puzzle_overlap_few)({ count: asked.length })}</Note>

@@ -13,6 +13,7 @@
   import NearMiss from './NearMiss.svelte';
   import type { NightStory } from './story.ts';
   import Unmasking from './Unmasking.svelte';
+  import { sentenceGap, sentences } from '../../../../ui/words/text.ts';
 
   /** The result of a night: how far the army got, why it stopped, and who did what. */
   interface Props {
@@ -61,7 +62,7 @@
       />
       <p class="muted small screen-only">{m.march_dawn_tap()}</p>
     </div>
-    <p class="cause breaks"><b>{story.halt}</b> {story.why.join(' ')}</p>
+    <p class="cause breaks"><b>{story.halt}</b>{sentenceGap()}{sentences(story.why)}</p>
     {#each story.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
     {#if longLetters && !namesMultiPaxos}<LongLetters story={longLetters} explains={false} />{/if}
     <TeamStars stars={story.stars} />
@@ -71,8 +72,7 @@
       <ul class="mistakes stack-1 small">
         {#each mistakes as { words, isOwn, seqs }, i (i)}
           <li class="breaks" class:own={isOwn}>
-            {words}
-            {seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
+            {words}{sentenceGap()}{seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
           </li>
         {/each}
       </ul>

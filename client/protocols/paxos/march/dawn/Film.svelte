@@ -10,6 +10,7 @@
   import { withStars, type Tile } from '../tiles.ts';
   import type { NightStory } from './story.ts';
   import { frameAt } from './timeline.ts';
+  import { sentences } from '../../../../ui/words/text.ts';
 
   /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
   interface Props {
@@ -78,7 +79,7 @@
   </div>
   {#snippet caption()}
     <span class="breaks">{title}</span>
-    {#if lines.length > 0}<span class="lines breaks">{lines.join(' ')}</span>{/if}
+    {#if lines.length > 0}<span class="lines breaks">{sentences(lines)}</span>{/if}
   {/snippet}
 </FilmFrame>
 

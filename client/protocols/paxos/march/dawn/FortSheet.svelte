@@ -8,6 +8,7 @@
   import ChargeList from '../../../../replay/viewer/ChargeList.svelte';
   import NearMiss from './NearMiss.svelte';
   import type { FortStory } from './story.ts';
+  import { sentences } from '../../../../ui/words/text.ts';
 
   /** One fort's account. `onopen` is left out if the reader has no replay of it. */
   let { fort, onopen, onclose }: { fort: FortStory; onopen: (() => void) | undefined; onclose: () => void } = $props();
@@ -18,7 +19,7 @@
 
 <Dialog title={fort.tile.name} low {onclose}>
   <p class="heading-4 breaks">{headline.words}</p>
-  <p class="breaks">{cause.map(cast.sentence).join(' ')} {fort.fall ?? fort.ruling}</p>
+  <p class="breaks">{sentences([...cause.map(cast.sentence), fort.fall ?? fort.ruling])}</p>
   {#if onopen}
     <button class="button primary" onclick={onopen}>
       <Icon name="play" />{m.march_dawn_replay({ fort: fort.tile.name })}

@@ -3,6 +3,7 @@
   import Emblem from '../../../../ui/parts/Emblem.svelte';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import type { LongLetterStory } from './long-letter-story.ts';
+  import { sentenceGap } from '../../../../ui/words/text.ts';
 
   /** The letters that were saved, and the road as a log with its leaders. `story` is null without the record. */
   let { story, explains }: { story: LongLetterStory | null; explains: boolean } = $props();
@@ -28,9 +29,9 @@
     <div class="lesson stack-2">
       <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
       <p>{m.march_multi_names()}</p>
-      <p class="small"><b>{m.march_multi_why()}</b> {m.march_multi_why_words()}</p>
-      <p class="small"><b>{m.march_multi_when()}</b> {m.march_multi_when_words()}</p>
-      <p class="small"><b>{m.march_multi_real()}</b> {m.march_multi_real_words()}</p>
+      <p class="small"><b>{m.march_multi_why()}</b>{sentenceGap()}{m.march_multi_why_words()}</p>
+      <p class="small"><b>{m.march_multi_when()}</b>{sentenceGap()}{m.march_multi_when_words()}</p>
+      <p class="small"><b>{m.march_multi_real()}</b>{sentenceGap()}{m.march_multi_real_words()}</p>
     </div>
   {/if}
   {#if story}

@@ -2,6 +2,7 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import type { NearMissStory } from './near-miss-story.ts';
+  import { sentenceGap } from '../../../../ui/words/text.ts';
 
   /** Each step shows its generals in fixed columns, so that the reader can see where two majorities meet. */
   let { story }: { story: NearMissStory } = $props();
@@ -9,7 +10,7 @@
 
 <section class="stack-2">
   <h3 class="heading-4">{story.title}</h3>
-  <p class="small breaks"><b>{story.mistake}</b> {m.march_near_suppose()}</p>
+  <p class="small breaks"><b>{story.mistake}</b>{sentenceGap()}{m.march_near_suppose()}</p>
   <ol class="small">
     {#each story.steps as { words, generals, chosen }, i (i)}
       <li>

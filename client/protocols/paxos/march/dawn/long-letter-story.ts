@@ -4,6 +4,7 @@ import type { NightAccount } from '../../../../../shared/protocols/paxos/march/a
 import type { LongLetters } from '../../../../../shared/protocols/paxos/march/long-letters.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { NightVoice } from './night-voice.ts';
+import { sentences } from '../../../../ui/words/text.ts';
 
 export interface LongLetterStory extends Pick<LongLetters, 'postage'> {
   readonly title: string;
@@ -34,7 +35,7 @@ export function longLetterStory({ longLetters, forts }: NightAccount, voice: Nig
     title: isUsed ? (count > 0 ? m.march_post_saved({ count }) : futile) : m.march_post_unused({ count }),
     basis: (isUsed ? m.march_post_basis : m.march_post_basis_unused)({ count: postage.forts }),
     log: leads.length + duels.length > 0 ? log : [],
-    leaders: leads.length > 0 ? leaders.map(voice.sentence).join(' ') : null,
+    leaders: leads.length > 0 ? sentences(leaders.map(voice.sentence)) : null,
     duel:
       duels.length > 0
         ? voice.sentence(m.march_post_duel({ who: rivals, forts: voice.forts(contested), count: duels.length }))

@@ -5,7 +5,7 @@ import type { FortAccount } from '../../../../../shared/protocols/paxos/march/ac
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Reader } from '../../../../replay/viewer/story.ts';
 import { moverOf } from '../../../../replay/viewer/voice.ts';
-import { listed } from '../../../../ui/words/text.ts';
+import { listed, sentences } from '../../../../ui/words/text.ts';
 import { mistakeWords, tellingOf } from '../../judge/point-words.ts';
 import { pairSign } from '../../words/letters.ts';
 
@@ -53,7 +53,7 @@ export function nearMissStory({ account, nearMiss }: FortAccount, fort: string, 
       ? [{ words: m.march_near_already({ pair: pairSign(chosen) }), generals: chosen.voters, chosen: chosen.value }]
       : []),
     ...nearMiss.steps.map((step) => ({
-      words: stepWords(step).map(sentence).join(' '),
+      words: sentences(stepWords(step).map(sentence)),
       generals: [...step.proposal.voters, ...step.generals],
       chosen: step.type === 'accepted' && step.isChosen ? step.proposal.value : null,
     })),

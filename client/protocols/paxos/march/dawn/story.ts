@@ -13,6 +13,7 @@ import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
 import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
 import { nightVoice, type NightVoice } from './night-voice.ts';
 import { treasonStory, type TreasonStory } from './treason-story.ts';
+import { sentences } from '../../../../ui/words/text.ts';
 
 export interface FortStory {
   readonly tile: Tile;
@@ -87,7 +88,8 @@ export function storyOf(account: NightAccount, reader: Reader): NightStory {
   });
   const [slip, ...more] = charges.filter(({ kind }) => kind === 'mistake');
   const counted = m.dawn_sentence({ words: m.verdict_mistakes({ count: mistakes.length }) });
-  const unclean = slip === undefined ? m.march_star_idle() : more.length > 0 ? counted : `${counted} ${slip.words}`;
+  const unclean =
+    slip === undefined ? m.march_star_idle() : more.length > 0 ? counted : sentences([counted, slip.words]);
   return {
     ...{ taken, goals, armies, forts, halt, why, footnotes, charges },
     gist: cutShort ? early : stop?.ruling ? [stop.ruling] : [...atGap.slice(0, 2), ...prize],
@@ -145,7 +147,7 @@ function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: 
         const seqs = charge.kind === 'mistake' ? taps.map(({ seq }) => seq) : all;
         const pages = taps.flatMap(({ sequels }) => sequels);
         const where = voice.forts([fort.number, ...pages.flatMap(({ seq }) => fortOf.get(seq) ?? [])]);
-        const what = [charge.words, ...rescueWords(fort, charge, voice)].join(' ');
+        const what = sentences([charge.words, ...rescueWords(fort, charge, voice)]);
         const isBlamed = charge.isBlamed || pages.some(({ seq }) => account.blame.some((one) => one.seq === seq));
         return seqs.length === 0 ? [] : [{ ...charge, seqs, isBlamed, words: m.march_at({ fort: where, what }) }];
       }),

@@ -6,6 +6,7 @@ import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../../ui/parts/drawings.ts';
 import { formatGameTime } from '../../../../ui/words/events.ts';
 import type { NightVoice } from './night-voice.ts';
+import { sentences } from '../../../../ui/words/text.ts';
 
 export interface TreasonStory {
   readonly seat: Seat;
@@ -27,7 +28,7 @@ export function treasonStory(account: NightAccount, voice: NightVoice): TreasonS
     seat: treason.seat,
     title: m.march_dawn_turncoat({ who: voice.who(treason) }),
     acts: acts.map(({ icon, words }) => ({ icon, words: voice.sentence(words) })),
-    trial: trial.map(voice.sentence).join(' '),
+    trial: sentences(trial.map(voice.sentence)),
     won: treason.won,
     result: treason.won ? m.march_dawn_turncoat_won({ goal: goals[1] }) : loss,
     lesson: outcome === 'broken' ? m.march_dawn_treason_split() : m.march_dawn_treason_lesson(),

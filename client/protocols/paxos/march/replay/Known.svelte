@@ -8,6 +8,7 @@
   import Road from '../Road.svelte';
   import { withStars, type Tile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
+  import { sentenceGap } from '../../../../ui/words/text.ts';
 
   /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */
   interface Props {
@@ -38,7 +39,7 @@
   }
 </script>
 
-<p>{m.replay_only_own({ who: cast.label(log.seat) })} {m.fort_pick()}</p>
+<p>{m.replay_only_own({ who: cast.label(log.seat) })}{sentenceGap()}{m.fort_pick()}</p>
 <Road
   label={m.march_road()}
   tiles={withStars(view.pages.map(tileOf), log.header.march.goals, run)}

@@ -55,6 +55,7 @@
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
+  import { sentenceGap, sentences } from '../../../../ui/words/text.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
@@ -233,7 +234,10 @@
 {#snippet signals()}<Signals {at} />{/snippet}
 {#snippet accusation()}<Accusation
     {at}
-    rule="{isOlder ? m.march_accuse_alone() : m.march_accuse_vote()} {m.march_accuse_words({ count: ARRESTED })}"
+    rule={sentences([
+      isOlder ? m.march_accuse_alone() : m.march_accuse_vote(),
+      m.march_accuse_words({ count: ARRESTED }),
+    ])}
   />{/snippet}
 {#snippet newsList()}
   <ul class="stack-1 small breaks">
@@ -296,8 +300,9 @@
         {#if play.view.down}
           {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
           <Note tone="warning">
-            {m.march_raided()}
-            {#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
+            {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">
+                {m.march_seconds({ seconds })}
+              </b>{/if}
           </Note>
         {:else if headline !== undefined && showsNews}
           <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
@@ -305,8 +310,9 @@
           <Note>
             {flooded === play.seat
               ? m.march_news_flooded()
-              : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}
-            <b aria-hidden="true">{m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}</b>
+              : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
+              {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
+            </b>
           </Note>
         {:else if guide !== null}<Note>{cast.sentence(guide)}</Note>{/if}
       </div>

@@ -20,6 +20,7 @@ import type { OfficerStep } from '../../desk/steps.ts';
 import { fortName } from '../../words/forts.ts';
 import type { AtDesk } from './at-desk.svelte.ts';
 import { stageAt, type Stage } from './reading.ts';
+import { sentences } from '../../../../ui/words/text.ts';
 
 const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
   ask: 'ask',
@@ -172,7 +173,7 @@ export class MarchOfficer {
     );
     const [to, { flooded }] = [this.#to, this];
     const isWasted = to.some((one) => one === flooded) && to.length <= quorumOf(this.#at.play.header.armies);
-    if (isWasted && !this.#isReminded) this.#remind(() => `${m.march_ask_flooded()} ${m.march_tap_again()}`);
+    if (isWasted && !this.#isReminded) this.#remind(() => sentences([m.march_ask_flooded(), m.march_tap_again()]));
     else this.#send(prepareFor(pages, n, to));
   }
 

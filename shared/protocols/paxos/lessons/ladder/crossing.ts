@@ -18,7 +18,7 @@ export const crossing: SceneLesson = {
   ...outlineOf('crossing'),
   idea: text(
     'A general who has promised a number refuses lower ones. If the promises report different times, the officer proposes the one with the highest number.',
-    '承诺之后，更小的编号一律拒绝；承诺报告几个进攻时间时，用编号最大的那个。',
+    '承诺之后，更小的编号一律拒绝；如果承诺报告几个进攻时间，用编号最大的那个。',
   ),
   before: [
     text(
@@ -27,7 +27,7 @@ export const crossing: SceneLesson = {
     ),
     text(
       'Each sends “prepare” to collect two promises, and then “accept” with a time.',
-      '参谋先发 prepare，拿到两个承诺，再发 commit 送出时间。',
+      '参谋先发询问，拿到两个承诺，再发提议送出时间。',
     ),
     text('Some letters are lost. Can they still agree on one attack time?', '有的信送不到。他们还能约定同一个时间吗？'),
   ],
@@ -92,7 +92,7 @@ export const crossing: SceneLesson = {
       cites: 'O4',
       text: text(
         'If the promises report different times, it’s always safe to use the one with the highest number.',
-        '承诺报告不同的进攻时间时，采用编号最大的那个总是对的。',
+        '如果承诺报告不同的进攻时间，采用编号最大的那个总是对的。',
       ),
     },
     {

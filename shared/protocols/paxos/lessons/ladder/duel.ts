@@ -20,7 +20,7 @@ export const duel: SceneLesson = {
   after: [
     text(
       'Every general did their duty, and every officer followed the rules. But by the time each proposal arrived, a majority had already promised a higher number. This is called livelock.',
-      '每个将军都尽了义务，每个参谋都守了规则。可每次 commit 送到时，多数将军都已经承诺了更大的编号。这叫活锁（livelock）。',
+      '每个将军都尽了义务，每个参谋都守了规则。可每次提议送到时，多数将军都已经承诺了更大的编号。这叫活锁（livelock）。',
     ),
     text(
       'A letter can take any amount of time, so an officer can’t tell a slow general from one who is gone. Under those conditions, no protocol can guarantee both to stay safe and to finish. Paxos always stays safe. It finishes once a single officer is left to propose for long enough and the letters get through.',
@@ -72,7 +72,7 @@ export const duel: SceneLesson = {
       cites: 'duty',
       text: text(
         'A general who has promised a higher number must refuse older letters, even if it means that nothing is chosen.',
-        '承诺了更大的编号之后，将军就不接受旧的 commit。这是他的义务，哪怕因此什么也没选定。',
+        '承诺了更大的编号之后，将军就不接受旧的提议。这是他的义务，哪怕因此什么也没选定。',
       ),
     },
   ],

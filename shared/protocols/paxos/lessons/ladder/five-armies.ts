@@ -24,7 +24,7 @@ export const fiveArmies: SceneLesson = {
     ),
     text(
       'A majority had promised number 2 without having accepted anything, so 06:00 could no longer be chosen under number 1. But 10:00 might already have been chosen.',
-      '发出编号 2 的 commit 之前，已有多数将军承诺了它，而且什么也没接受过。所以 06:00 不可能再在编号 1 下选定。10:00 却可能已经选定了。',
+      '发出编号 2 的提议之前，已有多数将军承诺了它，而且什么也没接受过。所以 06:00 不可能再在编号 1 下选定。10:00 却可能已经选定了。',
     ),
   ],
   armies: 5,

@@ -29,7 +29,7 @@ export const oneAfterAnother: SceneLesson = {
     ),
     text(
       'A majority reported the same time under the same number, which already proves that it was chosen. Proposing that time again is correct too, and leads to the same result.',
-      '多数将军报告了同样的编号和同样的进攻时间，这已经证明它选定了。再 commit 一次这个时间也没有错，结果是一样的。',
+      '多数将军报告了同样的编号和同样的进攻时间，这已经证明它选定了。再提议一次这个时间也没有错，结果是一样的。',
     ),
   ],
   // Officer 1 is missing because its part is the previous lesson.
@@ -81,7 +81,7 @@ export const oneAfterAnother: SceneLesson = {
       cites: 'O3',
       text: text(
         'If promises from a majority all report the same time, the officer proposes that time instead of their own.',
-        '多数将军的承诺都报告同一个进攻时间时，参谋必须 commit 它，而不是自己想要的。',
+        '如果多数将军的承诺都报告同一个进攻时间，参谋必须提议它，而不是自己想要的。',
       ),
     },
     {

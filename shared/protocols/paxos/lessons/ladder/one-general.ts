@@ -18,7 +18,7 @@ export const oneGeneral: SceneLesson = {
     ),
     text(
       'A “prepare” letter brings a number. If you promise it, you must refuse lower numbers.',
-      'prepare 信送来一个编号。你一旦承诺，从此就要拒绝更小的编号。',
+      '询问信送来一个编号。你一旦承诺，从此就要拒绝更小的编号。',
     ),
   ],
   after: [

@@ -16,17 +16,17 @@ export const oneOfficer: SceneLesson = {
     ),
     text(
       'First comes “prepare”: the officer sends a number and asks for promises.',
-      '参谋先送出编号，请将军们承诺。这叫 prepare。',
+      '参谋先送出编号，请将军们承诺。这叫询问（prepare）。',
     ),
     text(
       'Then comes “accept”: with two promises, the officer sends the time.',
-      '拿到两个承诺，参谋再送出时间。这叫 commit。',
+      '拿到两个承诺，参谋再送出时间。这叫提议（commit）。',
     ),
   ],
   after: [
     text(
       'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing yet), and it got them to promise to refuse lower numbers. Only then did the accept letter ask them to accept a time.',
-      'prepare 做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。commit 才让将军接受进攻时间。',
+      '询问做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。提议才让将军接受进攻时间。',
     ),
     text(
       'In each phase, two of the three generals were enough. It doesn’t matter if the third is slow or their messenger is captured.',
@@ -84,7 +84,7 @@ export const oneOfficer: SceneLesson = {
       cites: 'O1',
       text: text(
         'Send accept letters only after a majority of the generals have promised that same number.',
-        '多数将军承诺了这个编号之后，才能 commit。',
+        '多数将军承诺了这个编号之后，才能提议。',
       ),
     },
     {

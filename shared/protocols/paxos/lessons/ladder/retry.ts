@@ -7,7 +7,7 @@ export const retry: SceneLesson = {
   ...outlineOf('retry'),
   idea: text(
     'To retry, start again: send prepare with a higher number, then go by what the new promises report.',
-    '重试就是从头开始：用更大的编号，先走 prepare，再看新的承诺报告了什么进攻时间。',
+    '重试就是从头开始：用更大的编号，先询问，再看新的承诺报告了什么进攻时间。',
   ),
   before: [
     text(
@@ -73,7 +73,7 @@ export const retry: SceneLesson = {
       cites: 'O5',
       text: text(
         'Each number carries only one attack time. To propose a different time, pick a new number and send prepare again.',
-        '一个编号只能有一个进攻时间。想换时间，就要换编号，重新 prepare。',
+        '一个编号只能有一个进攻时间。想换时间，就要换编号，重新询问。',
       ),
     },
     {

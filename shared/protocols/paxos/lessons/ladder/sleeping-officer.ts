@@ -20,7 +20,7 @@ export const sleepingOfficer: SceneLesson = {
   after: [
     text(
       'While officer 1 slept, 07:00 was chosen under number 2. The late accept letter broke no rule and did no harm: general 2 had promised number 2, and refused it.',
-      '他睡着的时候，参谋2的 07:00 已经选定。迟到的 commit 没有违反规则，也没有造成危害：将军2已经承诺了编号 2，拒绝了它。',
+      '他睡着的时候，参谋2的 07:00 已经选定。迟到的提议没有违反规则，也没有造成危害：将军2已经承诺了编号 2，拒绝了它。',
     ),
     text(
       'General 1 hadn’t heard of number 2 and accepted the late proposal. Even that changes nothing, because no other general will accept it under number 1.',
@@ -70,7 +70,7 @@ export const sleepingOfficer: SceneLesson = {
       cites: 'quorum',
       text: text(
         'A proposal under number 1 needs a majority. Once two of the three generals have promised number 2 without accepting it, there aren’t enough left.',
-        '编号 1 的 commit 需要多数派。三个将军里有两个还没接受它就承诺了编号 2，多数派就凑不出来了。',
+        '编号 1 的提议需要多数派。三个将军里有两个还没接受它就承诺了编号 2，多数派就凑不出来了。',
       ),
     },
   ],

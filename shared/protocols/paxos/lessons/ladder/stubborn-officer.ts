@@ -15,7 +15,7 @@ export const stubbornOfficer: SceneLesson = {
   after: [
     text(
       'Every general did their duty, yet two different attack times were chosen. To generals 1 and 2, officer 1’s last accept letter looked like any other: they couldn’t see what had been reported to officer 1.',
-      '每个将军都尽了义务，还是选定了两个不同的进攻时间。在将军1和将军2看来，参谋1最后那封 commit  和别的没有两样。参谋1收到过什么回信，他们看不见。',
+      '每个将军都尽了义务，还是选定了两个不同的进攻时间。在将军1和将军2看来，参谋1最后那封提议信和别的没有两样。参谋1收到过什么回信，他们看不见。',
     ),
     text(
       'Officers 1 and 2 can each prove that their time was chosen, and both proofs are genuine. Agreement depends on everyone following the rules, so a single player can break it.',
