@@ -24,11 +24,13 @@ import type { SimulatedHost } from './simulated-host.ts';
 export interface Habits {
   /** The shortest and the longest time for a move, in milliseconds. */
   readonly pace: readonly [number, number];
+  /** How long it takes instead over one move in twenty. */
+  readonly lapse?: number;
   /**
    * What it catches as the red army: a reply that would complete a majority, such a reply only if it seems to be an
    * acceptance, one letter in three, or the first letters that it sees.
    */
-  readonly catches: 'majority' | 'acceptance' | 'random' | 'first';
+  readonly catches?: 'majority' | 'acceptance' | 'random' | 'first';
   /** How it picks a move, if not impatiently. */
   readonly choose?: (view: NightView, now: number) => PlayerCommand | null;
 }
@@ -143,7 +145,7 @@ export class Friend {
 
   /** Looks at the page. A move takes its time from the moment when there is one to make. */
   glance(): void {
-    const { clock, dice } = this.#world;
+    const { clock } = this.#world;
     const { view, play } = this;
     if (!view?.game || view.phase !== 'playing' || play === null || play.ended || this.idle) return;
     const now = view.game.now + clock.now() - this.#seenAt;
@@ -153,13 +155,18 @@ export class Friend {
       this.longestWait = Math.max(this.longestWait, now - this.#waitsSince);
       return;
     }
-    const [least, most] = this.#habits.pace;
     this.#waitsSince = now;
-    this.#movesAt ??= now + least + dice.below(most - least + 1);
+    this.#movesAt ??= now + this.#thinkingTime();
     if (now < this.#movesAt) return;
     this.#movesAt = null;
     this.moves += 1;
     this.act(move);
+  }
+
+  #thinkingTime(): number {
+    const { dice } = this.#world;
+    const { pace, lapse } = this.#habits;
+    return lapse !== undefined && dice.below(20) === 0 ? lapse : pace[0] + dice.below(pace[1] - pace[0] + 1);
   }
 
   readonly #answered = (refusal: Refused | null): void => {
@@ -188,7 +195,7 @@ export class Friend {
   #spot(departure: Departure): void {
     const { clock, dice } = this.#world;
     const { letter, copy } = departure;
-    const { catches } = this.#habits;
+    const { catches = 'first' } = this.#habits;
     const majority = this.#lookout.completesMajority(departure);
     const acceptance = majority && this.#lookout.proposing.has(departure.to);
     const isWanted = { majority, acceptance, random: dice.below(3) === 0, first: true }[catches];

@@ -16,6 +16,8 @@ export interface Outline {
   readonly officerCampsAlone?: true;
   /** A player can retry the mistakes of a past game. */
   readonly canRetry?: true;
+  /** The server can play the red army in its battles. */
+  readonly hasCunning?: true;
   /** The protocol's own room settings. */
   readonly settings?: SettingTable;
   /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */

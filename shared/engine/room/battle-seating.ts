@@ -1,8 +1,9 @@
-/** Who plays where in a battle among friends. */
+/** Who plays where in a battle among friends, and how much they have played before. */
 import type { Outline } from '../game/outline.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
 import { neededSeat } from './campaign-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
+import type { Experience } from './hosting.ts';
 import { placeAfter, ringOf } from './rotation.ts';
 import { programSeats, type RoomState } from './state.ts';
 
@@ -50,4 +51,20 @@ export function seatForBattle(outline: Outline, room: RoomState, swap: boolean):
 function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: readonly Seat[]): Seat {
   if (officerCampsAlone) return placeAfter(seat, ring);
   return (isProposer(seat) ? acceptorOf : proposerOf)(armyOf(seat));
+}
+
+/**
+ * A veteran has faced the cunning red army in both roles. The coach leaves each veteran alone, and the opening varies once half
+ * of the people are veterans, so that one latecomer doesn't make everyone start again.
+ */
+export function experienceOf({ settings, chairs, seatsFought }: RoomState): Experience {
+  const people = [...chairs].flatMap(([seat, { member, program }]) =>
+    member === null || program ? [] : [{ seat, member }],
+  );
+  const rolesOf = (member: Member): number => new Set([...(seatsFought?.get(member) ?? [])].map(isProposer)).size;
+  const veterans = people.flatMap(({ seat, member }) => (settings.cunning && rolesOf(member) === 2 ? [seat] : []));
+  return {
+    isVaried: veterans.length > 0 && 2 * veterans.length >= people.length,
+    uncoached: settings.level === 'coached' && !settings.keepLevel ? veterans : [],
+  };
 }

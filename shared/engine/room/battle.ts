@@ -16,8 +16,14 @@ export function asBattle(settings: RoomSettings): RoomSettings {
   };
 }
 
-export const battleSettings = (outline: Outline): RoomSettings => asBattle(defaultSettings(outline));
-export const storySettings = (outline: Outline, story: string): RoomSettings => ({ ...battleSettings(outline), story });
+export const battleSettings = (outline: Outline): RoomSettings => ({
+  ...asBattle(defaultSettings(outline)),
+  ...(outline.hasCunning && { cunning: true }),
+});
+export const storySettings = (outline: Outline, story: string): RoomSettings => ({
+  ...asBattle(defaultSettings(outline)),
+  story,
+});
 
 /** A battle deals its own plot, so it can't also be a mission or a lesson. The story is written for the usual armies. */
 export function isSoundBattle(outline: Outline, settings: RoomSettings): boolean {

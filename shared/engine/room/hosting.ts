@@ -45,7 +45,14 @@ export interface NightTable {
   readonly earlier: readonly { readonly length: number; readonly red: boolean }[];
 }
 
-export type BattleTable = Pick<NightTable, 'people' | 'settings'>;
+/** How far a room's battles have moved on from the first. */
+export interface Experience {
+  readonly isVaried: boolean;
+  /** The seats whose players no longer get the coach's warnings. */
+  readonly uncoached: readonly Seat[];
+}
+
+export type BattleTable = Pick<NightTable, 'people' | 'settings' | 'previous' | 'red'> & Experience;
 
 /** It replaces the room's settings in the game's header. A protocol may add its own secrets. */
 export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {

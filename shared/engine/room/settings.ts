@@ -25,12 +25,21 @@ export const COMMON_SETTINGS = {
   battle: { is: [true], plot: true },
 } as const satisfies SettingTable;
 
+/** For a protocol that `hasCunning`. They have no effect outside a battle. */
+const CUNNING_SETTINGS = {
+  /** The server plays the red army, and the room's battles grow harder. */
+  cunning: { is: [true], plot: true },
+  /** The host has chosen the level, so the coach stays however many battles people have played. */
+  keepLevel: { is: [true], plot: true },
+} as const satisfies SettingTable;
+
 type Common = typeof COMMON_SETTINGS;
 export type CommonSettings = SettingsOf<Common>;
 export type PlotSetting =
   | 'story'
+  | keyof typeof CUNNING_SETTINGS
   | { [Name in keyof Common]: Common[Name] extends { plot: true } ? Name : never }[keyof Common];
-export interface RoomSettings extends Setting, CommonSettings {
+export interface RoomSettings extends Setting, CommonSettings, SettingsOf<typeof CUNNING_SETTINGS> {
   /** The scene of the outline's story that a battle follows. */
   readonly story?: string;
 }
@@ -44,6 +53,7 @@ export function tableOf(outline: Outline): SettingTable {
     ...outline.settings,
     ...COMMON_SETTINGS,
     ...(outline.story && { story: { is: outline.story.scenes, plot: true } }),
+    ...(outline.hasCunning && CUNNING_SETTINGS),
   };
 }
 

@@ -89,7 +89,9 @@ export interface RoomState {
   /** The host is ready to play the last night again. */
   readonly again?: true | undefined;
   /** The seats that each member has held at a dawn of a campaign. Watching as a partner doesn't count. */
-  readonly seatsHeld?: ReadonlyMap<Member, ReadonlySet<Seat>>;
+  readonly seatsHeld?: SeatsByMember;
+  /** The same for battles with `cunning`. */
+  readonly seatsFought?: SeatsByMember;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
   /** Who is ready for the next night. */
@@ -281,7 +283,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'over': {
       const intermission = room.settings.mission === undefined ? null : 'counting';
       const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
-      const played = isCampaign ? withSeatsHeld(room) : withBattle(room);
+      const played = isCampaign ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) } : withBattle(room);
       return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
     }
     case 'scored': {
@@ -317,18 +319,23 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
   return [...nights, tonight].slice(-GAMES_KEPT);
 }
 
-function withSeatsHeld(room: RoomState): RoomState {
-  const seatsHeld = new Map([...(room.seatsHeld ?? [])].filter(([member]) => room.members.has(member)));
-  for (const [seat, { member }] of room.chairs) {
-    if (member !== null) seatsHeld.set(member, new Set(seatsHeld.get(member)).add(seat));
-  }
-  return { ...room, seatsHeld };
+type SeatsByMember = ReadonlyMap<Member, ReadonlySet<Seat>>;
+
+function withPresentSeats({ members, chairs }: RoomState, before: SeatsByMember = new Map()): SeatsByMember {
+  const seats = new Map([...before].filter(([member]) => members.has(member)));
+  for (const [seat, { member }] of chairs) if (member !== null) seats.set(member, new Set(seats.get(member)).add(seat));
+  return seats;
 }
 
 function withBattle(room: RoomState): RoomState {
   const { settings, session, members, battles = [] } = room;
   if (!settings.battle || session === null || room.class !== null) return room;
-  return { ...room, battles: [...battles, { session, witnesses: [...members.keys()] }].slice(-GAMES_KEPT) };
+  const isCunning = settings.cunning && settings.story === undefined;
+  return {
+    ...room,
+    ...(isCunning && { seatsFought: withPresentSeats(room, room.seatsFought) }),
+    battles: [...battles, { session, witnesses: [...members.keys()] }].slice(-GAMES_KEPT),
+  };
 }
 
 /** Drops the seats that the settings no longer have. Their players no longer have a seat. */

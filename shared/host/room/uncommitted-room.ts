@@ -7,6 +7,7 @@ import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
+import { experienceOf } from '../../engine/room/battle-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redIn } from '../../engine/room/finished-nights.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
@@ -131,9 +132,7 @@ export class UncommittedRoom {
     const { settings, speed, class: ofClass, chairs, red } = this.state;
     const { protocol } = this;
     const seed = ids.seed();
-    const header = settings.campaign
-      ? nightHeader(this, session, seed)
-      : singleHeader(protocol, this.state, session, seed);
+    const header = (settings.campaign ? nightHeader : singleHeader)(this, session, seed);
     const options = { protocol, header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
     this.#game = Game.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
@@ -214,14 +213,11 @@ export class UncommittedRoom {
 const peopleIn = (chairs: RoomState['chairs']): readonly Seat[] =>
   [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
 
-function singleHeader(
-  { outline, hosting }: FullProtocol,
-  { settings, chairs }: RoomState,
-  session: string,
-  seed: string,
-): GameHeader {
-  const plot =
-    settings.battle && hosting.dealBattle?.({ settings, people: peopleIn(chairs) }, new Dice(`${seed} plot`));
+function singleHeader({ protocol, state, clients }: UncommittedRoom, session: string, seed: string): GameHeader {
+  const { outline, hosting } = protocol;
+  const { settings, chairs, red } = state;
+  const table = { settings, people: peopleIn(chairs), red: red !== null, previous: clients.previous };
+  const plot = settings.battle && hosting.dealBattle?.({ ...table, ...experienceOf(state) }, new Dice(`${seed} plot`));
   return gameHeader(outline, { ...settings, ...plot }, session, seed);
 }
 

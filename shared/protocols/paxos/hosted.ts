@@ -1,5 +1,6 @@
 /** What a host needs to run a room of Paxos. The worker for solo games loads only this much. */
 import { defineFullProtocol } from '../../full-protocol.ts';
+import { withCunning } from './cunning/red-army.ts';
 import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';
@@ -8,7 +9,7 @@ import { protocol } from '../../compat/campaign/protocol.ts';
 import { withScripts } from '../../compat/lessons/hosting.ts';
 import { missionSettings } from '../../compat/rounds/ladder.ts';
 
-export const hosted = defineFullProtocol(protocol, {
+export const hosted = defineFullProtocol(withCunning(protocol), {
   hosting: { ...withScripts(withNights(hosting)), missionSettings },
   settingsSchema,
   forking,

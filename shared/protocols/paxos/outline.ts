@@ -8,6 +8,7 @@ export const outline = {
   id: 'paxos',
   instanceField: 'fort',
   canRetry: true,
+  hasCunning: true,
   armies: { least: MIN_ARMIES, most: MAX_ARMIES },
   seats: seatsOf,
   settings: SETTINGS,

@@ -14,9 +14,10 @@ import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bo
 import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
 import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
+import { asBattle, battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
 import { roomSettings } from '../../../shared/engine/room/settings-schema.ts';
+import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { evolveRoom } from '../../../shared/engine/room/state.ts';
 import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
 import { exampleText } from '../../support/example-text.ts';
@@ -24,7 +25,8 @@ import { prngOf } from '../../support/prng.ts';
 import { isLong, seedsFrom } from '../../support/seeds.ts';
 import { lettersIn, storyLetters } from '../../support/story-letters.ts';
 
-const BATTLE = battleSettings(outline);
+/** As a program opens it. The page's battles are in cunning.test.ts. */
+const BATTLE = asBattle(defaultSettings(outline));
 
 /** People in these seats do what their desks advise. With a number, that many take the seats that they are given. */
 async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12_000], twist = (move) => move } = {}) {

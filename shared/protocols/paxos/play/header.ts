@@ -1,6 +1,6 @@
 /** The headers of a game of Paxos. */
 import * as Engine from '../../../engine/game/header.ts';
-import { proposersOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Stage } from './stage.ts';
@@ -14,6 +14,21 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly stage?: Stage;
   /** In a battle: the bot that outbids the first round. */
   readonly rival?: Proposer;
+  /** In a battle against the cunning red army. */
+  readonly ambush?: Ambush;
+  /** The seats whose players no longer get the coach's warnings. */
+  readonly uncoached?: readonly Seat[];
+  /** How long a bot thinks, shortest and longest. The oldest headers don't say. */
+  readonly pace?: readonly [number, number];
+}
+
+export interface Ambush {
+  readonly opening: 'later-report' | 'earlier-report' | 'own-time' | 'copied-promise' | 'stale-promise';
+  /** The generals, divided into a bare quorum and the rest. */
+  readonly many: readonly Acceptor[];
+  readonly few: readonly Acceptor[];
+  /** The order in which bots are given a vacant part. */
+  readonly officers: readonly Proposer[];
 }
 
 export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
@@ -32,7 +47,7 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
-  const { format, id, armies, acceptRule, tent, letters, scene } = header;
+  const { format, id, armies, acceptRule, tent, letters, scene, ambush, uncoached } = header;
   // A record from another program has no wishes.
   const { wishes = {} }: Partial<GameHeader> = header;
   const wish = seat === null ? null : (wishes[seat as Proposer] ?? null);
@@ -41,6 +56,9 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
     ...(letters === undefined ? {} : { letters }),
     ...(isOnlyOfficer(header, seat) ? { alone: true as const } : {}),
     ...(scene === undefined ? {} : { officers: scene.officers }),
+    ...(ambush && { cunning: true as const }),
+    ...(ambush && ambush.opening !== 'later-report' && { varied: true as const }),
+    ...(Array.isArray(uncoached) && uncoached.includes(seat) && ({ level: 'exam', uncoached: true } as const)),
   });
   // The fields keep the order in which every release has written them.
   return { ...{ format, id, armies, acceptRule, tent }, ...seen };

@@ -38,9 +38,22 @@ function patienceInMission(view: PlayerView): number {
 
 /** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */
 export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
+  if (view.header.cunning) return untilLastLetter(view) + patienceWithCunning(view);
   if (!isRefused(view)) return untilLastLetter(view) + SILENCE;
   const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
   return hasRivalPerson ? untilLastLetter(view) + BACKOFF * turns : 0;
+}
+
+/** How long to wait for the other replies after one refusal, and after none. */
+const CUNNING = { outbid: 10_000, silence: 30_000 };
+/** The cunning red army lets one round through at a time, so nobody backs off until they have tried this many. */
+const FREE_ROUNDS = 5;
+
+function patienceWithCunning(view: PlayerView): number {
+  const { proposer, highestSeen, slowestReply, seat } = view;
+  if (isRefused(view)) return proposer.prepared.size < FREE_ROUNDS ? 0 : CUNNING.outbid * armyOf(seat);
+  if (highestSeen > proposer.highest) return CUNNING.outbid;
+  return Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
 }
 
 /** A wait restarts with every letter, because the generals may be working through a queue. */

@@ -1,9 +1,11 @@
-/** The plot of a battle, and when its bots move. All times are milliseconds of game time. */
+/** The plot of a battle without the cunning red army, and when a battle's bots move. All times are milliseconds of game time. */
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
 import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type { BattleTable, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
+import { isCunning } from '../cunning/memory.ts';
+import { cueAt } from '../cunning/red-army.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameHeader } from '../play/header.ts';
@@ -46,6 +48,8 @@ export function dealRivalry(
 const ORDER_MS = 30_000;
 /** An officer who has given their order gets this long to tell the other armies, before their bots find out for themselves. */
 const ANNOUNCE_MS = 15_000;
+/** The cunning red army says when a bot begins a round, until the game has stood still for this long. */
+const UNCUED_MS = 60_000;
 /** The rival gives way after this many rounds without a proposal. */
 const RIVAL_ROUNDS = 3;
 
@@ -63,15 +67,26 @@ export function battlePolicy(
       if (move?.type === 'prepare') return mayBeginRound(state, view, table, now) ? move : null;
       if (move?.type !== 'order' || state.ends !== null) return move;
       const hasPerson = table.people().some((seat) => armyOf(seat) === armyOf(view.seat));
-      return hasPerson && now - state.at < ORDER_MS ? null : move;
+      return hasPerson && (now - state.at < ORDER_MS || isDeserted(state)) ? null : move;
     },
   };
+}
+
+/** The cunning red army lets bots learn the time when people are idle. If that is all of them, their network may be down. */
+function isDeserted(state: GameState): boolean {
+  if (!isCunning(state)) return false;
+  const people = [...state.memory.people];
+  if (!people.some(isProposer) || people.some((seat) => state.referee.orders.has(armyOf(seat)))) return false;
+  const learntAt = state.referee.officers.flatMap(({ knowledge }) => [...knowledge.known.values()]);
+  return learntAt.length > 0 && state.memory.lastPersonMove < Math.min(...learntAt);
 }
 
 function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<PlayerView>, now: number): boolean {
   const { header, referee } = state;
   const { seat, proposer } = view;
   if (referee.orders.has(armyOf(seat))) return false;
+  const cue = isCunning(state) ? cueAt(state, now) : null;
+  if (cue === seat || (cue !== null && now - state.at < UNCUED_MS)) return cue === seat;
   const isRival = seat === header.rival;
   if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {
     // It sets out once the leader's first letter has arrived, so as not to overtake the others.

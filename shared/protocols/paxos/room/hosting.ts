@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { acceptor, letterId, number, seat, some } from '../../../engine/game/schemas.ts';
 import type { HostingDefinition, PartViews } from '../../../engine/room/hosting.ts';
+import { dealAmbush } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -44,8 +45,9 @@ type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: G
 export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealBattle(table, dice) {
-    const { story, valley } = table.settings;
-    return story === undefined ? dealRivalry(table, dice) : dealStory(story as StoryId, valley);
+    const { settings, uncoached } = table;
+    if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
+    return { ...(dealAmbush(table, dice) ?? dealRivalry(table, dice)), ...(uncoached.length > 0 && { uncoached }) };
   },
   forGame(state) {
     const { stage = {} } = state.header;

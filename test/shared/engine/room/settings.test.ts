@@ -26,6 +26,8 @@ const WITHOUT_CHOICE = [
   'stage',
   'battle',
   'story',
+  'cunning',
+  'keepLevel',
 ];
 
 describe.each(names)('the setting %s', (name) => {
@@ -33,7 +35,7 @@ describe.each(names)('the setting %s', (name) => {
     const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
-    if (!['lesson', 'mission', 'campaign', 'battle', 'story'].includes(name))
+    if (!['lesson', 'mission', 'campaign', 'battle', 'story', 'cunning', 'keepLevel'].includes(name))
       expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
@@ -89,7 +91,7 @@ const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
   6: 15,
   7: 15,
   8: 17,
-  9: 17,
+  9: 19,
 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {

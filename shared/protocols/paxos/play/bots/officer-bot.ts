@@ -3,7 +3,7 @@
  * higher number. Once it knows the chosen time, it claims it, announces it and orders the attack.
  */
 import { canProve, firstKnownAt } from '../../knowledge.ts';
-import { ownNumbers } from '../../own-numbers.ts';
+import { numberAbove } from '../../own-numbers.ts';
 import { highestReported } from '../../safe-values.ts';
 import { acceptorsOf, armiesOf, armyOf, quorumOf, seatsOf } from '../../../../engine/game/seats.ts';
 import type { PlayerCommand } from '../commands.ts';
@@ -48,9 +48,7 @@ export function officerBot(view: PlayerView, temper: OfficerTemper, now: number)
 
 /** The lowest of its own numbers above all that it has seen or `used`. */
 export function nextNumber({ seat, header, proposer, highestSeen }: PlayerView, used = 0): number {
-  const { first, step } = ownNumbers(seat, header);
-  const above = Math.max(proposer.highest, highestSeen, used);
-  return first + Math.max(0, Math.floor((above - first) / step) + 1) * step;
+  return numberAbove(seat, header, Math.max(proposer.highest, highestSeen, used));
 }
 
 /** The highest number for which the officer holds promises from a majority. Null if there is none. */

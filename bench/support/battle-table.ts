@@ -1,0 +1,157 @@
+/** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
+import { Dice } from '../../shared/engine/game/dice.ts';
+import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { battleSettings } from '../../shared/engine/room/battle.ts';
+import type { RoomSettings } from '../../shared/engine/room/settings.ts';
+import type { Room } from '../../shared/host/room/room.ts';
+import { isRequest } from '../../shared/protocols/paxos/letters.ts';
+import { outline } from '../../shared/protocols/paxos/outline.ts';
+import { generalBot, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
+import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
+import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
+import { isRefused, patienceInBattle } from '../../shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
+import { gather, pass, type Friend } from './friend.ts';
+import { SimulatedHost } from './simulated-host.ts';
+
+export const MISCONCEPTIONS = {
+  general: ['accepts-all', 'reports-nothing'],
+  officer: ['own-time', 'first-report', 'one-promise'],
+} as const;
+export type Misconception = (typeof MISCONCEPTIONS)[keyof typeof MISCONCEPTIONS][number];
+
+export interface Company {
+  readonly seed: string;
+  readonly seats: readonly Seat[];
+  readonly mistaken?: Readonly<Partial<Record<Seat, Misconception>>>;
+  readonly settings?: Partial<RoomSettings>;
+  /** People take this many times as long over each move. */
+  readonly slowness?: number;
+  /** How long an officer who hasn't been refused waits before a new round, if not as long as the desk advises. */
+  readonly patience?: number;
+  /** The most of its own numbers that an officer skips. */
+  readonly skips?: number;
+}
+
+export interface PlayedBattle {
+  readonly header: GameHeader;
+  readonly events: readonly GameEvent[];
+}
+
+const RESEND_MS = 30_000;
+const LONGEST_BACK_OFF_MS = 10_000;
+
+function generalMove(view: PlayerView, belief?: Misconception): PlayerCommand | null {
+  const [move, [letter]] = [generalBot(view), unanswered(view)];
+  if (move?.type !== 'answer') return move;
+  if (belief === 'accepts-all' && letter?.kind === 'accept') {
+    const entry = { ...move.entry, accepted: { n: letter.n, value: letter.value } };
+    return { ...move, entry, reply: { kind: 'accepted' } };
+  }
+  const hides = belief === 'reports-nothing' && move.reply?.kind === 'promise';
+  return hides ? { ...move, reply: { kind: 'promise', accepted: null } } : move;
+}
+
+function officerMove(view: PlayerView, now: number, company: Company): PlayerCommand | null {
+  const { seat, header, proposer } = view;
+  const belief = company.mistaken?.[seat];
+  const wish = header.wish ?? '';
+  // Its whims last for a round.
+  const dice = new Dice(`${company.seed} ${header.id} ${seat} ${proposer.highest}`);
+  const advised = patienceInBattle(view, false);
+  const patience = isRefused(view) ? advised + dice.below(LONGEST_BACK_OFF_MS) : (company.patience ?? advised);
+  // A resent letter doesn't restart the time-out.
+  const resends = isRefused(view) ? 0 : timesSent(view) - 1;
+  const move = officerBot(
+    view,
+    { wish, patience: patience - resends * RESEND_MS, hasty: belief === 'one-promise' },
+    now,
+  );
+  if (move?.type === 'prepare') {
+    const skipped = dice.below(3) === 0 ? dice.below((company.skips ?? 2) + 1) : 0;
+    return { ...move, n: move.n + skipped * header.armies };
+  }
+  if (move?.type !== 'accept') return move ?? resend(view, now);
+  const reports = [...(proposer.promises.get(move.n)?.values() ?? [])].slice(0, quorumOf(header.armies));
+  if (belief === 'first-report') return { ...move, value: reports.find((one) => one !== null)?.value ?? wish };
+  return belief === 'own-time' ? { ...move, value: wish } : move;
+}
+
+function timesSent({ sent }: PlayerView): number {
+  const last = sent.findLast(isRequest);
+  return sent.filter((one) => one.kind === last?.kind && one.n === last.n && one.to === last.to).length;
+}
+
+function resend(view: PlayerView, now: number): PlayerCommand | null {
+  const { sent, received, knowledge, header, lastSentAt } = view;
+  const last = sent.findLast(isRequest);
+  const isDone = knowledge.known.size + knowledge.told.size > 0 || isRefused(view);
+  if (last === undefined || isDone || now - lastSentAt < RESEND_MS) return null;
+  const { n } = last;
+  const asks = new Set(sent.flatMap((one) => (one.kind === last.kind && one.n === n ? [one.id] : [])));
+  const replies = [...received.values()].filter(({ letter }) => 're' in letter && asks.has(letter.re));
+  const to = acceptorsOf(header.armies).filter((general) => !replies.some(({ letter }) => letter.from === general));
+  if (to.length === 0) return null;
+  return last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
+}
+
+export class BattleTable {
+  readonly world: SimulatedHost;
+  readonly friends: readonly Friend[];
+  room: Room;
+
+  private constructor(world: SimulatedHost, room: Room, friends: readonly Friend[]) {
+    [this.world, this.room, this.friends] = [world, room, friends];
+  }
+
+  /** The page's battle, with help off unless `settings` say otherwise. */
+  static async open(company: Company): Promise<BattleTable> {
+    const { seed, seats, settings, mistaken, slowness = 1 } = company;
+    const world = new SimulatedHost(seed);
+    const room = await world.host.rooms.open({ ...battleSettings(outline), level: 'exam', ...settings });
+    const friends = await gather(world, room, seats.length, {
+      pace: [3000 * slowness, 8000 * slowness],
+      lapse: 25_000 * slowness,
+      choose: (view, now) =>
+        isAcceptor(view.seat) ? generalMove(view, mistaken?.[view.seat]) : officerMove(view, now, company),
+    });
+    for (const friend of friends) friend.arrange({ type: 'stand' });
+    seats.forEach((seat, i) => friends[i]?.arrange({ type: 'sit', seat }));
+    return new BattleTable(world, room, friends);
+  }
+
+  async start(swap = false): Promise<void> {
+    this.friends[0]?.arrange({ type: 'start', ...(swap && { swap }) });
+    await this.world.settle();
+  }
+
+  /** Lets up to this many seconds of the battle pass. */
+  async wait(seconds: number): Promise<void> {
+    await pass(this.world, this.friends, seconds, () => this.room.state.phase === 'over');
+  }
+
+  /** Throws unless the battle ends by itself. */
+  async finish(): Promise<PlayedBattle> {
+    await this.wait(1200);
+    const { world, room } = this;
+    const text = room.state.phase === 'over' ? await world.host.verdicts.record(room.state.session ?? '') : null;
+    if (text === null || world.errors.length > 0)
+      throw new Error(`The battle did not end. ${JSON.stringify(world.errors)}`);
+    const [header, ...events] = text
+      .trim()
+      .split('\n')
+      .map((line): unknown => JSON.parse(line));
+    return { header: header as GameHeader, events: events as GameEvent[] };
+  }
+}
+
+/** Plays a room's first battle. */
+export async function playBattle(company: Company): Promise<PlayedBattle> {
+  const table = await BattleTable.open(company);
+  await table.start();
+  const played = await table.finish();
+  await table.world.host.stop();
+  return played;
+}

@@ -1,0 +1,49 @@
+/** The cunning red army's secrets, which are dealt before a battle and kept in its header. */
+import type { Dice } from '../../../engine/game/dice.ts';
+import { acceptorsOf, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import type { BattleTable } from '../../../engine/room/hosting.ts';
+import type { Ambush, GameHeader } from '../play/header.ts';
+
+/** How an opening differs from the first one. Each has a twist for the officers and one for the generals. */
+export interface Twists {
+  /** The report of the chosen time arrives before the outdated one. */
+  readonly rightReportFirst?: true;
+  /** A person is the winner, so nothing is reported to them and their own time is chosen. */
+  readonly personWins?: true;
+  /** The few's reports arrive twice. */
+  readonly copiedPromise?: true;
+  /** A promise for the decoy's round arrives during that officer's next round. */
+  readonly stalePromise?: true;
+  /** The decoy's proposal reaches the many only after they have voted for the winner's. */
+  readonly lateAfterVote?: true;
+  /** The decoy's prepare reaches one of the many after the winner's. */
+  readonly latePrepare?: true;
+  /** People are among the few, who vote for one time and later have to vote for another. */
+  readonly peopleOutvoted?: true;
+}
+
+export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
+  'later-report': {},
+  'earlier-report': { rightReportFirst: true, lateAfterVote: true },
+  'own-time': { personWins: true, latePrepare: true },
+  'copied-promise': { copiedPromise: true, latePrepare: true, lateAfterVote: true },
+  'stale-promise': { stalePromise: true, peopleOutvoted: true },
+};
+
+/** Null where the red army stands down, because someone else controls the valley or its rules don't suit this many armies. */
+export function dealAmbush(table: BattleTable, dice: Dice): Pick<GameHeader, 'valley' | 'ambush'> | null {
+  const { settings, people, red, isVaried, previous } = table;
+  const { armies, valley } = settings;
+  if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
+  const [first, ...others] = Object.keys(OPENINGS) as [Ambush['opening'], ...Ambush['opening'][]];
+  const last = (previous as GameHeader | null)?.ambush?.opening;
+  const opening = isVaried ? dice.pick(others.filter((one) => one !== last)) : first;
+  const rank = (seat: Seat): number => Number(people.includes(seat) !== (OPENINGS[opening].peopleOutvoted === true));
+  const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => rank(a) - rank(b));
+  const officers = isVaried ? dice.shuffled(proposersOf(armies)) : proposersOf(armies);
+  const fewCount = armies - quorumOf(armies);
+  return {
+    valley: { ...valley, ownCampAtOnce: false },
+    ambush: { opening, few: generals.slice(0, fewCount), many: generals.slice(fewCount), officers },
+  };
+}

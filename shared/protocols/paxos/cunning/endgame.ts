@@ -1,0 +1,103 @@
+/** How the red army's battles end: it exploits a mistake, or it gives up and lets one round finish. */
+import { armiesOf, armyOf, proposerOf, type Proposer } from '../../../engine/game/seats.ts';
+import { isRequest, type Letter } from '../letters.ts';
+import type { Field, Plan } from './field.ts';
+import type { Round } from './rounds.ts';
+
+/** Null unless two times can win. That is never so after correct play. */
+export function exploit(field: Field): Plan | null {
+  return partArmies(field) ?? chooseTwice(field);
+}
+
+/** Finds two armies that can be convinced of different times, and keeps the other time from each. */
+function partArmies(field: Field): Plan | null {
+  const { survey, state } = field;
+  const beliefs = armiesOf(state.header.armies).flatMap((army) => {
+    const stance = field.stanceOf(army);
+    const provable = field.isActive(proposerOf(army)) ? survey.provable(army) : [];
+    return (typeof stance === 'string' ? [stance] : provable).map((value) => ({ army, value }));
+  });
+  const pair = findPair(beliefs, (a, b) => a.army !== b.army && a.value !== b.value);
+  if (pair === null) return null;
+  const rest = finish(field);
+  return {
+    cue: rest.cue,
+    holds(letter) {
+      const army = armyOf(letter.to);
+      const wanted = pair.find((one) => one.army === army)?.value ?? field.stanceOf(army);
+      if (wanted === undefined || isRequest(letter)) return rest.holds(letter);
+      const news = letter.kind === 'announce' ? [letter.value] : survey.provable(army, [letter]);
+      return news.some((value) => value !== wanted);
+    },
+  };
+}
+
+/** Finds two proposals of different times that can both be chosen, and clears their way, the lower one first. */
+function chooseTwice(field: Field): Plan | null {
+  const { survey } = field;
+  const proposals = survey.rounds.filter((round) => round.value !== null && survey.canBeChosen(round));
+  const pair = findPair(proposals, (a, b) => a.value !== b.value);
+  if (pair === null) return null;
+  const isNews = (letter: Letter): boolean => letter.kind === 'announce' || survey.completesProof(letter);
+  const next = pair.find((round) => !survey.isChosen(round));
+  if (next !== undefined) return { holds: (letter) => isNews(letter) || disturbs(field, next, letter) };
+
+  // Both are chosen, but only one officer can prove anything. Another has to run a round, and will learn the later time.
+  const others = field.activeOfficers.filter((officer) => survey.provable(armyOf(officer)).length === 0);
+  const canLearnEarlier = (army: number): boolean =>
+    [field.stanceOf(army), ...survey.provable(army)].includes(pair[0].value);
+  if (others.length === 0 || !armiesOf(field.state.header.armies).some(canLearnEarlier)) return null;
+  const leader = leaderAmong(field, others);
+  return {
+    cue: leader === undefined ? field.botFor(others) : undefined,
+    holds: (letter) => isNews(letter) || disturbs(field, leader, letter),
+  };
+}
+
+function findPair<T>(items: readonly T[], differ: (a: T, b: T) => boolean): readonly [T, T] | null {
+  for (const a of items) for (const b of items) if (differ(a, b)) return [a, b];
+  return null;
+}
+
+/** The round of these officers that is nearest to giving its officer a proof. */
+function leaderAmong(field: Field, officers: readonly Proposer[]): Round | undefined {
+  const { survey } = field;
+  const canFinish = (round: Round): boolean =>
+    survey.isQuorum((one) => survey.canVote(round, one) && (round.value === null || round.accept.has(one)));
+  const rounds = survey.rounds.filter(
+    (one) => officers.includes(one.officer) && field.canPropose(one) && canFinish(one),
+  );
+  return rounds.findLast(({ value }) => value !== null) ?? rounds[0];
+}
+
+const disturbs = (field: Field, round: Round | undefined, letter: Letter): boolean =>
+  isRequest(letter) && field.survey.roundOf(letter) !== round && field.holdsUntilLate(letter);
+
+/** Protects one round, so that eager officers finish. Bots don't take the announcement away from a person. */
+export function finish(field: Field): Plan {
+  const { survey, state, activeOfficers } = field;
+  const isAboutToAnnounce = (officer: Proposer): boolean => {
+    const army = armyOf(officer);
+    const knows = (state.referee.officers[army - 1]?.knowledge.known.size ?? 0) > 0;
+    return knows && !survey.announced.has(army) && !state.referee.orders.has(army) && !field.isIdle(officer);
+  };
+  const isNewsComing =
+    state.header.ambush.officers.some(isAboutToAnnounce) ||
+    survey.underWay.some(({ kind, to }) => kind === 'announce' && field.stanceOf(armyOf(to)) === undefined);
+  const found = leaderAmong(field, activeOfficers);
+  const leader = isNewsComing && found?.value === null ? undefined : found;
+  const needsBot =
+    !isNewsComing &&
+    leader === undefined &&
+    !activeOfficers.some((officer) => field.isPerson(officer) || survey.provable(armyOf(officer)).length > 0);
+  return {
+    cue: needsBot ? field.botFor(activeOfficers) : undefined,
+    holds(letter) {
+      if (isRequest(letter)) return (isNewsComing || leader !== undefined) && disturbs(field, leader, letter);
+      if (!survey.completesProof(letter)) return false;
+      if (!field.isPerson(letter.to)) return isNewsComing || (leader !== undefined && leader.officer !== letter.to);
+      // Someone who has just proposed expects their proof to come from acceptances.
+      return letter.kind === 'promise' && leader?.officer === letter.to && leader.value !== null;
+    },
+  };
+}

@@ -1,0 +1,135 @@
+/** The battlefield at one moment, as the red army's plans read it: the letters, and who can be counted on to move. */
+import { acceptorOf, acceptorsOf, armyOf, isAcceptor, proposerOf } from '../../../engine/game/seats.ts';
+import type { Proposer, Seat } from '../../../engine/game/seats.ts';
+import { firstKnownAt } from '../knowledge.ts';
+import type { Letter } from '../letters.ts';
+import { numberAbove } from '../own-numbers.ts';
+import { knowledgeOf, officerIn } from '../referee.ts';
+import { slownessOf, type CunningState } from './memory.ts';
+import type { Round, Survey } from './rounds.ts';
+
+/** What the red army wants at one moment. */
+export interface Plan {
+  readonly holds: (letter: Letter) => boolean;
+  /** The bot that should begin a round. */
+  readonly cue?: Proposer | undefined;
+}
+
+/** How long the plans wait for a person's move. Someone who plays alone keeps nobody waiting. */
+const IDLE = { inCompany: 50_000, alone: 180_000 };
+
+export class Field {
+  readonly state: CunningState;
+  readonly survey: Survey;
+  readonly slowness: number;
+  /** The next moment at which `hasCome` would answer one of its questions differently. */
+  alarm = Infinity;
+  readonly #now: number;
+
+  constructor(state: CunningState, survey: Survey, now: number) {
+    this.state = state;
+    this.survey = survey;
+    this.slowness = slownessOf(state.memory);
+    this.#now = now;
+  }
+
+  /** Plans read the clock only through this, so that the red army knows when to look again. */
+  hasCome(moment: number): boolean {
+    if (moment > this.#now) this.alarm = Math.min(this.alarm, Math.ceil(moment));
+    return moment <= this.#now;
+  }
+
+  isPerson(seat: Seat): boolean {
+    return this.state.memory.people.has(seat);
+  }
+
+  /** The time at which the army is set to attack, null if it holds, or undefined while it has no opinion. */
+  stanceOf(army: number): string | null | undefined {
+    const { referee } = this.state;
+    const order = referee.orders.get(army);
+    if (order !== undefined) return order.value;
+    const { known, told } = knowledgeOf(referee, proposerOf(army));
+    const heard =
+      firstKnownAt(known) ?? firstKnownAt(told) ?? firstKnownAt(knowledgeOf(referee, acceptorOf(army)).told);
+    return this.survey.announced.get(army) ?? heard?.value;
+  }
+
+  /** Since when the seat has had a move to make. Null if it has none. */
+  dueSince(seat: Seat): number | null {
+    const { memory, referee, known } = this.state;
+    const { survey } = this;
+    const movedAt = memory.movedAt.get(seat) ?? 0;
+    const lastNews = Math.max(movedAt, memory.heardAt.get(seat) ?? 0);
+    const isDecided = this.stanceOf(armyOf(seat)) !== undefined;
+    if (isDecided && !referee.orders.has(armyOf(seat))) return lastNews;
+    if (isAcceptor(seat)) {
+      // Silence is a correct answer to a late letter.
+      const open = survey.open.filter(({ to, n }) => to === seat && n >= survey.promisedBy(seat));
+      return open.length === 0
+        ? null
+        : Math.max(movedAt, Math.min(...open.map(({ id }) => memory.arrivedAt.get(id) ?? 0)));
+    }
+    const { highest, accepts, promises } = officerIn(referee, seat).proposer;
+    const mayPropose = !accepts.has(highest) && (promises.get(highest)?.size ?? 0) >= referee.quorum;
+    const isOutbid = (known.get(seat) ?? 0) > highest;
+    return !isDecided && (highest === 0 || mayPropose || isOutbid) ? lastNews : null;
+  }
+
+  isIdle(seat: Seat): boolean {
+    const since = this.isPerson(seat) ? this.dueSince(seat) : null;
+    const limit = this.state.memory.people.size > 1 ? IDLE.inCompany * Math.sqrt(this.slowness) : IDLE.alone;
+    return since !== null && this.hasCome(since + limit);
+  }
+
+  /** Whether the officer is still trying to find out the time. */
+  isActive(officer: Proposer): boolean {
+    return this.stanceOf(armyOf(officer)) === undefined && !this.isIdle(officer);
+  }
+
+  get activeOfficers(): readonly Proposer[] {
+    return this.state.header.ambush.officers.filter((officer) => this.isActive(officer));
+  }
+
+  /** Whether the round's officer is still working on it. */
+  isCurrent({ officer, n }: Round): boolean {
+    return officerIn(this.state.referee, officer).proposer.highest === n && this.isActive(officer);
+  }
+
+  /** Whether the round has a proposal, or can be expected to get one. */
+  canPropose(round: Round): boolean {
+    const { survey } = this;
+    return round.value !== null || (this.isCurrent(round) && survey.isQuorum((one) => survey.canPromise(round, one)));
+  }
+
+  /**
+   * Picks one of these officers' bots to begin a round above all that the generals have seen. A bot takes its number from its
+   * own letters, so one that knows too little has to be refused first.
+   */
+  botFor(officers: readonly Proposer[]): Proposer | undefined {
+    const { header, known, referee } = this.state;
+    const { survey } = this;
+    const bar = Math.max(...acceptorsOf(header.armies).map((general) => survey.barOf(general)));
+    const bots = officers.filter((officer) => !this.isPerson(officer));
+    const outbidder = bots.find((bot) => numberAbove(bot, header, known.get(bot) ?? 0) > bar);
+    const isAsking = (bot: Proposer): boolean => {
+      const { highest } = officerIn(referee, bot).proposer;
+      const isItsOwn = (round?: Round): boolean => round?.officer === bot && round.n === highest;
+      const pending = [...survey.underWay, ...survey.open].filter(
+        ({ kind }) => kind === 'prepare' || kind === 'reject',
+      );
+      return known.get(bot) === highest && pending.some((letter) => isItsOwn(survey.roundOf(letter)));
+    };
+    return outbidder ?? (bots.some(isAsking) ? undefined : bots[0]);
+  }
+
+  /**
+   * The rule for a request that no plan needs: it waits until it must be refused. Even then, a general is spared it if its
+   * officer has moved on, except for the first late proposal.
+   */
+  holdsUntilLate(letter: Extract<Letter, { kind: 'prepare' | 'accept' }>): boolean {
+    const { survey } = this;
+    const round = survey.roundOf(letter);
+    if (round === undefined || letter.n >= survey.promisedBy(letter.to)) return true;
+    return !this.isCurrent(round) && (letter.kind === 'prepare' || survey.refusers.has(letter.to));
+  }
+}

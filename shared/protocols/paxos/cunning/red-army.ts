@@ -1,0 +1,140 @@
+/**
+ * The cunning red army (ADR 52). It stops a messenger at the end of its walk if its plan says so, lets it go once the plan
+ * allows, and tells bots when to begin a round. It loses no letter and forges none, so correct play always beats it.
+ */
+import { nextArrival } from '../../../engine/game/delivery.ts';
+import { letterOf } from '../../../engine/game/message-log.ts';
+import type { Messenger } from '../../../engine/game/network.ts';
+import type { Happening, Protocol } from '../../../engine/game/protocol.ts';
+import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
+import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
+import { isRequest, type Letter } from '../letters.ts';
+import type { GameEvent } from '../play/events.ts';
+import { OPENINGS } from './deal.ts';
+import { exploit, finish } from './endgame.ts';
+import { Field, type Plan } from './field.ts';
+import { isCunning, newMemory, remember, type CunningState } from './memory.ts';
+import { Survey } from './rounds.ts';
+import { trap } from './trap.ts';
+
+/** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it leaves. */
+const RETIREMENT = 170_000;
+const LAST_STAND = 120_000;
+/** If nothing has happened for this long and nobody has a move, it lets every letter go. */
+const LULL = 13_000;
+/** Every decision surveys all the letters, so it leaves a battle that has more than this many for each army. */
+const MOST_LETTERS = 120;
+
+/** Only a host plays the red army. A replay or a fork sees its holds as ordinary `diverted` events. */
+export function withCunning(protocol: Protocol): Protocol {
+  return {
+    ...protocol,
+    extendState: (state) =>
+      Object.assign(protocol.extendState(state), state.header['ambush'] !== undefined && { memory: newMemory() }),
+    evolve(state, event) {
+      protocol.evolve(state, event);
+      if (isCunning(state)) remember(state, event as GameEvent);
+    },
+    dispatch: (state, letter, drawn, acts, at) =>
+      protocol.dispatch(state, letter, isCunning(state) ? withCopy(state, letter as Letter, drawn) : drawn, acts, at),
+    nextHappening: (state) => (isCunning(state) ? nextMove(state) : null) ?? protocol.nextHappening(state),
+  };
+}
+
+function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Messenger[]): readonly Messenger[] {
+  const { opening, few } = header.ambush;
+  const [first] = drawn;
+  const isReport = letter.kind === 'promise' && letter.accepted !== null && letter.from === few[0];
+  if (!OPENINGS[opening].copiedPromise || !isReport || first === undefined || first.due === null) return drawn;
+  return [...drawn, { ...first, copy: drawn.length + 1, due: first.due + header.valley.walk[0] }];
+}
+
+/** Its plans don't allow for raids or last orders. */
+function hasLeft({ header, referee, decidedAt, ends }: CunningState): boolean {
+  const { letters, sinceRaid } = referee.messages;
+  return decidedAt !== undefined || ends !== null || sinceRaid.size > 0 || letters.size > MOST_LETTERS * header.armies;
+}
+
+const retiresAt = ({ state, slowness }: Field): number => (state.memory.beganAt ?? Infinity) + RETIREMENT * slowness;
+
+function planFor(field: Field): Plan {
+  const { header, referee } = field.state;
+  const isFoiled =
+    armiesOf(header.armies).some((army) => referee.officers[army - 1]?.knowledge.known.size !== 0) ||
+    acceptorsOf(header.armies).some((general) => field.isIdle(general)) ||
+    field.hasCome(retiresAt(field));
+  return exploit(field) ?? (isFoiled ? null : trap(field)) ?? finish(field);
+}
+
+/** The bot that should begin a round now, if any. Null once the red army has left. */
+export function cueAt(state: CunningState, now: number): Proposer | undefined | null {
+  if (hasLeft(state)) return null;
+  const field = new Field(state, new Survey(state), now);
+  const people = [...state.memory.people];
+  // Bots don't play an officer's battle for them while everyone is away.
+  return people.some(isProposer) && people.every((seat) => field.isIdle(seat)) ? undefined : planFor(field).cue;
+}
+
+/** Looks ahead as far as the next arrival, after which the host asks again. */
+function nextMove(state: CunningState): Happening | null {
+  if (hasEnded(state)) return null;
+  if (hasLeft(state)) return releaseAll(state, state.at);
+  const survey = new Survey(state);
+  const arrival = nextArrival(state) ?? Infinity;
+  for (let now = state.at; now < Infinity;) {
+    const field = new Field(state, survey, now);
+    if (field.hasCome(retiresAt(field) + LAST_STAND) || (arrival === Infinity && isLull(field)))
+      return releaseAll(state, now);
+    const move = now < arrival ? release(field, now) : intercept(field, now);
+    if (move !== null || now >= arrival) return move;
+    now = Math.min(field.alarm, arrival);
+  }
+  return null;
+}
+
+function isLull(field: Field): boolean {
+  const { memory, at, header } = field.state;
+  const isThinking = [...memory.people].some((seat) => field.dueSince(seat) !== null && !field.isIdle(seat));
+  return !isThinking && field.hasCome(at + Math.max(LULL, 2 * (header.pace?.[1] ?? 0)));
+}
+
+function holder(field: Field): (messenger: Messenger) => boolean {
+  const plan = planFor(field);
+  const { survey, state } = field;
+  return (messenger) => {
+    const letter = letterOf(state.referee.messages, messenger.letter);
+    if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
+    // A general needn't answer a resent request while the first answer is on its way.
+    const progress = isRequest(letter) ? survey.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
+    return progress === 'open' || progress === 'granted' || plan.holds(letter);
+  };
+}
+
+const heldIn = ({ memory, messengers }: CunningState): readonly Messenger[] =>
+  [...memory.held].flatMap((key) => messengers.get(key) ?? []);
+
+function diverting(at: number, messengers: readonly Messenger[], due: number | null): Happening | null {
+  return messengers.length === 0 ? null : { at, events: messengers.map((one) => ({ type: 'diverted', ...one, due })) };
+}
+
+/** Letters arrive one at a time, because two that are harmless apart may make a proof together. */
+function intercept(field: Field, now: number): Happening | null {
+  const { messengers, memory } = field.state;
+  const arriving = [...messengers.values()].filter((one) => (memory.walking.get(messengerKey(one)) ?? Infinity) <= now);
+  if (arriving.length === 0) return null;
+  const isHeld = holder(field);
+  const passing = arriving.find((one) => !isHeld(one));
+  const stopped = arriving.filter((one) => one !== passing);
+  return diverting(now, stopped, null);
+}
+
+function release(field: Field, now: number): Happening | null {
+  const held = heldIn(field.state);
+  if (held.length === 0) return null;
+  const isHeld = holder(field);
+  const freed = held.find((one) => !isHeld(one));
+  return freed === undefined ? null : diverting(now, [freed], now);
+}
+
+const releaseAll = (state: CunningState, now: number): Happening | null =>
+  diverting(now, heldIn(state), now + state.header.valley.walk[1]);

@@ -1,0 +1,204 @@
+/**
+ * The red army's plan against correct play. It gets a time chosen without anyone knowing, while another time survives in a
+ * minority's notebooks. From then on, agreement depends on every refusal, every report and every officer's choice.
+ *
+ *  the few, the many  a minority of the generals, and the others
+ *  the decoy          the lowest round that can still get the few's votes
+ *  the winner         the next round, by another officer, that can get the many's
+ *  the follower       the later round whose turn it is to weigh the reports
+ *
+ * People may use any numbers and give up a round at any time, so the rounds are cast afresh from each state.
+ */
+import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
+import type { AcceptLetter, Letter, PrepareLetter, PromiseLetter } from '../letters.ts';
+import { OPENINGS, type Twists } from './deal.ts';
+import type { Field, Plan } from './field.ts';
+import type { Round } from './rounds.ts';
+
+interface Parts {
+  readonly decoy: Round | undefined;
+  readonly winner: Round | undefined;
+  readonly follower?: Round | undefined;
+  readonly cue?: Proposer | undefined;
+}
+
+/** In company, people who are officers get this long to open the battle before a bot does. */
+const FIRST_MOVE = 15_000;
+/** How long a person is left with too few promises, and the longest that they wait for a slow general's report. */
+const TEMPTATION = { least: 9000, most: 12_000 };
+const LAST_REPORT = 20_000;
+
+const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.opening];
+
+/** Null once everyone has had their turn. */
+export function trap(field: Field): Plan | null {
+  const { survey } = field;
+  const chosen = survey.rounds.find((round) => survey.isChosen(round));
+  const parts = chosen === undefined ? castOpening(field) : castFollower(field, chosen);
+  return parts && { cue: parts.cue, holds: (letter) => holds(field, parts, letter) };
+}
+
+function decoysIn(field: Field): readonly Round[] {
+  const { survey, state } = field;
+  return survey.rounds.filter(
+    (round) => field.canPropose(round) && state.header.ambush.few.every((general) => survey.canVote(round, general)),
+  );
+}
+
+/** The people among these officers, or the bots. If there are none of that sort, any will do. */
+function preferring(field: Field, people: boolean, officers: readonly Proposer[]): readonly Proposer[] {
+  const preferred = officers.filter((officer) => field.isPerson(officer) === people);
+  return preferred.length > 0 ? preferred : officers;
+}
+
+/** The winner sits through a time-out, so that part goes to a bot if possible. */
+function castOpening(field: Field): Parts | null {
+  const { survey, state, activeOfficers } = field;
+  const { few, many } = state.header.ambush;
+  const personWins = twistsOf(field).personWins === true;
+  const openers = preferring(field, !personWins, activeOfficers);
+  const decoy = decoysIn(field).find(({ officer }) => !personWins || openers.includes(officer));
+  if (decoy === undefined) {
+    const isLate = state.memory.people.size > 1 && survey.rounds.length === 0 && field.hasCome(FIRST_MOVE);
+    return { decoy, winner: undefined, cue: field.botFor(isLate ? activeOfficers : openers) };
+  }
+  const others = activeOfficers.filter((officer) => officer !== decoy.officer);
+  if (others.length === 0) return null;
+  const rivals = preferring(field, personWins, others);
+  const canWin = (round: Round): boolean =>
+    field.canPropose(round) &&
+    many.every((one) => survey.canVote(round, one) && (round.value !== null || survey.canPromise(round, one)));
+  const winner = survey.rounds.find((round) => round.n > decoy.n && rivals.includes(round.officer) && canWin(round));
+  const hasArrived = few.some((general) => survey.barOf(general) >= decoy.n);
+  if (winner === undefined) return { decoy, winner, cue: hasArrived ? field.botFor(rivals) : undefined };
+  return { decoy, winner, follower: nextFollower(field, winner, activeOfficers) };
+}
+
+/** Every person who is an officer gets to follow the winner. If none does, a bot's round makes the generals report. */
+function castFollower(field: Field, winner: Round): Parts | null {
+  const { survey, state, activeOfficers } = field;
+  const decoy = decoysIn(field).find(({ n }) => n < winner.n);
+  const later = survey.rounds.filter(({ n }) => n > winner.n);
+  const misled = later.find(
+    (round) => round.value === null && field.isCurrent(round) && isMisled(field, round, winner),
+  );
+  if (misled !== undefined) return { decoy, winner, follower: misled };
+
+  const done = later.filter(({ value }) => value !== null).map(({ officer }) => officer);
+  // Nobody waits for the winner's own officer to run out of patience.
+  const left = activeOfficers.filter(
+    (one) => !done.includes(one) && !(one === winner.officer && field.isCurrent(winner)),
+  );
+  const people = left.filter((officer) => field.isPerson(officer));
+  const isWinnerAlone = state.memory.people.size === 1 && field.isPerson(winner.officer);
+  if (left.length === 0 || (people.length === 0 && (done.length > 0 || isWinnerAlone))) return null;
+  const officers = preferring(field, true, left);
+  const follower = nextFollower(field, winner, officers);
+  return { decoy, winner, follower, cue: follower === undefined ? field.botFor(officers) : undefined };
+}
+
+/** The lowest round that can still hear both times. */
+function nextFollower(field: Field, winner: Round, officers: readonly Proposer[]): Round | undefined {
+  const { survey, state } = field;
+  return survey.rounds.find(
+    (round) =>
+      round.n > winner.n &&
+      round.value === null &&
+      officers.includes(round.officer) &&
+      field.canPropose(round) &&
+      survey.canBeChosen(round) &&
+      state.header.ambush.few.some((general) => survey.canPromise(round, general)),
+  );
+}
+
+const reportsWinner = ({ accepted }: PromiseLetter, winner: Round): boolean =>
+  accepted !== null && accepted.n >= winner.n && accepted.value === winner.value;
+
+/** Whether a quorum has promised without reporting the chosen time. That takes a general's mistake. */
+function isMisled({ survey }: Field, { promises }: Round, winner: Round): boolean {
+  return survey.isQuorum((general) => {
+    const promise = promises.get(general);
+    return promise !== undefined && !reportsWinner(promise, winner);
+  });
+}
+
+function holds(field: Field, parts: Parts, letter: Letter): boolean {
+  switch (letter.kind) {
+    case 'prepare':
+      return holdsPrepare(field, parts, letter);
+    case 'accept':
+      return holdsAccept(field, parts, letter);
+    case 'promise':
+      return field.survey.completesProof(letter) || holdsPromise(field, parts, letter);
+    case 'accepted':
+      return field.survey.completesProof(letter);
+    case 'reject':
+      return false;
+    case 'announce':
+      return true;
+  }
+}
+
+/** Lower prepares arrive first, and a higher one waits until the general has cast its vote. */
+function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: PrepareLetter): boolean {
+  const { survey, state } = field;
+  const { few, many } = state.header.ambush;
+  const { to, n } = letter;
+  const round = survey.roundOf(letter);
+  const getsLatePrepare = twistsOf(field).latePrepare === true && to === many.at(-1);
+  if (round === decoy) return getsLatePrepare && survey.promisedBy(to) <= n;
+  if (round !== winner && round !== follower) return field.holdsUntilLate(letter);
+  const owesVote = (part?: Round): boolean =>
+    part !== undefined && survey.canVote(part, to) && !survey.hasVoted(part, to);
+  if (few.includes(to)) return owesVote(decoy);
+  if (round === follower) return owesVote(winner);
+  return decoy?.value === null && !getsLatePrepare && survey.canPromise(decoy, to) && !decoy.promises.has(to);
+}
+
+/** The decoy's proposal reaches the few in time, and the winner's the many. */
+function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLetter): boolean {
+  const { survey, state } = field;
+  const { few, many } = state.header.ambush;
+  const { to } = letter;
+  const round = survey.roundOf(letter);
+  if (round === (few.includes(to) ? decoy : winner)) return false;
+  if (round !== decoy || winner === undefined) return field.holdsUntilLate(letter);
+  // If a general accepts this late proposal, the winner must already be past hearing of it.
+  const isReady = twistsOf(field).lateAfterVote
+    ? survey.hasVoted(winner, to)
+    : many.every((general) => survey.promisedBy(general) >= winner.n);
+  return !isReady || field.holdsUntilLate(letter);
+}
+
+function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: PromiseLetter): boolean {
+  const { survey, state } = field;
+  const round = survey.roundOf(letter);
+  if (round === undefined) return false;
+  if (round === winner) return round.value === null && letter.accepted !== null;
+  if (round === follower && winner !== undefined) return holdsReport(field, round, winner, letter);
+  const isStale = round === decoy && twistsOf(field).stalePromise && letter.from === state.header.ambush.many[0];
+  return isStale === true && (follower?.officer !== letter.to || firstPromiseAt(field, follower) === Infinity);
+}
+
+function firstPromiseAt({ state }: Field, { promises }: Round): number {
+  return Math.min(...[...promises.values()].map(({ id }) => state.memory.arrivedAt.get(id) ?? Infinity));
+}
+
+/** The follower hears of the wrong time first. It hears of the chosen one only if no quorum of promises leaves that out. */
+function holdsReport(field: Field, follower: Round, winner: Round, letter: PromiseLetter): boolean {
+  const { survey, state, slowness } = field;
+  const { few, many } = state.header.ambush;
+  const isRight = reportsWinner(letter, winner);
+  if (isMisled(field, follower, winner)) return isRight;
+  const isAwaited = (general: Acceptor): boolean =>
+    survey.canPromise(follower, general) && !follower.promises.has(general);
+  const hasAllReports = ![...few, ...many].some(isAwaited);
+  const first = firstPromiseAt(field, follower);
+  const isPerson = field.isPerson(follower.officer);
+  if (twistsOf(field).rightReportFirst)
+    return isRight ? !hasAllReports : !field.hasCome(first + state.header.valley.walk[1]);
+  if (!isRight) return false;
+  if (!hasAllReports) return !(isPerson && field.hasCome(first + LAST_REPORT * slowness));
+  if (first === Infinity) return [...follower.promises.values()].some((one) => !reportsWinner(one, winner));
+  return isPerson && !field.hasCome(first + Math.min(TEMPTATION.most, TEMPTATION.least * slowness));
+}
