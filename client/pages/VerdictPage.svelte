@@ -6,7 +6,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
-  import { lessonPlayed } from '../game/model/room-view.ts';
+  import { lessonPlayed, seatsMoveOn } from '../game/model/room-view.ts';
   import { isAlone } from '../platform/net/alone-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import Fold from '../ui/parts/Fold.svelte';
@@ -138,7 +138,7 @@
           <div class="stack-3">
             {#if lesson !== null && view.you.host}{@render next()}{/if}
             {#if view.class === null && view.you.host}<div class="readable"><GameChoice {model} {view} /></div>{/if}
-            {#if view.campaign !== null && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
+            {#if seatsMoveOn(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
             {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
             <WatcherList {model} {view} />
             {#if view.you.host && battle !== null}<HostDesk {model} {view} main={false} />{/if}

@@ -64,6 +64,8 @@ test('a code may be typed in any form, and everyone sees the seats fill', async 
   const begin = host.button('Start the battle');
   await page.setViewportSize({ width: 360, height: 640 });
   await expect(begin).toBeInViewport({ ratio: 1 });
+  const [button, seats] = [await begin.boundingBox(), await page.locator('.seat-board').boundingBox()];
+  expect(button.y + button.height).toBeLessThanOrEqual(seats.y);
   await begin.click();
   await guest.atTable('A2');
   await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible();

@@ -56,3 +56,7 @@ export const awaitsFirstNight = ({
   mission,
 }: Pick<RoomView, 'campaign' | 'phase' | 'mission'>): boolean =>
   campaign !== null && phase !== 'playing' && mission?.finished === false;
+
+/** Everyone takes the next seat when the coming night starts. Nobody does for a first night, or one that is played again. */
+export const seatsMoveOn = ({ campaign, mission }: RoomView): boolean =>
+  campaign !== null && mission?.finished === true && campaign.again !== 'chosen';

@@ -53,7 +53,9 @@
     {/if}
   </div>
 {:else}
-  <p class="muted breaks">{m.after_host_chooses({ name: hostName(view) ?? m.room_nameless() })}</p>
+  <p class="muted breaks">
+    {view.hostGone ? m.lobby_waiting_host() : m.after_host_chooses({ name: hostName(view) ?? m.room_nameless() })}
+  </p>
 {/if}
 
 <style>

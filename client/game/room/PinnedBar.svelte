@@ -29,11 +29,11 @@
       border-top: 1px solid var(--line);
       background: var(--raised);
     }
-    /* The bar must cover neither the focus nor the end of the page. */
-    :global(html:has(.pinned-bar)) {
+    /* The bar must cover neither the focus nor the end of the page. Without a bar, the variable is unset. */
+    :global(html) {
       scroll-padding-bottom: calc(var(--pinned-bar) + var(--s-3));
     }
-    :global(body:has(.pinned-bar)) {
+    :global(body) {
       padding-bottom: var(--pinned-bar);
     }
   }

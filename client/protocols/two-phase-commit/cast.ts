@@ -30,6 +30,7 @@ export const cast = defineCast({
     return ready === null ? '' : ready ? m.tpc_secret_ready() : m.tpc_secret_unready();
   },
   redGoal: m.tpc_red_goal,
+  job: (seat) => (isAcceptor(seat) ? m.tpc_job_general() : m.tpc_job_officer()),
   nights: {
     calm: [m.tpc_night_calm, m.tpc_night_calm_words],
     raid: [m.tpc_night_raid, m.tpc_night_raid_words],

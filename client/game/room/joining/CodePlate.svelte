@@ -12,8 +12,10 @@
     code: string;
     share?: boolean;
     lan?: readonly string[] | null;
+    /** Of the heading that holds the code. */
+    level?: 1 | 3;
   }
-  let { code, share = false, lan = null }: Props = $props();
+  let { code, share = false, lan = null, level = 1 }: Props = $props();
 
   const copying = new Copying();
   let link = $state<HTMLInputElement>();
@@ -28,7 +30,14 @@
 <div class="plate" class:share>
   <p class="label">{m.room_code()}</p>
   <!-- Read out letter by letter, not as a word. -->
-  <h1 translate="no" aria-label={m.room_title({ code: [...code].join(' ') })}>{formatCode(code)}</h1>
+  <svelte:element
+    this={`h${level}`}
+    class="room-code"
+    translate="no"
+    aria-label={m.room_title({ code: [...code].join(' ') })}
+  >
+    {formatCode(code)}
+  </svelte:element>
   {#if share}
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
     <div class="link">
@@ -68,7 +77,7 @@
     font: var(--slanted) 400 var(--text-3) / 1.2 var(--font-display);
     color: var(--on-valley-2);
   }
-  h1 {
+  .room-code {
     font: 700 2.5rem / 1.1 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
     font-size: min(4.5rem, 15cqi);
@@ -77,7 +86,7 @@
     color: var(--lantern);
     white-space: nowrap;
   }
-  .share h1 {
+  .share .room-code {
     font-size: 1.75rem;
     font-size: 10cqi;
   }
@@ -124,7 +133,7 @@
     .share .label {
       font-size: var(--text-2);
     }
-    .share h1 {
+    .share .room-code {
       font-size: min(2.75rem, 10cqi);
     }
     .plate > .qr {

@@ -12,7 +12,7 @@
   interface Props {
     model: RoomModel;
     view: RoomView;
-    /** It is the page's main button, and so stays in sight on a phone. */
+    /** It is the main button, but far down its page, and so is pinned on a phone. */
     main?: boolean;
   }
   let { model, view, main = true }: Props = $props();

@@ -7,6 +7,7 @@
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { formatCode } from '../../../platform/net/credentials.ts';
   import BestMarch from '../BestMarch.svelte';
   import CodePlate from '../joining/CodePlate.svelte';
   import FirstNight from './FirstNight.svelte';
@@ -19,6 +20,7 @@
   import SettingsForm from '../settings/SettingsForm.svelte';
   import WatcherList from './WatcherList.svelte';
   import WaitingFor from './WaitingFor.svelte';
+  import YourSeat from './YourSeat.svelte';
 
   interface Props {
     model: RoomModel;
@@ -32,17 +34,19 @@
 
   /** Students look for their room and seat, and never for a room's code. */
   const seated = $derived(view.class !== null && !view.you.host);
+  const isGuest = $derived(view.class === null && !view.you.host);
 </script>
 
 <div class="lobby page-body">
   <div class="plate">
     {#if seated}<SeatedHere {view} {number} />
+    {:else if isGuest}<YourSeat {view} />
     {:else if isAlone(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
     {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
   </div>
   <div class="desk stack-3">
     {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
-    {#if view.you.host}<HostDesk {model} {view} />{/if}
+    {#if view.you.host}<HostDesk {model} {view} main={false} />{:else if isGuest}<WaitingFor {model} {view} />{/if}
     {#if view.campaign !== null}
       {@const { road, best } = view.campaign}
       <FirstNight {model} {view} />
@@ -50,7 +54,6 @@
       {#if road !== undefined}<p class="small">{m.march_road_next({ road })}</p>{/if}
       <BestMarch {best} />
     {/if}
-    {#if !view.you.host && !seated}<WaitingFor {model} {view} />{/if}
   </div>
   <section aria-labelledby="seats-heading">
     <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
@@ -73,6 +76,11 @@
           </WithProtocol>
           {#if view.campaign !== null}<p>{cast.starRules()}</p>{/if}
         </div>
+      </Fold>
+    {/if}
+    {#if isGuest}
+      <Fold heading={m.lobby_invite()} beside={formatCode(view.code)} level={2}>
+        <div class="readable"><CodePlate code={view.code} share lan={view.lan} level={3} /></div>
       </Fold>
     {/if}
     {#if view.you.host}<SettingsForm {model} />{/if}

@@ -119,6 +119,11 @@
     text-decoration: underline;
     text-underline-offset: 3px;
   }
+  @media (max-width: 500px) {
+    .camps {
+      --face: 2.125rem;
+    }
+  }
   @media (min-width: 1001px) {
     .camps:not(.crowded) {
       --face: 4.5rem;

@@ -21,6 +21,7 @@
   const { outline, cast } = $derived(subjectOf(protocols, view));
   const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));
   const isMarch = $derived(campaign.outline !== outline);
+  const campaignName = $derived(isMarch ? campaign.cast.title() : m.lobby_campaign());
 
   /** Null in a room that a program has set up in some other way. */
   const chosen = $derived.by((): GameKind | null => {
@@ -42,24 +43,24 @@
 {/snippet}
 
 <div class="stack-2">
-  <fieldset disabled={!view.you.host}>
-    <legend class="hidden">{m.lobby_game()}</legend>
-    <div class="games">
-      {@render card('battle', m.lobby_battle(), m.lobby_battle_length(), () => editor.chooseBattle())}
-      {#if outline.story}
-        {@const { scenes } = outline.story}
-        {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>
-          editor.chooseScene(scenes[0]),
-        )}
-      {/if}
-      {#if campaign.outline.nights}
-        {@const length = m.lobby_campaign_length({ count: campaign.outline.nights.length })}
-        {@render card('campaign', isMarch ? campaign.cast.title() : m.lobby_campaign(), length, () =>
-          editor.chooseCampaign(),
-        )}
-      {/if}
-    </div>
-  </fieldset>
+  {#if view.you.host}
+    <fieldset>
+      <legend class="hidden">{m.lobby_game()}</legend>
+      <div class="games">
+        {@render card('battle', m.lobby_battle(), m.lobby_battle_length(), () => editor.chooseBattle())}
+        {#if outline.story}
+          {@const { scenes } = outline.story}
+          {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>
+            editor.chooseScene(scenes[0]),
+          )}
+        {/if}
+        {#if campaign.outline.nights}
+          {@const length = m.lobby_campaign_length({ count: campaign.outline.nights.length })}
+          {@render card('campaign', campaignName, length, () => editor.chooseCampaign())}
+        {/if}
+      </div>
+    </fieldset>
+  {/if}
   {#if view.story !== null && view.you.host}
     <div class="scenes">
       <Choice
@@ -72,8 +73,11 @@
     </div>
   {/if}
   <p class="about muted" aria-live="polite">
-    {#if view.story !== null}
-      {#if !view.you.host}<b>{sceneTitle(view.story)}</b><br />{/if}{scenePremise(view.story)}
+    {#if !view.you.host && chosen !== null}
+      <b>{view.story !== null ? sceneTitle(view.story) : chosen === 'battle' ? m.lobby_battle() : campaignName}</b><br
+      />
+    {/if}
+    {#if view.story !== null}{scenePremise(view.story)}
     {:else if chosen === 'campaign'}{isMarch ? m.lobby_march_hint() : m.lobby_campaign_hint()}
     {:else if chosen === 'battle'}
       {outline.officerCampsAlone ? m.lobby_battle_of({ protocol: cast.title() }) : m.lobby_battle_hint()}
@@ -109,18 +113,13 @@
     overflow: hidden;
     line-height: 1.2;
     text-align: center;
+    cursor: pointer;
   }
   b {
     font: 700 var(--text-3) / 1.5 var(--font-display);
   }
-  input:enabled + .tile {
-    cursor: pointer;
-  }
-  input:enabled:not(:checked) + .tile:hover {
+  input:not(:checked) + .tile:hover {
     background: var(--sunk);
-  }
-  input:disabled:not(:checked) + .tile {
-    opacity: 0.5;
   }
   input:checked + .tile {
     border-color: var(--action);

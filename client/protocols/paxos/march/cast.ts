@@ -11,7 +11,7 @@ export const cast = defineCast({
   outline,
   title: m.march_title,
   starRules: m.march_rules_stars,
-  job: (seat) => (isAcceptor(seat) ? m.march_council_general() : m.march_council_officer()),
+  job: (seat) => (isAcceptor(seat) ? m.lobby_job_general() : m.march_council_officer()),
   nights: {
     first: [m.march_night_first, m.march_night_first_words],
     road: [m.march_night_road, m.march_night_road_words],

@@ -1,5 +1,5 @@
 /** How Paxos and its seats are named. */
-import { proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { isAcceptor, proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineCast } from '../../../ui/words/protocol-words.ts';
@@ -22,6 +22,7 @@ export const cast = defineCast({
     const { scene, officers = scene?.officers } = setting as { scene?: { officers?: unknown }; officers?: unknown };
     return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
   },
+  job: (seat) => (isAcceptor(seat) ? m.lobby_job_general() : m.lobby_job_officer()),
   nights: {
     rivals: [m.night_rivals, m.night_rivals_words],
     'lost-proposal': [m.night_lost, m.night_lost_words],

@@ -11,6 +11,8 @@ import { stopWantingSeat, wantSeat, wantsSeat } from '../../../../client/platfor
 import HomePage from '../../../../client/pages/HomePage.svelte';
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
+import { seatsMoveOn } from '../../../../client/game/model/room-view.ts';
+import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
 import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
@@ -161,9 +163,26 @@ describe('the lobby', () => {
     const room = await enter(friendsView({ P1: 'Ada' }, 'Bo', {}, shownFor(storySettings(paxos.outline, 'crossing'))));
     expect(await room.sent()).toEqual([SIT]);
     screen.getByText('Crossing proposals');
-    expect(screen.getByRole('group', { name: 'What to play' }).disabled).toBe(true);
     expect(screen.getAllByRole('button', { name: /^Sit here/ })).toHaveLength(4);
   });
+
+  test.each([
+    ['a battle', 'A1', battleSettings(paxos.outline), 'general 1', /below your promise/],
+    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest number.*announce/],
+    ['the march', 'P2', campaignSettings(march), 'officer 2', /Pick a fort/],
+    ['two-phase commit', 'A1', battleSettings(twoPhaseCommit.outline), 'general 1', /write “prepared”/],
+  ])(
+    'of %s opens with a guest’s seat and its rules, and keeps the invitation folded',
+    async (_, seat, settings, who, rules) => {
+      await enter(friendsView({ P1: 'Ada', [seat]: 'Bo' }, 'Bo', {}, shownFor(settings)));
+      expect((await screen.findByRole('region', { name: `You’re ${who}` })).textContent).toMatch(rules);
+      expect(document.querySelector('.lobby input')).toBeNull();
+      const fold = screen.getByText('Invite friends').closest('details');
+      fold.open = true;
+      await fireEvent(fold, new Event('toggle'));
+      expect(screen.getByRole('textbox').value).toContain(CODE);
+    },
+  );
 
   test('shows the nights and the red army’s seat, and starts with one press', async () => {
     const room = await enter(hosting());
@@ -254,6 +273,22 @@ test('when the host has gone, the others are told and can take over', async () =
   expect(screen.queryByText('Waiting for Ada to start')).toBeNull();
   await press('Take over as host');
   expect(await room.sent()).toEqual([{ type: 'take-over' }]);
+});
+
+test('after a battle, a host who has gone is not said to start the next', async () => {
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Bo', {}, { hostGone: true, campaign: null, mission: null });
+  await enter(view);
+  const { container } = render(AfterBattle, { model, view, played: { battle: true } });
+  expect(container.textContent).toContain('Waiting for a new host');
+  expect(container.textContent).not.toContain('Ada');
+});
+
+test.each([
+  ['before the first night', false, undefined, false],
+  ['before a night is played again', true, 'chosen', false],
+  ['between two nights', true, 'offered', true],
+])('whether the seats move on %s', (_, finished, again, moves) => {
+  expect(seatsMoveOn(friendsView({}, 'Ada', { again }, { mission: { finished } }))).toBe(moves);
 });
 
 test('the host is told that a program was turned away, and can switch to a battle of Paxos', async () => {
