@@ -44,6 +44,15 @@ export class Night {
     return refusal;
   }
 
+  /** A bot takes over from the players of these seats. */
+  cover(...seats) {
+    for (const seat of seats) {
+      const player = `m${this.seats.indexOf(seat) + 1}`;
+      this.game.act({ type: 'seat', seat, player, bot: true }, { role: 'room' }, null);
+    }
+    this.#publish();
+  }
+
   wait(milliseconds) {
     this.clock.advance(milliseconds);
     this.game.arrive();

@@ -4,7 +4,7 @@
  */
 import { tick } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
-import { isBlocked } from '../../../shared/engine/game/header.ts';
+import { isBlocked, type HelpLevel } from '../../../shared/engine/game/header.ts';
 import type { Severity, RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
@@ -61,11 +61,21 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     return this.#desk.props().paused;
   }
 
+  get #level(): HelpLevel {
+    return this.#desk.isGuided?.() === true ? 'guided' : this.#desk.props().play.header.level;
+  }
+
+  /** Whether the referee would stop this move, however often it is tried. */
+  blocks(command: Command): boolean {
+    const hints = this.#desk.hintsOn(this.#desk.props().play.view, command);
+    return hints.some((hint) => !hint.passes && isBlocked(this.#level, hint));
+  }
+
   /** Checks the moves of one tap, and sends them in order unless the referee objects to one. */
   submit(...moves: readonly Command[]): void {
     if (this.pending || this.paused) return;
     const { play } = this.#desk.props();
-    const level = this.#desk.isGuided?.() === true ? 'guided' : play.header.level;
+    const level = this.#level;
     let tip: Hint | undefined;
     for (const command of moves) {
       play.tried?.(command);

@@ -27,7 +27,9 @@
   aria-label={m.board_letter_from({ who: sender ?? cast.label(from), letter: kind })}
 >
   <p class="sender" data-cuts>
-    {#if sender === undefined}<Badge seat={from} />{/if}<b class:capital={cast.player(from) === null}>
+    {#if sender === undefined}<Badge seat={from} />{/if}<b
+      class:capital={sender !== undefined || cast.player(from) === null}
+    >
       {sender ?? cast.label(from)}
     </b>
     {#if term !== undefined}<span class="phase"><Term of={term} below always /></span>{/if}

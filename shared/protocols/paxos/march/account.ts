@@ -1,12 +1,12 @@
 /** The account of a night. It composes the ordinary accounts of its forts, and adds only what lies between them. */
 import { seatsOf } from '../../../engine/game/seats.ts';
-import { partiesIn, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
+import { partiesIn, seatingAt, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
 import type { SessionIndex } from '../../../engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
 import { gameOf, type Game } from '../account/ballots.ts';
 import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
-import { deedsAt, type NightDeed } from './deeds.ts';
+import { deedsAt, refusesLetter, type NightDeed } from './deeds.ts';
 import type { MarchEvent } from './events.ts';
 import { atFort, hasLongLetters, ownerOf } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
@@ -47,6 +47,8 @@ export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goa
   readonly citadel: Move | null;
   readonly treason: Treason | null;
   readonly deeds: readonly NightDeed[];
+  /** Bots made moves, and no person did. Only the record tells. */
+  readonly isBotsOnly: boolean;
 }
 
 /** `index` is null for a reader who may not have the record. */
@@ -83,10 +85,13 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
   const mistakes = gathered((fort) =>
     fort.account.mistakes.map((one) => ({ ...one, sequels: renumbered(fort, one.sequels) })),
   );
+  const parties = partiesIn(index, []);
   // Nobody in the room made the vanguard's moves.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
   return {
-    ...{ outcome, night, goals, taken, armies, stopped, stars, forts, deeds, treason, isLong },
+    ...{ outcome, night, goals, taken, armies, stopped, stars, forts, treason, isLong },
+    deeds: deeds.filter(({ type, seq }) => type !== 'refused' || refusesLetter(events, seq)),
+    isBotsOnly: isPlayedByBots(events, parties),
     ...(edition && { edition }),
     won: stars.agreed,
     gap: taken < forts.length ? taken + 1 : null,
@@ -99,9 +104,20 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
     rain: gathered(({ account }) => account.rain),
     blame: gathered(({ account }) => account.blame),
     catches: forts.flatMap(({ account }) => account.catches),
-    seatings: [...vanguard, ...partiesIn(index, []).seatings],
+    seatings: [...vanguard, ...parties.seatings],
     isCommanded: true,
   };
+}
+
+/** The vanguard moves before anybody is seated, and a signal is only talk. */
+function isPlayedByBots(events: readonly MarchEvent[], parties: Pick<Account, 'seatings'>): boolean {
+  const movers = events.flatMap((event) => {
+    const letter = event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
+    return letter === null || letter.kind === 'signal'
+      ? []
+      : (seatingAt(parties, { seat: letter.from, seq: event.seq }) ?? []);
+  });
+  return movers.length > 0 && movers.every(({ player }) => player === null);
 }
 
 const firstSeq = (events: readonly MarchEvent[], type: MarchEvent['type']): number =>

@@ -4,7 +4,8 @@ import type { Move } from '../../../engine/replay/account.ts';
 import type { Account } from '../account/account.ts';
 import type { Game } from '../account/ballots.ts';
 import { outbidIn } from '../account/cause.ts';
-import { leadAt } from './long-letters.ts';
+import { envelopeOf, type MarchEvent } from './events.ts';
+import { leadsAt } from './long-letters.ts';
 
 /**
  * In the order in which dawn tells them.
@@ -15,7 +16,7 @@ import { leadAt } from './long-letters.ts';
  *  took      gave the order that took a fort, with proof
  *  citadel   took the fort that all officers raced for
  *  rescued   took another officer's fort, for which that officer had no proof, and didn't outbid them
- *  led       got a time chosen on a long letter's promises
+ *  led       wrote a long letter whose promises got a time chosen or proved
  *  saved     reported a time that was already chosen, and the round or the proof that took the fort relied on that
  *  voted     was in a deciding majority
  *  refused   refused a number below the promise
@@ -52,9 +53,9 @@ export function deedsAt(game: Game, account: Account, owner: Proposer | null): r
 }
 
 function leadership(game: Game): readonly Deed[] {
-  const lead = leadAt(game);
-  const isChosen = game.verdict.chosen.some(({ n }) => n === lead?.n);
-  return lead?.proposal && isChosen ? [{ type: 'led', seat: lead.officer, seq: lead.proposal.seq }] : [];
+  return leadsAt(game)
+    .filter(({ n, proposal }) => proposal === null || game.verdict.chosen.some((pair) => pair.n === n))
+    .map(({ officer, seq }) => ({ type: 'led', seat: officer, seq }));
 }
 
 function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
@@ -99,4 +100,17 @@ function refusals({ index, verdict, vanguard }: Game): readonly Deed[] {
     .filter(({ seq, re }) => all.find((one) => one.re === re)?.seq === seq)
     .filter(({ seq }) => !verdict.violations.some((one) => one.seq === seq))
     .map(({ by, seq }) => ({ type: 'refused', seat: by, seq }));
+}
+
+/**
+ * Whether the night's event `seq` begins the refusal of a whole letter. A general who promises a long letter has its barred
+ * pages refused for them, and one who refuses it has refused only one letter.
+ */
+export function refusesLetter(events: readonly MarchEvent[], seq: number): boolean {
+  const replies = events.flatMap((event) =>
+    event.type === 'answered' && event.reply ? { ...event.reply, seq: event.seq } : [],
+  );
+  const own = replies.find((one) => one.seq === seq);
+  const pages = replies.filter((one) => one.from === own?.from && envelopeOf(one) === envelopeOf(own));
+  return pages[0] === own && pages.every((one) => one.kind === 'reject' && one.n < one.promised);
 }

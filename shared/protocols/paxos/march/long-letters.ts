@@ -14,11 +14,11 @@ interface Postage {
 
 export interface LongLetters {
   readonly isUsed: boolean;
-  /** The last proposal at each fort that rested on a long letter's promises. */
+  /** The pages of long letters whose promises were put to use, whoever had the seat by then. */
   readonly leads: readonly FortMove[];
   /**
    * `long` counts every long letter and answer, even if it was lost or useless. `fortByFort` counts only the promises
-   * behind `leads`. If no long letter was sent, both are the least that the whole road would take.
+   * behind each fort's last lead. If no long letter was sent, both are the least that the whole road would take.
    */
   readonly postage: Postage;
   /** The rounds that a general refused for a rival's number, where either came in a long letter. */
@@ -31,11 +31,24 @@ const isLong = ({ trails }: Ballot): boolean => trails.some(({ letter }) => isPa
 const longPromises = ({ trails, promises }: Ballot): number =>
   promises.filter(({ letter: { re } }) => trails.some(({ letter }) => letter.id === re && isPage(letter))).length;
 
-/** A proposal that a higher number overtook before it was chosen led nowhere. */
-export const leadAt = ({ tonight, quorum, verdict }: Game): Ballot | undefined =>
-  tonight
-    .filter(({ n }) => verdict.chosen.some((pair) => pair.n === n) || tonight.every((other) => other.n <= n))
-    .findLast((one) => one.proposal !== null && one.promises.length >= quorum && longPromises(one) > 0);
+/**
+ * Each officer's last round that put a long letter's promises to use: in a proposal, or in an order that their reports
+ * proved. A proposal that a higher number overtook before it was chosen led nowhere.
+ */
+export function leadsAt({ tonight, quorum, verdict, index }: Game): readonly Ballot[] {
+  function isUsed({ n, officer, proposal, seq }: Ballot): boolean {
+    const higher = tonight.filter((other) => other.n > n);
+    if (proposal !== null) return higher.length === 0 || verdict.chosen.some((pair) => pair.n === n);
+    return (
+      (verdict.knows[officer]?.seq ?? 0) > seq &&
+      higher.every((other) => other.officer !== officer) &&
+      index.events.some((event) => event.type === 'ordered' && event.by === officer)
+    );
+  }
+  return tonight
+    .filter((one) => one.promises.length >= quorum && longPromises(one) > 0 && isUsed(one))
+    .filter((one, _, all) => all.findLast(({ officer }) => officer === one.officer) === one);
+}
 
 export function longLettersIn(games: readonly Game[], armies: number): LongLetters {
   const letters = games.flatMap(({ trails }) => trails.map(({ letter }) => letter));
@@ -45,17 +58,16 @@ export function longLettersIn(games: readonly Game[], armies: number): LongLette
     return { isUsed: false, leads: [], duels: [], postage: { forts, fortByFort: forts * each, long: armies * each } };
   }
   const carried = letters.filter((letter) => pages.has('re' in letter ? letter.re : letter.id));
-  const led = games.map(leadAt);
-  const leads = led.flatMap((ballot, i) =>
-    ballot?.proposal ? [{ fort: i + 1, seat: ballot.officer, seq: ballot.proposal.seq }] : [],
-  );
-  const duels = games.flatMap((game, i) => {
-    const moveOf = ({ officer, seq }: Ballot): FortMove => ({ fort: i + 1, seat: officer, seq });
-    return outbidIn(game)
+  const moveOf = ({ officer, seq }: Ballot, i: number): FortMove => ({ fort: i + 1, seat: officer, seq });
+  const rounds = games.map(leadsAt);
+  const leads = rounds.flatMap((ballots, i) => ballots.map((ballot) => moveOf(ballot, i)));
+  const duels = games.flatMap((game, i) =>
+    outbidIn(game)
       .filter(({ ballot, rival }) => game.tonight.includes(rival) && (isLong(ballot) || isLong(rival)))
-      .map(({ ballot, rival }) => ({ loser: moveOf(ballot), winner: moveOf(rival) }));
-  });
-  const fortByFort = led.reduce((sum, ballot) => sum + (ballot ? 2 * longPromises(ballot) : 0), 0);
+      .map(({ ballot, rival }) => ({ loser: moveOf(ballot, i), winner: moveOf(rival, i) })),
+  );
+  const led = rounds.flatMap((ballots) => ballots.slice(-1));
+  const fortByFort = led.reduce((sum, ballot) => sum + 2 * longPromises(ballot), 0);
   const long = new Set(carried.map(envelopeOf)).size;
-  return { isUsed: true, leads, duels, postage: { forts: leads.length, fortByFort, long } };
+  return { isUsed: true, leads, duels, postage: { forts: led.length, fortByFort, long } };
 }

@@ -6,6 +6,7 @@
   import ResultHeader from '../../../../game/dawn/ResultHeader.svelte';
   import TeamStars from '../../../../game/dawn/TeamStars.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../../ui/parts/Icon.svelte';
   import Road from '../Road.svelte';
   import { withStars } from '../tiles.ts';
   import FortSheet from './FortSheet.svelte';
@@ -47,6 +48,7 @@
   <div class="stack-3">
     {#if within}<h2 class="heading-5 breaks">{story.headline.words}</h2>
     {:else}<ResultHeader headline={story.headline} />{/if}
+    {#if story.bots}<p class="row-2 bold"><Icon name="bot" />{story.bots}</p>{/if}
     {#if namesMultiPaxos}<LongLetters story={longLetters} explains />{/if}
     <div>
       <Road

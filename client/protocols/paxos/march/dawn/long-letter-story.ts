@@ -26,10 +26,12 @@ export function longLetterStory({ longLetters, forts }: NightAccount, voice: Nig
     m.march_post_led({ who, forts: voice.forts(leads.flatMap((one) => (voice.who(one) === who ? [one.fort] : []))) }),
   );
   const log = forts.map(({ number }) => {
-    const lead = leads.find(({ fort }) => fort === number);
+    const lead = leads.findLast(({ fort }) => fort === number);
     return { name: voice.fort(number), army: lead ? armyOf(lead.seat) : 0, isContested: contested.includes(number) };
   });
-  const rivals = voice.all(duels.flatMap(({ winner, loser }) => [winner, loser]));
+  // A player and their stand-in are one side, so each seat is named once.
+  const sides = duels.flatMap(({ winner, loser }) => [winner, loser]);
+  const rivals = voice.all(sides.filter((one) => sides.find(({ seat }) => seat === one.seat) === one));
   return {
     postage,
     title: isUsed ? (count > 0 ? m.march_post_saved({ count }) : futile) : m.march_post_unused({ count }),

@@ -13,7 +13,7 @@ import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
 import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
 import { nightVoice, type NightVoice } from './night-voice.ts';
 import { treasonStory, type TreasonStory } from './treason-story.ts';
-import { sentences } from '../../../../ui/words/text.ts';
+import { listed, sentences } from '../../../../ui/words/text.ts';
 
 export interface FortStory {
   readonly tile: Tile;
@@ -34,6 +34,8 @@ export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' 
   readonly why: readonly string[];
   /** The little of that which the film has room for. */
   readonly gist: readonly string[];
+  /** Says so if bots made every move. */
+  readonly bots: string | null;
   readonly footnotes: readonly string[];
   /** The reader's own, if there is one. */
   readonly nearMiss: NearMissStory | null;
@@ -55,26 +57,30 @@ export function storyOf(account: NightAccount, reader: Reader): NightStory {
   const halt = stop
     ? (account.stopped ? m.march_dawn_stopped : m.march_dawn_halt)({ fort: stop.tile.name })
     : m.march_dawn_through();
-  const early = cutShort
-    ? [
-        (cutShort.isConflict ? m.march_dawn_cut_conflict : m.march_dawn_cut_reached)({
-          fort: voice.fort(cutShort.fort),
-        }),
-      ]
-    : [];
-  const tell = ({ story, ruling }: FortStory): readonly string[] =>
-    [m.dawn_sentence(story.headline), ...story.cause, ruling ?? []].flat().map(cast.sentence);
-  const atGap = stop ? tell(stop) : [];
+  const early = cutShort && (cutShort.isConflict ? m.march_dawn_cut_conflict() : m.march_dawn_cut_reached());
+  function tell(number: number): readonly string[] {
+    const [{ story, ruling, tile }, own] = [atFort(forts, number), atFort(account.forts, number)];
+    if (own.status !== 'split')
+      return [m.dawn_sentence(story.headline), ...story.cause, ruling ?? []].flat().map(cast.sentence);
+    const times = [...new Set(own.account.chosen.map(({ value }) => value))];
+    const say = number === gap ? m.march_dawn_fort_split : m.march_dawn_also_split;
+    const sequel = number === cutShort?.fort ? early : ruling;
+    return [
+      say({ fort: tile.name, values: listed(times), count: times.length }),
+      ...story.cause.slice(0, 2),
+      sequel ?? [],
+    ].flat();
+  }
+  const atGap = gap === null ? [] : tell(gap);
   const split = cutShort?.fort ?? account.forts.find(({ status }) => status === 'split')?.number;
-  const why =
-    split === undefined || split === gap
-      ? [...early, ...atGap]
-      : [
-          ...atGap,
-          ...(cutShort ? early : [m.march_dawn_also_split({ fort: voice.fort(split) })]),
-          ...tell(atFort(forts, split)),
-        ];
+  const why = split === undefined || split === gap ? atGap : [...atGap, ...tell(split)];
+  const bots = account.isBotsOnly ? m.march_dawn_bots() : null;
   const prize = citadel ? [cast.sentence(m.march_dawn_citadel({ who: voice.who(citadel) }))] : [];
+  const gist = cutShort
+    ? [tell(cutShort.fort).slice(0, 1), early ?? []].flat()
+    : stop?.ruling
+      ? [stop.ruling]
+      : [...atGap.slice(0, 2), ...prize];
   const told = [...why, ...charges.map((charge) => charge.words)].join().toLowerCase();
   const footnotes = [
     ...(told.includes(m.fort_vanguard_name().toLowerCase()) ? [m.fort_vanguard_is()] : []),
@@ -91,12 +97,12 @@ export function storyOf(account: NightAccount, reader: Reader): NightStory {
   const unclean =
     slip === undefined ? m.march_star_idle() : more.length > 0 ? counted : sentences([counted, slip.words]);
   return {
-    ...{ taken, goals, armies, forts, halt, why, footnotes, charges },
-    gist: cutShort ? early : stop?.ruling ? [stop.ruling] : [...atGap.slice(0, 2), ...prize],
+    ...{ taken, goals, armies, forts, halt, why, footnotes, charges, bots },
+    gist: [bots ?? [], gist].flat(),
     headline: { words, won: account.won && account.outcome !== 'broken' && !account.treason?.won },
     won: account.won,
     outcome: words,
-    cause: [halt, ...why, ...footnotes],
+    cause: [bots ?? [], halt, why, footnotes].flat(),
     stars: {
       agreed: goal(stars.agreed, goals[0]),
       together: goal(stars.together, goals[1]),
@@ -125,12 +131,14 @@ function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader,
   const tile = tileOf(fort, status, taker ? armyOf(taker.seat) : 0);
   const note = m.march_dawn_tile_wasted();
   const isLucky = status !== 'taken' && account.attacked !== null;
-  const split = isLucky ? m.march_dawn_split_won() : m.march_dawn_split();
+  const story = paxosStoryOf(account, reader);
+  // A split fort is lost whatever the armies did there, so only the moves that split it are told.
+  const blamed = story.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
   return {
     tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,
-    story: paxosStoryOf(account, reader),
+    story: status === 'split' ? { ...story, cause: blamed } : story,
     fall: taker && voice.sentence(m.march_dawn_fell({ fort, who: voice.who(taker) })),
-    ruling: status === 'split' ? split : isLucky ? m.march_dawn_unchosen_won() : null,
+    ruling: status === 'split' ? m.march_dawn_split() : isLucky ? m.march_dawn_unchosen_won() : null,
     nearMiss: nearMissStory(own, fort, reader),
     hasVanguard: Boolean(account.prelude),
   };

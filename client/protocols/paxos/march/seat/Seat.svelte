@@ -13,12 +13,10 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../../ui/parts/Icon.svelte';
   import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
   import type { DeskProps } from '../../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../../game/seat/drafts.svelte.ts';
   import type { Drawer } from '../../../../game/seat/Drawers.svelte';
-  import { held } from '../../../../game/seat/places.svelte.ts';
   import Row from '../../../../game/seat/Row.svelte';
   import SeatScreen from '../../../../game/seat/SeatScreen.svelte';
   import { soundIn } from '../../../../game/seat/sound.svelte.ts';
@@ -38,6 +36,7 @@
   import { coachGeneral, coachOfficer, GENERALS_OPENINGS, hasSentLong } from './coaching.ts';
   import Council from './Council.svelte';
   import { MarchGeneral } from './general.svelte.ts';
+  import Horse from './Horse.svelte';
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
   import Overview from './Overview.svelte';
@@ -52,10 +51,13 @@
     tilesOf,
     walkersOf,
   } from './reading.ts';
+  import RefereeBadge from './RefereeBadge.svelte';
+  import RefereeNote from './RefereeNote.svelte';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
-  import { sentenceGap, sentences } from '../../../../ui/words/text.ts';
+  import { standInsOf } from './stand-ins.ts';
+  import { sentenceGap, sentences, uncapitalised } from '../../../../ui/words/text.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
@@ -73,6 +75,7 @@
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** What happened before the page opened is neither acted out nor read out. */
   const openedAt = play.view.at;
+  const standIn = standInsOf(() => desk.room?.view, play.seat, openedAt, cast);
 
   const submission: Submission<MarchView, MarchMove> = new Submission({
     props: () => desk,
@@ -106,14 +109,14 @@
   const isLong = $derived((general?.pages.length ?? 0) > 1);
   const isAmbusher = $derived(isOlder && play.view.isTurncoat);
   const mayVote = $derived(mayAccuse(play.view, at.now));
-  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast), march.goals, runIn(play.view)));
+  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast, standIn), march.goals, runIn(play.view)));
   const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
   const isAwaited = $derived(play.view.pending.some((one) => !isVanguards(one.letter.id)));
   const isDawn = $derived(isTooLate(play.view, at.now));
   const isClosed = $derived(isDawn || play.view.down || (page.order !== null && !isLong));
 
   const isOverdue = $derived(at.now >= OVERDUE_MS);
-  const news = $derived(newsOf(play.view, { mayVote, isOverdue }, cast));
+  const news = $derived(newsOf(play.view, { mayVote, isOverdue }, cast, standIn));
   const told = $derived(news.filter(({ spoken }) => !spoken));
   const fresh = $derived(news.filter((one) => one.at > openedAt));
   const headline = $derived(
@@ -171,12 +174,7 @@
   const isWatched: boolean = $derived(
     isNew || isFirstOfKind || (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
   );
-  /** On the second night, an officer has the new choice of generals to read about instead. */
-  const wasGuided = isNewToRole || (march.night === 'road' && general !== null);
-  const guidedUntil = held(
-    () => String(isNew),
-    () => play.view.lastSentAt,
-  );
+  const wasWatched = isNewToRole || march.night === 'road';
   /** Before the storm, no reply can be lost. */
   const hasHorse = !isFirstNight && march.night !== 'road';
   const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
@@ -190,7 +188,6 @@
     if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
       return isFirstNight ? m.march_guide_first() : briefing;
     if (isClosed) return null;
-    if (wasGuided && !isNew && !isLong && play.view.lastSentAt === guidedUntil.value) return m.march_guide_alone();
     return officer
       ? coachOfficer(play.view, page, officer, isNew, cast)
       : general && coachGeneral(play.view, page, general, isNew || isFirstOfKind, cast);
@@ -247,21 +244,7 @@
 {/snippet}
 {#snippet newsDrawer()}<div class="growing">{@render newsList()}</div>{/snippet}
 {#snippet horse()}
-  {#if general !== null}
-    {@const { rest, isSaddled } = general}
-    <Stamp
-      title=""
-      detail={rest > 0 ? m.march_seconds({ seconds: rest }) : m.march_horse()}
-      label={m.march_horse_label()}
-      class="horse"
-      pressed={isSaddled}
-      aria-disabled={rest > 0}
-      aria-keyshortcuts="S"
-      onpress={() => (general.isSaddled = rest === 0 && !isSaddled)}
-    >
-      <Icon name="horse" />
-    </Stamp>
-  {/if}
+  {#if general !== null}<Horse rest={general.rest} bind:isSaddled={general.isSaddled} />{/if}
 {/snippet}
 
 {#snippet top()}
@@ -297,6 +280,12 @@
     {#snippet notes()}
       <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
       <div class="line">
+        <RefereeNote
+          {isWatched}
+          {wasWatched}
+          lastSentAt={play.view.lastSentAt}
+          isHidden={isFirstNight || isDawn || play.view.down}
+        />
         {#if play.view.down}
           {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
           <Note tone="warning">
@@ -318,7 +307,7 @@
       </div>
     {/snippet}
     {#snippet beside()}
-      {#if isWatched && !isFirstNight && !isClosed}<p class="watched muted">{m.march_watched()}</p>{/if}
+      {#if isWatched && !isFirstNight && !isClosed}<RefereeBadge />{/if}
     {/snippet}
     {#snippet aside()}
       {#if hasMoved || !isFirstNight}
@@ -341,7 +330,7 @@
       <GeneralDesk
         play={{ view: page.view, notebooks: [page.view.notebook] }}
         {letter}
-        sender={letter !== null && isVanguards(letter.id) ? m.march_vanguard() : undefined}
+        sender={letter !== null && isVanguards(letter.id) ? uncapitalised(m.march_vanguard()) : undefined}
         heading={name}
         submission={{
           pending: submission.pending,
@@ -374,6 +363,7 @@
         </Row>
       </GeneralDesk>
     {:else if isAmbusher}<Ambush {at} />
+    {:else if page.order !== null}<p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
     {:else if officer !== null}
       <OfficerDesk
         view={() => page.view}
@@ -389,20 +379,6 @@
   .line {
     text-align: center;
   }
-  .watched {
-    align-self: center;
-    width: min-content;
-    min-width: 2.5em;
-    font-size: var(--text-1);
-    line-height: 1.1;
-    text-align: center;
-  }
-  /* It says how a reply travels, and mustn't look like a reply. */
-  :global(.controls button.stamp.horse) {
-    justify-items: center;
-    border-width: 1px;
-    border-radius: var(--r-round);
-  }
   .idle {
     display: grid;
     place-content: center;
@@ -411,6 +387,9 @@
     border-radius: var(--r-paper);
     text-align: center;
     contain: size;
+  }
+  .taken {
+    height: 6.125rem;
   }
   @media (max-width: 36rem) {
     .line {

@@ -173,8 +173,9 @@ export class MarchOfficer {
     );
     const [to, { flooded }] = [this.#to, this];
     const isWasted = to.some((one) => one === flooded) && to.length <= quorumOf(this.#at.play.header.armies);
-    if (isWasted && !this.#isReminded) this.#remind(() => sentences([m.march_ask_flooded(), m.march_tap_again()]));
-    else this.#send(prepareFor(pages, n, to));
+    const move = prepareFor(pages, n, to);
+    if (isWasted && !this.#isReminded) this.#remind(m.march_ask_flooded, move);
+    else this.#send(move);
   }
 
   #send(move: Extract<MarchMove, { to: unknown }>): void {
@@ -193,26 +194,30 @@ export class MarchOfficer {
     const to = [...willing, ...this.#to, ...acceptorsOf(view.header.armies)]
       .filter((one, i, all) => one !== this.flooded && all.indexOf(one) === i)
       .slice(0, quorum);
-    if (ballot === null || (ballot.value === null && this.#holdsBack(willing.length, m.march_need_promises))) return;
-    this.#send({ type: 'accept', fort: this.#at.fort, n: ballot.n, to, value: time });
+    if (ballot === null) return;
+    const move = { type: 'accept', fort: this.#at.fort, n: ballot.n, to, value: time } as const;
+    if (ballot.value !== null || !this.#holdsBack(move, willing.length, m.march_need_promises)) this.#send(move);
   }
 
   #attack(proof: Proof): void {
     const { submission, fort } = this.#at;
     const missing = this.#page.ballot?.value ? m.march_need_acceptances : m.march_need_proposal;
-    if (!this.#holdsBack(proof.evidence.length, missing)) submission.submit({ type: 'attack', fort, ...proof });
+    const move = { type: 'attack', fort, ...proof } as const;
+    if (!this.#holdsBack(move, proof.evidence.length, missing)) submission.submit(move);
   }
 
   /** A tap with too few replies names what is missing. It takes a second one to make that mistake, and at least one reply. */
-  #holdsBack(have: number, missing: (counts: { have: number; quorum: number }) => string): boolean {
+  #holdsBack(move: MarchMove, have: number, missing: (counts: { have: number; quorum: number }) => string): boolean {
     const quorum = quorumOf(this.#at.play.header.armies);
     if (have >= quorum || (have > 0 && this.#isReminded)) return false;
-    this.#remind(() => [missing({ have, quorum }), have > 0 ? m.march_tap_again() : ''].join(' '));
+    this.#remind(() => missing({ have, quorum }), have > 0 ? move : null);
     return true;
   }
 
-  #remind(words: () => string): void {
-    this.#at.submission.remind(words);
+  /** Offers a second tap only if `move` would then be sent. */
+  #remind(words: () => string, move: MarchMove | null): void {
+    const canGo = move !== null && !this.#at.submission.blocks(move) && !('to' in move && move.to.length > this.home);
+    this.#at.submission.remind(() => sentences([words(), canGo ? m.march_tap_again() : null]));
     this.#reminder = this.#at.submission.obstacle;
   }
 

@@ -24,11 +24,13 @@ import { isOwnNumber } from '../../../../../shared/protocols/paxos/own-numbers.t
 import type { Walker } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
+import { uncapitalised } from '../../../../ui/words/text.ts';
 import type { OfficerStep } from '../../desk/steps.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
 import type { Tile } from '../tiles.ts';
 import { fortName } from '../../words/forts.ts';
 import { sayWords } from '../words.ts';
+import type { StandIn } from './stand-ins.ts';
 
 /** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
 export type Stage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
@@ -141,7 +143,7 @@ export function walkersOf(view: MarchView, now: number, since: number): readonly
   return [{ key: reply.id, seat: reply.to, way: view.horseAt - HORSE_REST_MS === view.lastSentAt ? 'horse' : 'out' }];
 }
 
-export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly Tile[] {
+export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: StandIn): readonly Tile[] {
   return view.pages.map((page) => {
     const { fort, order, signal } = page;
     const name = fortName(view.header.march, fort);
@@ -150,7 +152,7 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly
       return {
         name,
         note: value,
-        label: m.march_tile_fallen({ who: label(by), value }),
+        label: m.march_tile_fallen({ who: standIn(by, order.at) ?? label(by), value }),
         look: 'fallen',
         army: armyOf(by),
       };
@@ -171,7 +173,7 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast): readonly
 }
 
 const senderOf = ({ id, from }: Letter, { label }: Cast): string =>
-  isVanguards(id) ? m.march_vanguard() : label(from);
+  isVanguards(id) ? uncapitalised(m.march_vanguard()) : label(from);
 
 export function letterLine({ header }: MarchView, letter: Letter, cast: Cast): string {
   const fort = fortName(header.march, fortOfLetter(letter.id) ?? 0);
@@ -197,6 +199,7 @@ export function newsOf(
   view: MarchView,
   { mayVote, isOverdue }: Record<'mayVote' | 'isOverdue', boolean>,
   cast: Cast,
+  standIn: StandIn,
 ): readonly News[] {
   const { header, seat, pages, accusation, raidedAt } = view;
   const { label } = cast;
@@ -207,19 +210,28 @@ export function newsOf(
       if (at > 0 && letter.kind !== 'announce') news.push({ at, words: letterLine(view, letter, cast), spoken: true });
     }
     if (signal !== null) {
-      const about = { who: label(signal.by), fort, say: sayWords(signal.say), need: quorumOf(header.armies) };
+      const about = {
+        who: standIn(signal.by, signal.at) ?? label(signal.by),
+        fort,
+        say: sayWords(signal.say),
+        need: quorumOf(header.armies),
+      };
       const words = signal.say === 'unproven' ? m.march_news_unproven : m.march_news_signal;
       news.push({ at: signal.at, isUrgent: signal.say === 'unproven', words: words(about) });
     }
     if (order === null) continue;
     const { at, by, value } = order;
     const hasVoted = own.sent.some((one) => one.kind === 'accepted' && one.value === value && !isVanguards(one.id));
-    const heard = hasVoted ? m.march_news_vote : m.march_news_fell;
+    const other = standIn(by, at);
+    const heard = hasVoted && standIn(seat, at) === null ? m.march_news_vote : m.march_news_fell;
     news.push({
       at,
       cheer: 'fort',
       army: armyOf(by),
-      words: by === seat ? m.march_news_own({ fort, value }) : heard({ fort, value, who: label(by) }),
+      words:
+        by === seat && other === null
+          ? m.march_news_own({ fort, value })
+          : heard({ fort, value, who: other ?? label(by) }),
     });
   }
   for (const count of header.march.goals.filter((goal) => goal <= runIn(view))) {

@@ -61,10 +61,24 @@ describe('a split fort', () => {
   }
 
   test('is named as the reason for an early dawn', () => {
-    expect(split(nightAt(1), 1)).toMatch(
-      /ended early, because Ash had split and the army could go no further.*won that fight/,
-    );
-    expect(split(nightAt(4), 2)).toContain('ended early, because Citadel had split and got two conflicting orders');
+    expect(split(nightAt(1), 1)).toMatch(/Ash split.*The road was blocked, so the night ended early/);
+    expect(split(nightAt(4), 2)).toMatch(/Citadel split.*two conflicting orders, so the night ended early/);
+  });
+
+  test.each([0, 1])('with %i orders is told once and briefly, with its cause and no victory', (orders) => {
+    const night = nightAt(1);
+    night.ask('P1', 10, LEFT);
+    const value = night.safeTime('P1', 10);
+    night.propose('P1', 10, value, LEFT);
+    night.propose('P2', 11, '11:00', RIGHT);
+    if (orders > 0) night.attack('P1', 10, value);
+    const { why, forts } = storyAt(night);
+    expect(why).toEqual([
+      `Ash split: ${value} and 11:00 were both chosen.`,
+      expect.stringMatching(/^Bob proposed 11:00/),
+      expect.any(String),
+    ]);
+    expect([...why.slice(1), ...forts[0].story.cause, forts[0].ruling].join(' ')).not.toMatch(/chosen|\bwon\b/);
   });
 
   test('is still told if the night ran on', () => {
@@ -120,6 +134,16 @@ test('people are credited beyond the gap, and bots are left out', () => {
   expect(storyOf({ ...account, seatings }, { cast }).credits).toMatchObject([{ who: 'Bob', words: 'took Birch' }]);
 });
 
+test.each([
+  [['P1', 'A1', 'A2'], true],
+  [['P1', 'A1'], false],
+])('with bots for %j, dawn says that they played the whole night: %s', (seats, isSaid) => {
+  const night = nightAt(1);
+  night.cover(...seats);
+  night.take('P1', 4);
+  expect(pageOf(night).includes('Bots played this night')).toBe(isSaid);
+});
+
 describe('long letters', () => {
   function lead(proposed, meddle = () => {}) {
     const night = nightAt(1, 'raids');
@@ -139,6 +163,41 @@ describe('long letters', () => {
     expect(lead([1, 4], (night) => night.askLong('P2', 23, [1, 4], LEFT))).toMatch(
       /A duel cost.*Bob and Ann duelled over Ash and Dale, and 2 rounds were refused/,
     );
+  });
+
+  test('are their writer’s, even if a stand-in makes the proposals', () => {
+    const page = lead([1, 4], (night) => night.cover('P1'));
+    expect(page).toContain('Ann led at Ash and Dale');
+    expect(page).not.toContain('(bot) led');
+  });
+
+  test('never set a player against their own stand-in', () => {
+    const page = lead([], (night) => {
+      night.askLong('P2', 23, [1, 4], LEFT);
+      night.propose('P1', 22, night.safeTime('P1', 22), LEFT);
+      night.cover('P1');
+      night.askLong('P1', 25, [1, 4], LEFT);
+      night.propose('P2', 23, night.safeTime('P2', 23), LEFT);
+    });
+    expect(page).toMatch(/(Bob and Ann|Ann and Bob) duelled/);
+  });
+
+  test.each(['attack', 'propose'])('name both leaders of a fort where the second went on to %s', (move) => {
+    const page = lead([7], (night) => {
+      const value = night.safeTime('P1', 22);
+      night.propose('P1', 22, value, LEFT);
+      night.askLong('P2', 23, [1, 2], LEFT);
+      night[move]('P2', move === 'attack' ? 22 : 23, value, LEFT);
+    });
+    expect(page).toContain('Ann led at Ash and Glen. Bob led at Ash.');
+  });
+
+  test.each([
+    [[1, 4, 5], undefined],
+    [[1, 4, 7], 'rightly refused a letter'],
+  ])('count as refused once, and only if every page was: %j', (forts, credit) => {
+    const page = lead([], (night) => night.askLong('P2', 20, forts, LEFT));
+    expect(/rightly refused \w+ letters?/.exec(page)?.[0]).toBe(credit);
   });
 
   test('show what they could have saved, but only on a night that has them', () => {

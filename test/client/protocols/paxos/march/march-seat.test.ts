@@ -192,7 +192,7 @@ test.each([
   [false, 1],
 ])('a promise without writing, when the role is new (%s), sends %i moves', async (newToRole, count) => {
   const night = new Night('raids');
-  const { moves, wait } = sit(night, 'A1', { view: { you: {}, campaign: { newToRole } } });
+  const { moves, wait } = sit(night, 'A1', { view: { you: {}, seats: [], campaign: { newToRole } } });
   night.act('P1', { type: 'prepare', fort: 1, n: 4, to: ['A1'] });
   await wait(2000);
   await tap(/^Report/, 'Promise');
@@ -201,7 +201,7 @@ test.each([
 
 test('after a new general’s first fort, the referee still stops their first promise of a lower number', async () => {
   const night = new Night('raids');
-  const { moves, wait } = sit(night, 'A1', { view: { you: {}, campaign: { newToRole: true } } });
+  const { moves, wait } = sit(night, 'A1', { view: { you: {}, seats: [], campaign: { newToRole: true } } });
   for (const move of [{ type: 'prepare' }, { type: 'accept', value: '06:00' }]) {
     night.act('P1', { ...move, fort: 1, n: 7, to: ['A1'] });
     await wait(2000);
