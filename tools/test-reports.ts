@@ -6,26 +6,34 @@ export interface TestResult {
   readonly file: string;
   readonly title: string;
   readonly outcome: 'passed' | 'failed' | 'flaky' | 'skipped';
+  /** The first lines of a failure's message. The full report may be thousands of lines above the summary. */
+  readonly reason?: readonly string[];
 }
 
 interface VitestReport {
   readonly testResults: readonly {
     readonly name: string;
     readonly message: string;
-    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+    readonly assertionResults: readonly {
+      readonly fullName: string;
+      readonly status: string;
+      readonly failureMessages?: readonly string[];
+    }[];
   }[];
 }
 
 export const vitestResults = ({ testResults }: VitestReport): readonly TestResult[] =>
   testResults.flatMap(({ name, message, assertionResults }) =>
     // A file that fails to load has a message, but no failed test.
-    [...assertionResults, ...(message === '' ? [] : [{ fullName: message, status: 'failed' }])].map(
-      ({ fullName, status }): TestResult => ({
-        file: path.relative(ROOT, name),
-        title: fullName,
-        outcome: status === 'passed' || status === 'failed' ? status : 'skipped',
-      }),
-    ),
+    [
+      ...assertionResults,
+      ...(message === '' ? [] : [{ fullName: message, status: 'failed', failureMessages: [] }]),
+    ].map(({ fullName, status, failureMessages: [failure] = [] }): TestResult => ({
+      file: path.relative(ROOT, name),
+      title: fullName,
+      outcome: status === 'passed' || status === 'failed' ? status : 'skipped',
+      ...(failure !== undefined && { reason: failure.split('\n', 4) }),
+    })),
   );
 
 const OUTCOMES = { expected: 'passed', unexpected: 'failed', flaky: 'flaky', skipped: 'skipped' } as const;
@@ -54,7 +62,10 @@ export function summaryOf(results: readonly TestResult[]): readonly string[] {
   return [
     ...[...new Set(skipped)].map((file) => `Skipped: ${skipped.filter((one) => one === file).length} in ${file}`),
     ...all('flaky').map(({ file, title }) => `Flaky, passed only on a retry: ${file}: ${title}`),
-    ...all('failed').map(({ file, title }) => `${file}: ${title}`),
+    ...all('failed').flatMap(({ file, title, reason = [] }) => [
+      `${file}: ${title}`,
+      ...reason.map((line) => `    ${line.slice(0, 300)}`),
+    ]),
     `${all('passed').length} passed, ${all('failed').length} failed`,
   ];
 }

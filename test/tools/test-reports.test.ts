@@ -26,3 +26,9 @@ test('skipped tests are counted by file, and a file that does not load is a fail
     '1 passed, 2 failed',
   ]);
 });
+
+test('the summary says why a test failed', () => {
+  const assertionResults = [{ fullName: 'it works', status: 'failed', failureMessages: ['Error: it does not'] }];
+  const results = vitestResults({ testResults: [{ name: 'a.test.ts', message: '', assertionResults }] });
+  expect(summaryOf(results)).toEqual(['a.test.ts: it works', '    Error: it does not', '0 passed, 1 failed']);
+});
