@@ -1,11 +1,12 @@
 /** What a battle's record says about the experience of its players. */
-import { letterSentBy } from '../../shared/engine/game/events.ts';
 import type { Proposer, Seat } from '../../shared/engine/game/seats.ts';
 import type { Letter } from '../../shared/protocols/paxos/letters.ts';
 import type { PlayedBattle } from './battle-table.ts';
 
 export function lettersIn({ events }: PlayedBattle): ReadonlyMap<string, Letter> {
-  const letters = events.flatMap((event) => (letterSentBy(event) as Letter | null) ?? []);
+  const letters = events.flatMap((event): Letter | [] =>
+    event.type === 'sent' ? event.letter : event.type === 'answered' ? (event.reply ?? []) : [],
+  );
   return new Map(letters.map((letter) => [letter.id, letter]));
 }
 

@@ -113,6 +113,7 @@ export class BattleTable {
     const room = await world.host.rooms.open({ ...battleSettings(outline), level: 'exam', ...settings });
     const friends = await gather(world, room, seats.length, {
       pace: [3000 * slowness, 8000 * slowness],
+      catches: 'first',
       lapse: 25_000 * slowness,
       choose: (view, now) =>
         isAcceptor(view.seat) ? generalMove(view, mistaken?.[view.seat]) : officerMove(view, now, company),

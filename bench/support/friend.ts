@@ -30,7 +30,7 @@ export interface Habits {
    * What it catches as the red army: a reply that would complete a majority, such a reply only if it seems to be an
    * acceptance, one letter in three, or the first letters that it sees.
    */
-  readonly catches?: 'majority' | 'acceptance' | 'random' | 'first';
+  readonly catches: 'majority' | 'acceptance' | 'random' | 'first';
   /** How it picks a move, if not impatiently. */
   readonly choose?: (view: NightView, now: number) => PlayerCommand | null;
 }
@@ -195,7 +195,7 @@ export class Friend {
   #spot(departure: Departure): void {
     const { clock, dice } = this.#world;
     const { letter, copy } = departure;
-    const { catches = 'first' } = this.#habits;
+    const { catches } = this.#habits;
     const majority = this.#lookout.completesMajority(departure);
     const acceptance = majority && this.#lookout.proposing.has(departure.to);
     const isWanted = { majority, acceptance, random: dice.below(3) === 0, first: true }[catches];

@@ -27,7 +27,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
 
   await test.step('a rival outbids the first round', async () => {
     await ask(ann, 1);
-    await expect(bo.page).toHaveTitle(/^\(3\) General 2 · Room/);
+    await expect(bo.page).toHaveTitle(/^\(1\) General 2 · Room/);
     await promise(bo, 1);
     await promise(bo, 2);
     await accept(bo, 2, '07:00');

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { COMMON_SETTINGS } from '../../../../shared/engine/room/settings.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
@@ -10,6 +11,10 @@
   let { draft }: { draft: EditableSettings } = $props();
 
   const onchange = (part: object): void => draft.change(part);
+
+  /** With the cunning red army, the level follows each player's experience until the host chooses one. */
+  const adapts = $derived(draft.settings.cunning === true);
+  const level = $derived(draft.settings.level === 'coached' && !draft.settings.keepLevel ? null : draft.settings.level);
 </script>
 
 {#snippet chance(legend: string, of: 'capture' | 'delay' | 'copy', noneHint?: string)}
@@ -28,7 +33,26 @@
 <WithProtocol of={draft.settings} full>
   {#snippet children(protocol: PageProtocol)}{@const { outline, settingsFields: OwnFields } = protocol}
     <div class="settings">
-      <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => !row.advanced} />
+      <TableFields
+        {outline}
+        settings={draft.settings}
+        {onchange}
+        shows={(row) => !row.advanced && !(adapts && row === COMMON_SETTINGS.level)}
+      />
+      {#if adapts}
+        <Choice
+          legend={m.lobby_level()}
+          options={[
+            [null, m.lobby_level_automatic(), m.lobby_level_automatic_hint()],
+            ['guided', m.lobby_level_guided(), m.lobby_level_guided_hint()],
+            ['coached', m.lobby_level_coached(), m.lobby_level_coached_hint()],
+            ['exam', m.lobby_level_exam(), m.lobby_level_exam_hint()],
+          ]}
+          value={level}
+          onchange={(to: string | null) =>
+            onchange({ level: to ?? 'coached', keepLevel: to === 'coached' || undefined })}
+        />
+      {/if}
       <Choice
         legend={m.lobby_walk()}
         options={[
@@ -42,7 +66,9 @@
       {@render chance(
         m.lobby_captured(),
         'capture',
-        draft.settings.battle && protocol.hosting.dealBattle && m.lobby_captured_plot(),
+        draft.settings.battle &&
+          protocol.hosting.dealBattle &&
+          (adapts ? m.lobby_captured_cunning : m.lobby_captured_plot)(),
       )}
       {@render chance(m.lobby_delayed(), 'delay')}
       {@render chance(m.lobby_copied(), 'copy')}

@@ -63,9 +63,10 @@ export class SettingsEditor implements EditableSettings {
     return this.#current.campaign ? this.#current : null;
   }
 
-  /** Sets up a single game. */
+  /** Sets up a single game. An undefined value removes its setting. */
   change(part: Partial<RoomSettings>): void {
-    this.#settle({ ...this.settings, ...part });
+    const entries = Object.entries<unknown>({ ...this.settings, ...part }).filter(([, value]) => value !== undefined);
+    this.#settle(Object.fromEntries(entries) as unknown as RoomSettings);
   }
 
   /** The campaign stays at its night, unless another `mission` is given. */
@@ -77,7 +78,9 @@ export class SettingsEditor implements EditableSettings {
   /** A battle keeps what the host has set for the last one. A script names kinds of letters, so another protocol drops it. */
   chooseBattle(outline = this.#subject): void {
     const now = this.#current;
-    if (now.battle && now.story === undefined && outline === this.#subject) return this.#settle(now);
+    // A fork's battle, or one that a program set up, has no cunning red army.
+    if (now.battle && now.story === undefined && outline === this.#subject)
+      return this.#settle({ ...battleSettings(outline), ...now });
     const common = pickSettings(COMMON_SETTINGS, now, (row) => !row.plot);
     const kept = now.battle && { ...common, valley: { ...now.valley, script: [] } };
     this.#settle({ ...battleSettings(outline), ...kept, armies: this.#armiesIn(outline) });

@@ -1,5 +1,5 @@
 /** How the red army's battles end: it exploits a mistake, or it gives up and lets one round finish. */
-import { armiesOf, armyOf, proposerOf, type Proposer } from '../../../engine/game/seats.ts';
+import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { Field, Plan } from './field.ts';
 import type { Round } from './rounds.ts';
@@ -20,11 +20,13 @@ function partArmies(field: Field): Plan | null {
   const pair = findPair(beliefs, (a, b) => a.army !== b.army && a.value !== b.value);
   if (pair === null) return null;
   const rest = finish(field);
+  // The other armies follow the time that was chosen first, so that the misled army is the one to march alone.
+  const rightful = pair.find(({ value }) => value === state.referee.chosen[0]?.value)?.value;
   return {
     cue: rest.cue,
     holds(letter) {
       const army = armyOf(letter.to);
-      const wanted = pair.find((one) => one.army === army)?.value ?? field.stanceOf(army);
+      const wanted = pair.find((one) => one.army === army)?.value ?? field.stanceOf(army) ?? rightful;
       if (wanted === undefined || isRequest(letter)) return rest.holds(letter);
       const news = letter.kind === 'announce' ? [letter.value] : survey.provable(army, [letter]);
       return news.some((value) => value !== wanted);
@@ -62,8 +64,12 @@ function findPair<T>(items: readonly T[], differ: (a: T, b: T) => boolean): read
 /** The round of these officers that is nearest to giving its officer a proof. */
 function leaderAmong(field: Field, officers: readonly Proposer[]): Round | undefined {
   const { survey } = field;
-  const canFinish = (round: Round): boolean =>
-    survey.isQuorum((one) => survey.canVote(round, one) && (round.value === null || round.accept.has(one)));
+  const needsIdle = !survey.isQuorum((general) => !field.isIdle(general));
+  const helps = (round: Round, general: Acceptor): boolean =>
+    survey.canVote(round, general) &&
+    (round.value === null ? survey.canPromise(round, general) : round.accept.has(general)) &&
+    (needsIdle || !field.isIdle(general) || survey.hasVoted(round, general));
+  const canFinish = (round: Round): boolean => survey.isQuorum((general) => helps(round, general));
   const rounds = survey.rounds.filter(
     (one) => officers.includes(one.officer) && field.canPropose(one) && canFinish(one),
   );
@@ -93,8 +99,9 @@ export function finish(field: Field): Plan {
   return {
     cue: needsBot ? field.botFor(activeOfficers) : undefined,
     holds(letter) {
-      if (isRequest(letter)) return (isNewsComing || leader !== undefined) && disturbs(field, leader, letter);
+      if (isRequest(letter)) return disturbs(field, leader, letter);
       if (!survey.completesProof(letter)) return false;
+      if (field.stanceOf(armyOf(letter.to)) !== undefined) return true;
       if (!field.isPerson(letter.to)) return isNewsComing || (leader !== undefined && leader.officer !== letter.to);
       // Someone who has just proposed expects their proof to come from acceptances.
       return letter.kind === 'promise' && leader?.officer === letter.to && leader.value !== null;

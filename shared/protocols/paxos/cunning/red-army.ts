@@ -19,8 +19,8 @@ import { trap } from './trap.ts';
 
 /** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it leaves. */
 const RETIREMENT = 170_000;
-const LAST_STAND = 120_000;
-/** If nothing has happened for this long and nobody has a move, it lets every letter go. */
+const LAST_STAND = 180_000;
+/** If nothing has happened for this long and nobody has a move, it lets the letters go. */
 const LULL = 13_000;
 /** Every decision surveys all the letters, so it leaves a battle that has more than this many for each army. */
 const MOST_LETTERS = 120;
@@ -83,8 +83,8 @@ function nextMove(state: CunningState): Happening | null {
   const arrival = nextArrival(state) ?? Infinity;
   for (let now = state.at; now < Infinity;) {
     const field = new Field(state, survey, now);
-    if (field.hasCome(retiresAt(field) + LAST_STAND) || (arrival === Infinity && isLull(field)))
-      return releaseAll(state, now);
+    if (field.hasCome(retiresAt(field) + LAST_STAND)) return releaseAll(state, now);
+    if (arrival === Infinity && isLull(field)) return endLull(field, now);
     const move = now < arrival ? release(field, now) : intercept(field, now);
     if (move !== null || now >= arrival) return move;
     now = Math.min(field.alarm, arrival);
@@ -98,6 +98,18 @@ function isLull(field: Field): boolean {
   return !isThinking && field.hasCome(at + Math.max(LULL, 2 * (header.pace?.[1] ?? 0)));
 }
 
+/** The requests of abandoned rounds would only swamp the generals, so they go last. */
+function endLull(field: Field, now: number): Happening | null {
+  const { state, survey } = field;
+  const isAbandoned = (letter: Letter): boolean => {
+    const round = isRequest(letter) ? survey.roundOf(letter) : undefined;
+    return round !== undefined && !field.isCurrent(round);
+  };
+  const abandoned = new Set(survey.underWay.filter(isAbandoned).map(({ id }) => id));
+  const useful = heldIn(state).filter(({ letter }) => !abandoned.has(letter));
+  return diverting(now, useful, now) ?? releaseAll(state, now);
+}
+
 function holder(field: Field): (messenger: Messenger) => boolean {
   const plan = planFor(field);
   const { survey, state } = field;
@@ -106,7 +118,7 @@ function holder(field: Field): (messenger: Messenger) => boolean {
     if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
     // A general needn't answer a resent request while the first answer is on its way.
     const progress = isRequest(letter) ? survey.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
-    return progress === 'open' || progress === 'granted' || plan.holds(letter);
+    return (progress !== undefined && progress !== 'under-way') || plan.holds(letter);
   };
 }
 

@@ -6,9 +6,12 @@ import type { GameState } from '../play/state.ts';
 import { generalIn, officerIn } from '../referee.ts';
 import { addTo, type Tally } from '../tally.ts';
 
-/** A request that was sent more than once has the furthest of these. One that is lost, or whose reply is, has none. */
-const PROGRESS = ['declined', 'under-way', 'open', 'granted'] as const;
-export type Progress = (typeof PROGRESS)[number];
+/**
+ * A request that was sent more than once has the furthest of these. One that is lost, or whose reply is, has none. It is `refused`
+ * for a higher promise, which is final, and `declined` by silence or without cause.
+ */
+const PROGRESS = ['declined', 'under-way', 'open', 'refused', 'granted'] as const;
+type Progress = (typeof PROGRESS)[number];
 
 export interface Round {
   readonly officer: Proposer;
@@ -52,12 +55,13 @@ export class Survey {
       const { id, kind, to } = letter;
       const reply = replies.get(id);
       if (isLost(reply ?? letter)) continue;
-      const answer = reply === undefined || reply.kind === 'reject' ? 'declined' : 'granted';
+      const denial = reply !== undefined && letter.n < this.promisedBy(to) ? 'refused' : 'declined';
+      const answer = reply === undefined || reply.kind === 'reject' ? denial : 'granted';
       const progress = undelivered.has(id) ? 'under-way' : state.answered.has(id) ? answer : 'open';
       if (PROGRESS.indexOf(progress) >= PROGRESS.indexOf(round[kind].get(to) ?? progress))
         round[kind].set(to, progress);
       if (progress === 'open') this.open.push(letter);
-      if (progress === 'declined' && kind === 'accept') this.refusers.add(to);
+      if (progress === denial && kind === 'accept') this.refusers.add(to);
       if (reply?.kind === 'promise' && !round.promises.has(to)) round.promises.set(to, reply);
     }
     this.rounds.sort((a, b) => a.n - b.n);

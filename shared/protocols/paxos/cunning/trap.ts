@@ -26,7 +26,9 @@ interface Parts {
 const FIRST_MOVE = 15_000;
 /** How long a person is left with too few promises, and the longest that they wait for a slow general's report. */
 const TEMPTATION = { least: 9000, most: 12_000 };
-const LAST_REPORT = 20_000;
+const LAST_REPORT = 25_000;
+/** The longest that a person who has had their turn goes without a letter while the others have theirs. */
+const OTHERS_TURNS = 45_000;
 
 const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.opening];
 
@@ -85,6 +87,9 @@ function castFollower(field: Field, winner: Round): Parts | null {
   if (misled !== undefined) return { decoy, winner, follower: misled };
 
   const done = later.filter(({ value }) => value !== null).map(({ officer }) => officer);
+  const isBored = (officer: Proposer): boolean =>
+    field.isPerson(officer) && field.hasCome((state.memory.heardAt.get(officer) ?? 0) + OTHERS_TURNS * field.slowness);
+  if (done.some(isBored)) return null;
   // Nobody waits for the winner's own officer to run out of patience.
   const left = activeOfficers.filter(
     (one) => !done.includes(one) && !(one === winner.officer && field.isCurrent(winner)),
@@ -198,7 +203,8 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   if (twistsOf(field).rightReportFirst)
     return isRight ? !hasAllReports : !field.hasCome(first + state.header.valley.walk[1]);
   if (!isRight) return false;
-  if (!hasAllReports) return !(isPerson && field.hasCome(first + LAST_REPORT * slowness));
+  const askedAt = state.memory.arrivedAt.get(letter.re) ?? 0;
+  if (!hasAllReports) return !(isPerson && survey.isChosen(winner) && field.hasCome(askedAt + LAST_REPORT * slowness));
   if (first === Infinity) return [...follower.promises.values()].some((one) => !reportsWinner(one, winner));
   return isPerson && !field.hasCome(first + Math.min(TEMPTATION.most, TEMPTATION.least * slowness));
 }

@@ -46,14 +46,15 @@ export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): num
 
 /** How long to wait for the other replies after one refusal, and after none. */
 const CUNNING = { outbid: 10_000, silence: 30_000 };
-/** The cunning red army lets one round through at a time, so nobody backs off until they have tried this many. */
-const FREE_ROUNDS = 5;
+/** The cunning red army lets one round through at a time, so nobody backs off for this many rounds. */
+const FREE_ROUNDS = 4;
 
 function patienceWithCunning(view: PlayerView): number {
   const { proposer, highestSeen, slowestReply, seat } = view;
-  if (isRefused(view)) return proposer.prepared.size < FREE_ROUNDS ? 0 : CUNNING.outbid * armyOf(seat);
-  if (highestSeen > proposer.highest) return CUNNING.outbid;
-  return Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
+  const backOff = Math.max(0, proposer.prepared.size - FREE_ROUNDS) * CUNNING.outbid * armyOf(seat);
+  if (isRefused(view)) return backOff;
+  if (highestSeen > proposer.highest) return backOff + CUNNING.outbid;
+  return backOff + Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
 }
 
 /** A wait restarts with every letter, because the generals may be working through a queue. */

@@ -224,6 +224,21 @@ describe('the lobby', () => {
     await settles({ clock: 'none' });
   });
 
+  test('lets the host keep the coach, and go back to the automatic level', async () => {
+    const battle = battleSettings(paxos.outline);
+    const room = await enter(hosting(battle));
+    await fireEvent.click(await screen.findByText('Settings'));
+    expect((await screen.findByLabelText('Automatic')).checked).toBe(true);
+    for (const [label, settings] of [
+      ['Coached', { ...battle, keepLevel: true }],
+      ['Automatic', battle],
+    ]) {
+      await fireEvent.click(screen.getByLabelText(label));
+      await room.show(hosting(settings));
+      expect(await room.sent()).toStrictEqual([{ type: 'settle', settings }]);
+    }
+  });
+
   test('draws a new setting from its row and its messages, and keeps it in another protocol', async () => {
     const messages = { lobby_moon: 'Moon', lobby_moon_full: 'Full moon', lobby_moon_new: 'New moon' };
     COMMON_SETTINGS.moon = { is: ['full', 'new'], fallback: 'full', label: 'lobby_moon' };

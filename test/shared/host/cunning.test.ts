@@ -1,0 +1,289 @@
+import { describe, expect, it } from 'vitest';
+import { deedsOf, isParted, lettersIn, longestSilence, secondsOf } from '../../../bench/support/battle-figures.ts';
+import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../bench/support/battle-table.ts';
+import { Dice } from '../../../shared/engine/game/dice.ts';
+import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
+import { isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
+import { battleSettings } from '../../../shared/engine/room/battle.ts';
+import { hosted } from '../../../shared/protocols/paxos/hosted.ts';
+import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { seedsFrom } from '../../support/seeds.ts';
+
+const { valley } = battleSettings(hosted.outline);
+const beliefsOf = (seat) => MISCONCEPTIONS[isAcceptor(seat) ? 'general' : 'officer'];
+const heldIn = (table) => [...table.room.game.state.messengers.values()].filter(({ due }) => due === null);
+
+/** Ends this many battles at once, with roles swapped in between, and starts another. */
+async function afterBattles(count, company) {
+  const table = await BattleTable.open(company);
+  await table.start();
+  for (let i = 0; i < count; i += 1) await skip(table, true);
+  return table;
+}
+
+async function skip(table, swap) {
+  table.friends[0].act({ type: 'end' });
+  await table.world.settle();
+  await table.start(swap);
+}
+
+async function withOpening(opening, company) {
+  const table = await afterBattles(2, company);
+  while (table.room.game.header.ambush.opening !== opening) await skip(table, false);
+  return table.finish();
+}
+
+function deliveredTo(battle, seat) {
+  const letters = lettersIn(battle);
+  const all = battle.events.flatMap(({ type, letter }) => (type === 'delivered' ? [letters.get(letter)] : []));
+  return all.filter(({ to }) => to === seat);
+}
+
+describe('a first battle', () => {
+  it.each(['P1', 'P3', 'A2', 'P2 A1', 'P1 P2 A1 A3'])('makes the rules matter to %s', async (names) => {
+    const seats = names.split(' ');
+    const battle = await playBattle({ seed: names, seats });
+    for (const seat of seats)
+      expect(deedsOf(battle, seat)).toMatchObject(
+        isAcceptor(seat) ? { refuses: true, reports: true } : { adopts: true },
+      );
+    expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
+    expect(battle.events.filter(({ type }) => type === 'captured')).toEqual([]);
+  });
+
+  it.each(seatsOf(3))('is brisk for one person as %s', async (seat) => {
+    const battle = await playBattle({ seed: seat, seats: [seat] });
+    expect(secondsOf(battle)).toBeLessThan(130);
+    expect(longestSilence(battle, seat)).toBeLessThan(15);
+  });
+
+  const mistakes = [['P1'], ['A1'], ['P2', 'P1', 'A1', 'A3'], ['A3', 'P1', 'P2', 'A1']].flatMap((seats) =>
+    beliefsOf(seats[0]).flatMap((belief) => [3, 5].map((armies) => [belief, seats, armies])),
+  );
+  it.each(mistakes)('parts the armies after %s by the first of %j, with %i armies', async (belief, seats, armies) => {
+    const battle = await playBattle({ seed: belief, seats, mistaken: { [seats[0]]: belief }, settings: { armies } });
+    expect(isParted(battle)).toBe(true);
+    expect(judgeRecord(battle).blame[0].by).toBe(seats[0]);
+  });
+
+  it('leaves an army alone if its officer announces a time without proof', async () => {
+    const table = await afterBattles(0, { seed: 'rash', seats: ['P1'] });
+    const [officer] = table.friends;
+    while (officer.play.proposer.accepts.size === 0) await table.wait(1);
+    officer.idle = true;
+    officer.act({ type: 'announce', to: seatsOf(3).slice(1), value: '06:00' });
+    officer.act({ type: 'order', value: '06:00' });
+    const { armies } = judgeRecord(await table.finish()).battle;
+    expect(armies.map(({ value }) => value)).toEqual(['06:00', '07:00', '07:00']);
+  });
+
+  it('spares the generals the letters of rounds that eager officers have abandoned', async () => {
+    const battle = await playBattle({ seed: 'eager', seats: seatsOf(3), patience: 12_000 });
+    const told = deliveredTo(battle, 'A1').map(({ kind }) => kind);
+    const sent = [...lettersIn(battle).values()].filter(({ to, kind }) => to === 'A1' && kind === 'prepare');
+    expect(sent.length).toBeGreaterThan(told.filter((kind) => kind === 'prepare').length);
+    expect(told.slice(told.indexOf('announce'))).not.toContain('prepare');
+  });
+
+  it('waits for a person who plays alone and reads slowly', async () => {
+    const battle = await playBattle({ seed: 'slow', seats: ['A1'], slowness: 7, mistaken: { A1: 'reports-nothing' } });
+    expect(isParted(battle)).toBe(true);
+  });
+
+  it('is not finished by bots while everyone is away', async () => {
+    const table = await afterBattles(0, { seed: 'outage', seats: ['P1', 'A2'] });
+    while (table.room.game.state.referee.chosen.length === 0) await table.wait(1);
+    for (const friend of table.friends) friend.leave();
+    await table.wait(400);
+    expect(table.room.state.phase).toBe('playing');
+    expect(heldIn(table)).toEqual([]);
+  });
+
+  it('leaves a messenger that the host holds where it is', async () => {
+    const table = await afterBattles(0, { seed: 'host', seats: ['A1'] });
+    const { game } = table.room;
+    while (game.state.messengers.size === 0) await table.wait(0.25);
+    const [{ letter, copy }] = game.state.messengers.values();
+    game.act({ type: 'hold', letter, copy }, { role: 'host' }, null);
+    await table.finish();
+    expect(heldIn(table)).toMatchObject([{ letter }]);
+  });
+});
+
+describe('the red army stands down', () => {
+  const script = [{ match: { kind: 'prepare', nth: 1 }, do: 'capture' }];
+  it.each([{ armies: 2 }, { armies: 6 }, { story: 'crossing' }, { valley: { ...valley, script } }])(
+    'with the settings %j',
+    async (settings) => {
+      const { room, friends } = await afterBattles(0, { seed: 'down', seats: ['P1'], settings });
+      expect(room.game.header).not.toHaveProperty('ambush');
+      expect(friends[0].play.header).not.toHaveProperty('cunning');
+    },
+  );
+
+  it('for a person who commands it', async () => {
+    const table = await BattleTable.open({ seed: 'red', seats: ['P1', 'A1'] });
+    table.friends[1].arrange({ type: 'command' });
+    await table.start();
+    expect(table.room.game.header).not.toHaveProperty('ambush');
+  });
+});
+
+describe('later battles', () => {
+  const coached = { seed: 'later', seats: ['P1', 'A2'], settings: { level: 'coached' } };
+  const toldIn = ({ friends }) =>
+    friends.map(({ play: { header } }) => [header.level, header.uncoached, header.varied]);
+
+  it('vary and lose the coach once people have played both roles', async () => {
+    const table = await afterBattles(1, coached);
+    expect(toldIn(table)).toEqual(Array(2).fill(['coached', undefined, undefined]));
+    await skip(table, true);
+    expect(toldIn(table)).toEqual(Array(2).fill(['exam', true, true]));
+  });
+
+  it.each([{ level: 'guided' }, { level: 'coached', keepLevel: true }])(
+    'keep the chosen level %j',
+    async (settings) => {
+      const table = await afterBattles(2, { ...coached, settings });
+      expect(toldIn(table)[0]).toEqual([settings.level, undefined, true]);
+    },
+  );
+
+  it('keep the coach for a latecomer', async () => {
+    const table = await BattleTable.open(coached);
+    table.friends[1].arrange({ type: 'stand' });
+    await table.start();
+    await skip(table, true);
+    table.friends[1].arrange({ type: 'sit', seat: 'A2' });
+    await skip(table, true);
+    expect(toldIn(table).map(([level]) => level)).toEqual(['exam', 'coached']);
+  });
+
+  it('never repeat the last opening', async () => {
+    const table = await afterBattles(2, coached);
+    const openings = [];
+    for (let i = 0; i < 16; i += 1) {
+      openings.push(table.room.game.header.ambush.opening);
+      await skip(table, true);
+    }
+    expect(new Set(openings).size).toBe(4);
+    expect(openings.filter((one, i) => one === openings[i - 1])).toEqual([]);
+  });
+
+  /** The promises that reached an officer between their last prepare and their last proposal. */
+  async function lastPromises(opening, seat) {
+    const battle = await withOpening(opening, { seed: opening, seats: [seat] });
+    const lastSent = (kind) => battle.events.findLast(({ letter }) => letter?.from === seat && letter.kind === kind);
+    const [prepare, accept] = [lastSent('prepare'), lastSent('accept')];
+    const events = battle.events.filter(
+      ({ type, seq }) => type !== 'delivered' || (seq > prepare.seq && seq < accept.seq),
+    );
+    expect(longestSilence(battle, seat)).toBeLessThan(15);
+    const promises = deliveredTo({ events }, seat).filter(({ kind }) => kind === 'promise');
+    return { promises, proposal: accept.letter, battle };
+  }
+
+  describe.each(['P1', 'P2', 'P3'])('show the officer %s', (seat) => {
+    it('the right report first', async () => {
+      const { promises, proposal } = await lastPromises('earlier-report', seat);
+      expect(promises.map(({ accepted }) => accepted.value === proposal.value)).toEqual([true, false]);
+    });
+
+    it('no report, so that their own time wins', async () => {
+      const { promises, battle } = await lastPromises('own-time', seat);
+      expect(promises.map(({ accepted }) => accepted)).toEqual([null, null]);
+      expect(judgeRecord(battle).battle.value).toBe(battle.header.wishes[seat]);
+    });
+
+    it('one promise twice', async () => {
+      const { promises } = await lastPromises('copied-promise', seat);
+      expect(promises.map(({ id }) => id === promises[0].id)).toEqual([true, true, false]);
+    });
+
+    it('a promise for an earlier round', async () => {
+      const { promises, proposal } = await lastPromises('stale-promise', seat);
+      expect(promises.map(({ n }) => n === proposal.n)).toEqual([true, false, true]);
+    });
+  });
+
+  it('give a general different things to answer in each opening', async () => {
+    const answers = [];
+    for (const opening of ['earlier-report', 'own-time', 'copied-promise', 'stale-promise']) {
+      const battle = await withOpening(opening, { seed: opening, seats: ['A1'] });
+      const letters = lettersIn(battle);
+      const own = [...letters.values()].filter(({ from }) => from === 'A1');
+      answers.push(own.map(({ re, kind }) => `${letters.get(re).kind} ${kind}`).join());
+      expect(deedsOf(battle, 'A1'), opening).toMatchObject({ refuses: true, reports: true });
+      expect(longestSilence(battle, 'A1'), opening).toBeLessThan(15);
+    }
+    expect(new Set(answers).size).toBe(4);
+    expect(answers[1]).toContain('prepare reject');
+  });
+});
+
+describe.each(seedsFrom(1, 300))('any correct battle, seed %i', (seed) => {
+  it('ends in agreement with no letter held, and is the same after a restart', async () => {
+    const dice = new Dice(`any ${seed}`);
+    const armies = dice.pick([3, 3, 4, 5]);
+    const seats = dice.shuffled(seatsOf(armies)).slice(0, 1 + dice.below(2 * armies));
+    const faults = dice.pick([{}, {}, {}, { walk: [0, 0] }, { capture: 0.15 }, { delay: 0.15, copy: 0.4 }]);
+    const settings = { armies, valley: { ...valley, ...faults }, tent: dice.pick(['separate', 'separate', 'shared']) };
+    const habits = {
+      slowness: dice.pick([0.1, 1, 1, 2]),
+      skips: dice.pick([0, 2, 18]),
+      patience: dice.pick([undefined, 20_000, 60_000]),
+    };
+    const table = await afterBattles(dice.pick([0, 2]), { seed: `any ${seed}`, seats, settings, ...habits });
+    await table.wait(dice.below(15));
+
+    const { world } = table;
+    const before = table.room.game.state;
+    await world.restart();
+    table.room = await world.host.rooms.find(table.room.code);
+    expect(table.room.game.state.memory).toEqual(before.memory);
+    expect(hosted.nextHappening(table.room.game.state)).toEqual(hosted.nextHappening(before));
+    for (const friend of table.friends) friend.enter(table.room);
+
+    await table.wait(dice.below(60));
+    const [, second, ...others] = table.friends;
+    if (second !== undefined && dice.below(4) === 0) second.idle = true;
+    for (const friend of others) if (dice.below(4) === 0) friend.leave();
+    const battle = await table.finish();
+    expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
+    expect(isParted(battle)).toBe(false);
+    expect(heldIn(table)).toEqual([]);
+    await world.host.stop();
+  });
+});
+
+it.each(seedsFrom(1, 40))('lets every letter go if everyone stops playing, seed %i', async (seed) => {
+  const dice = new Dice(`stop ${seed}`);
+  const seats = dice.shuffled(seatsOf(3)).slice(0, 1 + dice.below(6));
+  const table = await afterBattles(0, { seed: `stop ${seed}`, seats });
+  while (heldIn(table).length === 0) await table.wait(1);
+  await table.wait(dice.below(30));
+  for (const friend of table.friends) friend.idle = true;
+  await table.wait(300);
+  expect(heldIn(table)).toEqual([]);
+});
+
+it.each([3, 4, 5])('gives a seat the same bytes for the same deliveries, with %i armies', async (armies) => {
+  const battle = await playBattle({ seed: 'bytes', seats: ['P1', 'A2'], settings: { armies } });
+  const bytesOf = ({ header, events }, seat) => {
+    const state = newGame(hosted, header);
+    const redact = newRedactor(hosted, state.referee);
+    const seen = events.flatMap((event) => {
+      const part = redact(event, { role: 'player', seat });
+      evolve(hosted, state, event);
+      return part ?? [];
+    });
+    return JSON.stringify([hosted.playerHeader(header, seat), seen]);
+  };
+  const { ambush } = battle.header;
+  const other = {
+    header: { ...battle.header, ambush: { ...ambush, few: ambush.many, many: ambush.few, officers: [] } },
+    events: battle.events.filter(({ type }) => type !== 'diverted').map((event, i) => ({ ...event, seq: i + 1 })),
+  };
+  expect(other.events.length).toBeLessThan(battle.events.length);
+  for (const seat of seatsOf(armies)) expect(bytesOf(other, seat)).toBe(bytesOf(battle, seat));
+});
