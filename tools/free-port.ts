@@ -1,11 +1,25 @@
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer } from 'node:net';
 
-/** Returns a port that is free right now. */
+/**
+ * These lie below the ports that a system hands out by itself. One of those could go to another socket before its server has
+ * started, or while that server is restarting.
+ */
+const [LOWEST, HIGHEST] = [11_000, 32_000];
+let next = randomInt(LOWEST, HIGHEST);
+
+/** Returns a port that is free right now, and another one each time. */
 export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
+  const port = next;
+  next += 1;
+  const server = createServer().listen(port, '127.0.0.1');
+  try {
+    await once(server, 'listening');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return freePort();
+    throw error;
+  }
   server.close();
   await once(server, 'close');
   return port;

@@ -20,6 +20,8 @@ const ARMIES = 3;
  * write to it: see ADR 27 on a room that two servers have.
  */
 const PACE = 400;
+/** How long the balancer avoids a server that it took for dead. */
+const BALANCER_MS = 2000;
 /** So often somebody looks who has acted. */
 const LOOK_MS = 20;
 
@@ -112,7 +114,10 @@ export class PlayingClass {
 }
 
 /** On a busy machine a balancer may take a server for dead at any moment. What always fails still fails. */
-const despiteBrokenLines = <Result>(work: () => Promise<Result>): Promise<Result> => work().catch(work).catch(work);
+function despiteBrokenLines<Result>(work: () => Promise<Result>, tries = 6): Promise<Result> {
+  if (tries === 1) return work();
+  return work().catch(() => setTimeout(BALANCER_MS).then(() => despiteBrokenLines(work, tries - 1)));
+}
 
 /** `at`: where those with this home are led. People are `slowness` times slower, as their servers are. */
 export function playingClass(students: number, at: (home: string) => string, slowness: number): Promise<PlayingClass> {
