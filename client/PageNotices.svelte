@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { followsSeat } from './platform/browser/notice-place.svelte.ts';
   import { unsaved, type RescueKind } from './platform/browser/unsaved.svelte.ts';
   import { update } from './platform/browser/update.svelte.ts';
   import { m } from './platform/i18n/generated/messages.js';
@@ -20,22 +21,24 @@
 
 {#if unsaved.isShown || update.isAvailable}
   <div class="page-notices">
-    {#if unsaved.isShown}
-      <div class="wrap-2" role="alert">
-        <p>{m.unsaved_words()}</p>
-        {#each unsaved.kinds as kind (kind)}
-          <button class="button" onclick={() => void unsaved.download(kind)}>{DOWNLOADS[kind]()}</button>
-        {/each}
-        <button class="button plain" onclick={() => (unsaved.isShown = false)}>{m.room_refusal_close()}</button>
-      </div>
-    {/if}
-    {#if update.isAvailable}
-      <div class="wrap-2" role="alert">
-        <p>{unsaved.any ? m.update_unsaved() : m.update_available()}</p>
-        <button class="button" onclick={() => location.reload()}>{m.update_reload()}</button>
-        <button class="button plain" onclick={() => (update.isAvailable = false)}>{m.update_later()}</button>
-      </div>
-    {/if}
+    <div {@attach followsSeat}>
+      {#if unsaved.isShown}
+        <div class="wrap-2" role="alert">
+          <p data-notice="bad">{m.unsaved_words()}</p>
+          {#each unsaved.kinds as kind (kind)}
+            <button class="button" onclick={() => void unsaved.download(kind)}>{DOWNLOADS[kind]()}</button>
+          {/each}
+          <button class="button plain" onclick={() => (unsaved.isShown = false)}>{m.room_refusal_close()}</button>
+        </div>
+      {/if}
+      {#if update.isAvailable}
+        <div class="wrap-2" role="alert">
+          <p data-notice>{unsaved.any ? m.update_unsaved() : m.update_available()}</p>
+          <button class="button" onclick={() => location.reload()}>{m.update_reload()}</button>
+          <button class="button plain" onclick={() => (update.isAvailable = false)}>{m.update_later()}</button>
+        </div>
+      {/if}
+    </div>
   </div>
 {/if}
 
@@ -46,13 +49,13 @@
     z-index: 20;
     max-height: 60dvh;
     overflow-y: auto;
-    background: var(--away-soft);
-    color: var(--ink);
   }
   [role='alert'] {
     align-items: center;
     padding: var(--s-2) var(--s-4);
     border-bottom: 1px solid var(--edge);
+    background: var(--away-soft);
+    color: var(--ink);
   }
   p {
     flex: 1 1 20rem;

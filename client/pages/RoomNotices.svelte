@@ -66,7 +66,7 @@
     </Notice>
   {/if}
   {#if playing && keptSeat !== null}
-    <Notice icon="bot">
+    <Notice icon="bot" kind="first">
       {m.room_bot_keeps()}
       {#snippet action()}
         <button class="button" onclick={() => void model.arrange({ type: 'bot', seat: keptSeat, on: false })}>

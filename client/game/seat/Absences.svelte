@@ -1,13 +1,12 @@
 <script lang="ts">
   import { absenceHere } from '../../ui/board/absence.ts';
-  import Note from '../../ui/board/Note.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
   import type { DeskProps } from './desk-props.ts';
 
-  /** Says which friends are away or played by a bot, and tells a player who returns that a bot has played for them. */
+  /** Says for a while which friends are away or played by a bot, and tells a player who returns that a bot has played for them. */
   let { desk }: { desk: Pick<DeskProps, 'room' | 'now'> } = $props();
 
   const TOLD_MS = 12_000;
@@ -22,8 +21,32 @@
   const covered = $derived(namesOf('bot'));
   /** A connection that drops again soon afterwards gives the seat back to the bot. */
   const isCovered = $derived(you?.seat ? absenceOf(you.seat) === 'bot' : false);
+  const wasCovered = $derived(!isCovered && clock.now < (you?.coveredUntil ?? -Infinity) + TOLD_MS);
+  const news = $derived(
+    [
+      ...namesOf('away').map((name) => m.board_away({ name })),
+      ...(covered.length > 0 ? [m.board_covered({ names: listed(covered) })] : []),
+    ].join('\n'),
+  );
+
+  let isFresh = $state(false);
+  $effect(() => {
+    isFresh = news !== '';
+    const timer = setTimeout(() => (isFresh = false), TOLD_MS);
+    return () => clearTimeout(timer);
+  });
 </script>
 
-{#if !isCovered && clock.now < (you?.coveredUntil ?? -Infinity) + TOLD_MS}<Note>{m.board_was_covered()}</Note>{/if}
-{#each namesOf('away') as name, i (i)}<Note>{m.board_away({ name })}</Note>{/each}
-{#if covered.length > 0}<Note>{m.board_covered({ names: listed(covered) })}</Note>{/if}
+<div role="status">
+  {#if wasCovered}<p data-notice>{m.board_was_covered()}</p>{/if}
+  {#if isFresh}<p class="breaks" data-notice>{news}</p>{/if}
+</div>
+
+<style>
+  p {
+    padding: var(--s-1) var(--notice-inset);
+    border-bottom: 1px solid var(--edge);
+    background: var(--away-soft);
+    white-space: pre-line;
+  }
+</style>

@@ -10,7 +10,8 @@
    */
   let { letters }: { letters: readonly Pin[] } = $props();
 
-  const shown = matchMedia('(min-height: 780px)').matches ? 3 : 2;
+  /** A laptop's letters are larger, and need more height. */
+  const shown = matchMedia('(min-height: 780px) and (max-width: 62rem), (min-height: 900px)').matches ? 3 : 2;
 
   /** Old letters that nobody waits for take one place at most. */
   const oldest = $derived(letters.find(({ look }) => look === 'old'));
@@ -33,16 +34,17 @@
 
 <style>
   .gate {
+    --card-growth: 0.6;
     position: relative;
     display: flex;
     flex-direction: column-reverse;
     gap: 3px;
-    width: min(100%, clamp(6.25rem, 12vw, 9rem));
+    width: min(100%, clamp(6.25rem, 12vw, 9rem) + 4 * var(--grow));
     margin-inline: auto;
   }
   .place {
     display: grid;
-    grid-template: var(--touch) / minmax(0, 1fr);
+    grid-template: calc(var(--touch) + var(--card-growth) * var(--grow)) / minmax(0, 1fr);
   }
   :global(.crowded) .place :global(*) {
     padding-block: 0;

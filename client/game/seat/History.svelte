@@ -37,11 +37,11 @@
   });
 </script>
 
-<ul>
+<ul class="stack-2">
   {#each rows as { letter, arrivals, text, to } (letter.id)}
     {@const open = arrivals > 0 ? opener?.(letter) : undefined}
     {@const who = cast.label(letter.from)}
-    <li class="ruled row-2">
+    <li class="row-2" class:received={arrivals > 0}>
       <Badge seat={letter.from} />
       <p class="breaks">
         <b>{text}</b>
@@ -61,11 +61,23 @@
 </ul>
 
 <style>
+  /* A letter that has come is paper in hand. Of one that has gone, only the outline is left. */
+  .row-2 {
+    padding: var(--s-1) var(--s-2);
+    border: 1px dashed var(--line);
+    border-radius: var(--r-paper);
+  }
+  .received {
+    border: 1px solid var(--edge);
+    background: var(--slip);
+    box-shadow: var(--lift-1);
+  }
   p {
     display: grid;
     flex: 1;
   }
   b {
     font-family: var(--font-display);
+    font-size: var(--text-3);
   }
 </style>

@@ -11,8 +11,8 @@
   div {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 0.375rem;
-    min-height: 6.5rem;
+    gap: calc(0.375rem + 1.25 * var(--grow));
+    min-height: calc(6.5rem + 2.5 * var(--grow));
   }
   /* What a player knows changes as letters arrive, and must not move those at the gate. */
   div > :global(dl) {
@@ -23,7 +23,7 @@
   .tall {
     position: relative;
     z-index: 1;
-    min-height: 9.5rem;
+    min-height: calc(9.5rem + 5 * var(--grow));
   }
   /* Two tokens have to fit side by side, or the letters at the gate would move when one is opened. */
   @media (max-width: 30rem), (max-height: 500px) {

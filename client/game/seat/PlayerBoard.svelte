@@ -16,6 +16,7 @@
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import type { Pin, Walker } from '../../ui/board/pieces.ts';
   import Note from '../../ui/board/Note.svelte';
+  import { atSeat } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -115,6 +116,12 @@
     });
   });
 
+  $effect(() => {
+    if (!isLive) return undefined;
+    atSeat.hasMove = !waits || inbox.open !== null || inbox.waiting > 0;
+    return () => (atSeat.hasMove = false);
+  });
+
   /** A camp that joins the board would move the letters at the gate, so it waits until they have gone. */
   let known = untrack(() => far);
   const camps = $derived.by(() => {
@@ -147,7 +154,8 @@
     const leaving = camps.flatMap((seat): Walker[] => {
       const at = sent.findLastIndex(({ to }) => to === seat);
       const hasWritten = [...received.values()].some(({ letter, after }) => letter.from === seat && after > at);
-      return at < sentBefore || hasWritten ? [] : [{ key: `sent ${at}`, seat, way: 'errand' }];
+      const letter = at < sentBefore || hasWritten ? undefined : sent[at];
+      return letter ? [{ key: `sent ${at}`, seat, way: 'errand', carries: words.face(letter).title }] : [];
     });
     return [...leaving, ...comingHome(play.view, camps, openedAt)];
   });

@@ -15,6 +15,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import Term from '../../ui/parts/Term.svelte';
   import { courseItemIn } from '../model/room-view.ts';
+  import FoldedNotices from './FoldedNotices.svelte';
   import NightClock from './NightClock.svelte';
 
   /** Shows the seat, what it has been dealt in secret, and a campaign's clock or the place in the course. */
@@ -33,12 +34,15 @@
   <span class="red"><Icon name="attack" /></span>
   <h1 class="capital">{m.desk_red()}</h1>
 {:else}
-  <Badge seat={play.seat} />
-  <div class:tight={campaign !== null}>
-    <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
-    <!-- The clock takes the secret's place. -->
-    {#if campaign !== null && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
-    {:else}<Term of={cast.term(play.seat)} below />{/if}
+  <div class="who row-2" class:fills={item === null}>
+    <Badge seat={play.seat} />
+    <div class:tight={campaign !== null}>
+      <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
+      <!-- The clock takes the secret's place. -->
+      {#if campaign !== null && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
+      {:else}<Term of={cast.term(play.seat)} below />{/if}
+    </div>
+    <FoldedNotices secret={campaign === null ? '' : secret} />
   </div>
 {/if}
 {#if campaign !== null}
@@ -53,6 +57,17 @@
 <style>
   h1 {
     font: 700 var(--text-4) / 1.1 var(--font-display);
+  }
+  .who {
+    position: relative;
+    align-self: stretch;
+    min-width: 0;
+  }
+  .fills {
+    flex: 1 1 auto;
+  }
+  .fills + .aside {
+    flex: 0 1000 auto;
   }
   /* Beside the clock, a second line of either text would push the desk off the screen. */
   .tight {

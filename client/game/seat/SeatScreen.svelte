@@ -16,6 +16,7 @@
   import type { DeskProps } from './desk-props.ts';
   import Drawers, { type Drawer } from './Drawers.svelte';
   import Gate from './Gate.svelte';
+  import NoticeSlot from './NoticeSlot.svelte';
   import Obstacle from './Obstacle.svelte';
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
@@ -66,6 +67,8 @@
   const laptop = new MediaQuery('(min-width: 62rem) and (min-height: 501px)');
 
   const { play, past = null, room = null } = $derived(desk);
+  const grand = $derived(past === null && laptop.current);
+  const cunning = $derived('cunning' in play.header);
   const meaning = $derived(situation);
 
   let root = $state<HTMLElement>();
@@ -121,22 +124,27 @@
 
 {#snippet queue(from: Seat)}<Gate letters={waiting?.(from) ?? []} />{/snippet}
 
-<div class="seat" class:past={past !== null} onclickcapture={() => (wasTouched = true)} bind:this={root}>
+<div
+  class="seat"
+  class:past={past !== null}
+  class:laptop={grand}
+  onclickcapture={() => (wasTouched = true)}
+  bind:this={root}
+>
   <div class="top">{@render top()}</div>
   <div class="field">
-    <FogBoard seat={play.seat} {...board} queue={waiting && queue}>
+    <FogBoard seat={play.seat} {...board} {grand} {cunning} queue={waiting && queue}>
       {@render scenery?.()}
       {#if play.view.down}<Weather kind="fire" />{/if}
+      {#if past === null && !grand}<NoticeSlot><Absences {desk} /></NoticeSlot>{/if}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if the notes outgrow the valley) -->
       <div class="messages stack-1" role="region" aria-label={m.board_notes()} tabindex="0">
         <div class="stack-1 no-gap" role="status" hidden={submission.obstacle !== null}>
-          {#if past === null}<Absences {desk} />{/if}
           {@render notes()}
           {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
         </div>
       </div>
       <div class="clearing"></div>
-      {#if past === null}<div class="notices small" {@attach holdsNotices}></div>{/if}
     </FogBoard>
     {#if open === null}<div class="obstacle" class:above-gate={isAcceptor(play.seat)}>
         <Obstacle {submission} />
@@ -150,7 +158,8 @@
       {@render beside?.()}
     </div>
     <fieldset class="controls" disabled={isClosed || desk.paused} aria-busy={submission.pending}>
-      {@render children()}
+      <!-- Chromium lays out a whole fieldset anew whenever one of its own children comes or goes. -->
+      <div>{@render children()}</div>
     </fieldset>
     {#key meaning}<div class="settling"></div>{/key}
     {#key submission.stamped}
@@ -160,9 +169,12 @@
   {#if past === null ? !play.view.ended : past.retried === true}
     <div class="bar"><Drawers {drawers} {more} bind:open><Obstacle {submission} /></Drawers></div>
   {/if}
-  {#if past === null && laptop.current}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-    <aside class="stack-3" aria-label={m.table_overview()} tabindex="0">{@render aside()}</aside>
+  {#if grand}
+    <div class="side">
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+      <aside class="stack-3" aria-label={m.table_overview()} tabindex="0">{@render aside()}</aside>
+      <div class="notices" {@attach holdsNotices}><Absences {desk} /></div>
+    </div>
   {/if}
 </div>
 
@@ -172,6 +184,8 @@
     display: grid;
     grid-template: 'top' auto 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
     min-height: calc(100dvh - 3.25rem);
+    touch-action: manipulation;
+    -webkit-tap-highlight-color: transparent;
   }
   .past {
     height: 100%;
@@ -201,15 +215,6 @@
     min-height: 9rem;
     contain: size;
   }
-  .notices {
-    --words: 8rem;
-    position: absolute;
-    inset: 0 0 auto;
-    z-index: 1;
-    max-height: 100%;
-    overflow-y: auto;
-    pointer-events: auto;
-  }
   /* The notes leave the player's camp in view, if there is room. */
   .clearing {
     flex: 0 1000 calc(1.3 * var(--ridge));
@@ -217,7 +222,7 @@
   .messages {
     position: relative;
     align-content: start;
-    max-width: 34rem;
+    max-width: calc(34rem + 10 * var(--grow));
     padding: 1px;
     overflow-y: auto;
   }
@@ -248,11 +253,10 @@
     font: 700 1rem / 1.2 var(--font-display);
     overflow-wrap: anywhere;
   }
-  .controls {
+  .controls > div {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.375rem;
-    min-width: 0;
+    gap: calc(0.375rem + 0.375 * var(--grow));
   }
   .controls[aria-busy='true'] :global(.stamp) {
     border-color: var(--line);
@@ -271,7 +275,7 @@
     background: var(--raised);
     opacity: 0;
     pointer-events: none;
-    animation: land var(--t-mark) var(--ease);
+    animation: land var(--t-seal) var(--ease);
   }
   @keyframes land {
     from {
@@ -290,31 +294,59 @@
   .bar {
     grid-area: bar;
   }
-  aside {
+  .side {
+    display: flex;
+    flex-direction: column;
     grid-area: side;
+    border-top-left-radius: var(--r-sheet);
+    background: var(--sunk);
+    contain: size;
+  }
+  aside {
+    flex: 1 1 0;
     align-content: start;
     padding: var(--s-3) var(--s-4);
     overflow-y: auto;
-    border-left: 1px solid var(--edge);
-    contain: size;
+  }
+  .notices {
+    --notice-inset: var(--s-3);
+    max-height: 50%;
+    border-left: 4px solid var(--away);
+    overflow-y: auto;
+  }
+  .laptop {
+    grid-template: 'top top' auto 'field side' 1fr 'desk side' auto / minmax(0, 1fr) 20rem;
+  }
+  .laptop .side {
+    padding-bottom: calc(var(--touch) + 1px);
+  }
+  .laptop .bar {
+    grid-area: side;
+    align-self: end;
+    order: 1;
+  }
+  /* The pieces and their type grow with the window: not at all in the lowest, and by a full step at 1280 × 800. */
+  .laptop :is(.field, .desk) {
+    --grow: clamp(0px, min((100vh - 34rem) / 16, (100vw - 52rem) / 28), 1.375rem);
+    --text-1: calc(0.8125rem + 0.1875 * var(--grow));
+    --text-2: calc(0.9375rem + 0.1875 * var(--grow));
+    --text-3: calc(1.0625rem + 0.1875 * var(--grow));
+    font-size: var(--text-2);
   }
   @media (min-width: 62rem) and (min-height: 501px) {
-    .seat:not(.past) {
-      grid-template: 'top top' auto 'field side' 1fr 'desk side' auto 'bar side' auto / minmax(0, 1fr) 22rem;
-    }
     .desk {
-      max-width: 44rem;
+      max-width: calc(44rem + 13 * var(--grow));
     }
     .prompt {
       height: 3.25rem;
     }
     h2.capital {
-      font-size: var(--text-4);
+      font-size: calc(var(--text-4) + 0.125 * var(--grow));
     }
-    .seat:not(.past) :global([aria-keyshortcuts]) {
+    .laptop :global([aria-keyshortcuts]) {
       position: relative;
     }
-    .seat:not(.past) :global([aria-keyshortcuts]::after) {
+    .laptop :global([aria-keyshortcuts]::after) {
       position: absolute;
       top: 3px;
       right: 3px;

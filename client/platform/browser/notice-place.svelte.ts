@@ -1,4 +1,22 @@
-/** A seat's screen takes the room's notices into its valley, because at the top of the page they would push its controls down. */
+/** A seat's screen takes in the page's notices, because at the top of the page they would push its controls down. */
+
+/** Stands in for notices that have no room on the screen. */
+export interface Summary {
+  /** The words of the most urgent one. */
+  readonly words: string;
+  readonly count: number;
+  readonly isBad: boolean;
+}
+
+interface AtSeat {
+  /** The player has a move to make, so a notice that can wait should do so. */
+  hasMove: boolean;
+  folded: Summary | null;
+  /** The folded notices lie open over the board. */
+  isOpen: boolean;
+}
+
+export const atSeat = $state<AtSeat>({ hasMove: false, folded: null, isOpen: false });
 
 let place = $state.raw<HTMLElement | null>(null);
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { rootClass } from '../../platform/browser/root-class.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -15,7 +16,7 @@
   let { icon, words, before = '', after = '', acts }: Props = $props();
 </script>
 
-<section class="debrief-bar screen-only sticky-top" aria-label={m.debrief_bar()}>
+<section class="debrief-bar screen-only sticky-top" aria-label={m.debrief_bar()} {@attach rootClass('in-debrief')}>
   <p>
     <Icon name={icon} />
     {#if before !== ''}<span class="more">{before}</span>{/if}
@@ -53,7 +54,7 @@
   }
   /* Other sticky elements stay below this bar. */
   @media (min-height: 501px) {
-    :global(:root:has(.debrief-bar)) {
+    :global(:root.in-debrief) {
       --stuck: 3rem;
     }
   }

@@ -40,6 +40,7 @@
     sky?: 'sunrise' | 'overcast' | undefined;
     /** For a low screen: what is pinned stands beside each badge, and only players' names are shown. */
     compact?: boolean;
+    grand?: boolean;
     /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
     height?: number;
     /** Notes that lie over the valley. */
@@ -60,6 +61,7 @@
     redAt = 0.5,
     sky,
     compact = false,
+    grand = false,
     height = $bindable(0),
     children,
   }: Props = $props();
@@ -75,9 +77,10 @@
   const absenceOf = absenceHere();
 
   let width = $state(0);
-  const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+  const layout = $derived({ far, near, grand, width: width || 390, height: height || 240 });
   /** The width that each camp has to itself. */
   const room = $derived(layout.width / Math.max(far.length, near.length));
+  const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;
   const margin = $derived((apart?.width ?? 0) / 2);
 </script>
 
@@ -87,7 +90,7 @@
     {#each seats as seat (seat)}
       {@const name = cast.player(seat)}
       {@const absence = name === null ? null : absenceOf(seat)}
-      <li class:down={down.includes(seat)} data-seat={seat}>
+      <li class:down={down.includes(seat)} data-seat={seat} style:--sender={colourOf(seat)}>
         <p class="name" data-cuts>
           <Badge {seat} />
           <span class:hidden={(many || compact) && name === null}>
@@ -111,7 +114,7 @@
 
 {#snippet gates(seats: readonly Seat[])}
   <div class="row gates">
-    {#each seats as seat (seat)}<div>{@render gate?.(seat)}</div>{/each}
+    {#each seats as seat (seat)}<div style:--sender={colourOf(seat)}>{@render gate?.(seat)}</div>{/each}
   </div>
 {/snippet}
 
@@ -122,6 +125,7 @@
     {
       fog,
       compact,
+      grand,
       wide: room >= WIDE,
       narrow: compact || room < NARROW,
       crowded: room < CROWDED,
@@ -163,7 +167,7 @@
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
       {#if queue}<div class="row gates queues">
-          {#each far as seat (seat)}<div>{@render queue(seat)}</div>{/each}
+          {#each far as seat (seat)}<div style:--sender={colourOf(seat)}>{@render queue(seat)}</div>{/each}
         </div>{/if}
     </div>
   </div>
@@ -191,9 +195,9 @@
   }
   .row > * {
     display: grid;
-    grid-template-columns: minmax(0, 12rem);
+    grid-template-columns: minmax(0, calc(12rem + 4 * var(--grow)));
     place-content: start center;
-    gap: var(--s-1);
+    gap: calc(var(--s-1) + 0.25 * var(--grow));
     padding: var(--s-1) 3px;
   }
   .packed .row > * {
@@ -311,6 +315,9 @@
   .fog .valley {
     background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
   }
+  .grand .valley {
+    background: linear-gradient(rgb(185 196 218 / 0.14), transparent 50%) var(--valley);
+  }
   .roads {
     color: var(--on-valley-2);
     fill: none;
@@ -338,6 +345,7 @@
   }
   /* Leaves the far flags in view. */
   .gates:first-child {
+    --card-growth: 1;
     margin-top: var(--gate-inset, calc(var(--ridge) - var(--s-2)));
   }
   /* The queues stay at the gate, however little room is left above them. */

@@ -69,6 +69,31 @@
   small {
     font: 400 var(--text-1) / 1.2 var(--font-body);
   }
+  /* A large letter has its sender's colour along the top, and their wax on it. */
+  :global(.grand) .face {
+    min-height: calc(var(--touch) + var(--card-growth, 2) * var(--grow));
+  }
+  :global(.grand) :is(.letter, .old, .rival) {
+    border-top: 4px solid var(--sender);
+  }
+  :global(.grand) .letter {
+    background: linear-gradient(to top left, var(--edge) 50%, transparent 50%) 100% 100% / 0.875rem 0.875rem no-repeat
+      var(--slip);
+  }
+  :global(.grand) .letter::before {
+    content: '';
+    position: absolute;
+    top: -0.5rem;
+    left: var(--s-2);
+    width: 1.125rem;
+    height: 1.125rem;
+    border: 4px double var(--slip);
+    border-radius: 50%;
+    background: var(--sender);
+  }
+  :global(.grand:not(.narrow)) .face:not(.blank) b {
+    font-size: calc(var(--text-2) + 0.125 * var(--card-growth, 2) * var(--grow));
+  }
   :global(.crowded) .face {
     padding-inline: 0;
   }
@@ -133,7 +158,7 @@
   button {
     border-color: var(--line);
     cursor: pointer;
-    animation: settle var(--t-settle) step-end;
+    animation: settle 0s var(--t-settle) backwards;
   }
   @keyframes settle {
     from {

@@ -7,6 +7,7 @@
   import Board from './Board.svelte';
   import Card from './Card.svelte';
   import Messenger from './Messenger.svelte';
+  import Pickets from './Pickets.svelte';
   import type { Pin, Walker } from './pieces.ts';
 
   /** The board as one seat sees it. Under each name is what that player's letters have said, and nothing else. */
@@ -21,21 +22,41 @@
     down?: readonly Seat[];
     /** The pins are only some of the seat's letters, so a name without any is not marked "no word". */
     partial?: boolean;
+    /** Drawn large, for a laptop. */
+    grand?: boolean;
+    /** The red army reads and delays letters in this game. */
+    cunning?: boolean;
     children?: Snippet;
   }
-  let { seat, far, pins, walkers = [], queue, down = [], partial = false, children }: Props = $props();
+  let {
+    seat,
+    far,
+    pins,
+    walkers = [],
+    queue,
+    down = [],
+    partial = false,
+    grand = false,
+    cunning = false,
+    children,
+  }: Props = $props();
 
   const cast = castHere();
+
+  /** On a large board, the red camp stands between two roads, clear of the letters and messengers on them. */
+  const redAt = $derived(grand && far.length % 2 === 1 ? 0.5 + 0.5 / Math.max(3, far.length) : 0.5);
 
   /** Errands on one road stand in a line, with the oldest deepest in the fog. */
   const letters = $derived(
     walkers.map((one, i) => {
       const ahead = walkers.slice(0, i).filter((other) => other.seat === one.seat && other.way === 'errand').length;
+      // Large letters hang over the far end of the road, and would hide what a messenger carries.
+      const reach = grand && !partial && one.carries !== undefined ? 0.52 : 0.78;
       return {
         ...one,
         from: seat,
         to: one.seat,
-        progress: Math.max(0.1, 0.78 - (one.way === 'errand' ? 0.24 * ahead : 0)),
+        progress: Math.max(0.1, reach - (one.way === 'errand' ? 0.24 * ahead : 0)),
       };
     }),
   );
@@ -45,19 +66,20 @@
   {#each some as { key, ...card } (key)}<Card {...card} />{/each}
 {/snippet}
 
-<Board {far} near={[seat]} fog {down} {letters} {queue}>
+<Board {far} near={[seat]} fog {down} {letters} {queue} {grand} {redAt}>
+  {#snippet ground(layout)}{#if cunning}<Pickets {layout} {redAt} />{/if}{/snippet}
   {#snippet camp(from)}
     {@const [newest = { key: '', title: m.board_no_word(), look: 'blank' } as const] = pins(from)}
     {#if !partial || newest.look !== 'blank'}{@render cards([newest])}{/if}
   {/snippet}
   {#snippet gate(from)}{@render cards(pins(from).slice(1))}{/snippet}
-  {#snippet letter({ way, label, to })}
-    <div class={['walker small', way]} aria-hidden="true">
+  {#snippet letter({ way, label, carries, to })}
+    <div class={['walker small', way, { grand }]} aria-hidden="true">
       {#if way === 'horse'}<Icon name="horse" />
       {:else}<svg viewBox="-24 -24 48 48">
           <Messenger army={cast.army(way === 'home' ? to : seat)} x={0} y={0} />
         </svg>{/if}
-      {#if label}<span>{label}</span>{/if}
+      {#if label}<span>{label}</span>{:else if grand && carries}<span>{carries}</span>{/if}
     </div>
   {/snippet}
   {@render children?.()}
@@ -72,24 +94,32 @@
     opacity: 0;
   }
   .walker > :global(svg) {
-    width: 2.75rem;
-    height: 2.75rem;
+    width: calc(2.75rem + 2.25 * var(--grow));
+    height: calc(2.75rem + 2.25 * var(--grow));
   }
   span {
     margin-top: -0.625rem;
   }
+  .grand span {
+    margin-top: calc(-0.5rem - 0.75 * var(--grow));
+    padding: 3px var(--s-2);
+    border: 1px solid var(--valley-line);
+    border-radius: var(--r-paper);
+    background: var(--valley-deep);
+    font-family: var(--font-display);
+  }
   .errand {
-    opacity: 0.75;
+    opacity: 1;
   }
   @media (prefers-reduced-motion: no-preference) {
     .walker {
-      animation: leave 2.5s linear;
+      animation: leave 1s ease-out;
     }
     .horse {
-      animation-duration: 0.7s;
+      animation-duration: 0.4s;
     }
     .home {
-      animation: leave 0.6s ease-in reverse;
+      animation: leave 0.45s ease-in reverse;
     }
   }
   @keyframes leave {

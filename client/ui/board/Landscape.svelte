@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';
-  import type { Point } from './hill.ts';
+  import { wood, type Point } from './hill.ts';
   import { gateOf, ridgeOf, type Layout } from './layout.ts';
   import RedCamp from './RedCamp.svelte';
 
@@ -24,10 +25,11 @@
   const OUTSIDE = 90;
   /** Where the woods stand, as fractions of the picture. */
   const WOODS = [
-    [0.04, 0.36],
-    [0.31, 0.45],
-    [0.74, 0.27],
-    [0.93, 0.64],
+    [0.04, 0.3],
+    [0.33, 0.33],
+    [0.1, 0.72],
+    [0.72, 0.26],
+    [0.95, 0.64],
   ] as const;
 
   const uid = $props.id();
@@ -39,6 +41,7 @@
   const farCamps = $derived(layout.far.length);
   const nearCamps = $derived(layout.near.length);
   const ridge = $derived(ridgeOf(layout));
+  const isLabelled = $derived(layout.grand === true && height >= 280);
   const scale = $derived(ridge / DEPTH);
 
   /** The outline of a range along the top edge, clockwise. It has a spur for each camp. */
@@ -68,21 +71,24 @@
   <rect y="-2" width={width / scale} height={DEPTH * 0.42} fill="url(#{uid})" />
 {/snippet}
 
-<svg aria-hidden="true">
+<svg {width} {height} aria-hidden="true">
   <!-- The hachures fade into the paper on which the camps are written. -->
   <linearGradient id={uid} x2="0" y2="1"><stop offset="0.1" /><stop offset="1" stop-opacity="0" /></linearGradient>
   <path class="bank" d={river} />
   <path class="river" d={river} />
-  {#each WOODS as [x, y] (x)}
+  {#each WOODS as [x, y], i (x)}
+    {@const size = Math.min(1, 1.6 * scale)}
     <path
       class="wood"
-      d="M{x * width} {y * height}q3 -9 6 0zm9 8q3 -9 6 0zm5 -13q3 -9 6 0zm-17 17q3 -9 6 0zm24 -6q3 -9 6 0z"
+      transform="scale({size})"
+      d={wood({ x: (x * width) / size, y: (y * height) / size }, layout.grand ? 19 : 5, i)}
     />
   {/each}
+  {#if isLabelled}<text x={0.86 * width} y={height - ridge - 4}>{m.map_valley()}</text>{/if}
   {@render children()}
   {#if ridge > 20}
     <g transform="translate({width * redAt} {height / 2}) scale({1.6 * scale})">
-      <RedCamp x={0} y={0} label="" {fallen} />
+      <RedCamp x={0} y={0} label={isLabelled ? m.map_red_army() : ''} {fallen} />
     </g>
   {/if}
   <g transform="scale({scale})">{@render hills(farCamps, 7)}</g>
@@ -93,8 +99,8 @@
     {#each [...layout.far, ...layout.near] as seat (seat)}
       {@const { x, y } = gateOf(layout, seat)}
       {@const [foot, size] = y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9]}
-      <g class="camp" transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
-        <Camp army={cast.army(seat)} x={0} y={0} />
+      <g transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
+        <Camp army={cast.army(seat)} x={0} y={0} edged />
       </g>
     {/each}
   {/if}
@@ -103,9 +109,10 @@
 <style>
   svg {
     position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
+    top: 0;
+    left: 0;
+    contain: layout paint;
+    pointer-events: none;
     /* In a layer of their own, the hachures aren't painted again whenever a letter moves. */
     will-change: opacity;
   }
@@ -114,11 +121,13 @@
   }
   .wood {
     fill: var(--valley-line);
-    opacity: 0.6;
+    fill-opacity: 0.75;
   }
-  /* Sets a camp off from the hachures, and its flag from the night. */
-  .camp {
-    filter: drop-shadow(0 0 1.5px var(--paper)) drop-shadow(0 0 1px var(--paper));
+  text {
+    fill: var(--on-valley-2);
+    font: var(--slanted) 1.125rem var(--font-display);
+    letter-spacing: 0.3em;
+    text-anchor: middle;
   }
   .bank,
   .river {

@@ -9,13 +9,20 @@
 </script>
 
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
 
   /** A notebook on a desk. A changed entry is struck out, never removed. */
   let { lines, heading, children }: { lines: readonly Line[]; heading?: string | undefined; children?: Snippet } =
     $props();
+
+  const page = $derived(heading);
+  /** What already stood on the page when it was opened isn't written again. */
+  const standing = $derived.by(() => {
+    void page;
+    return untrack(() => lines.map(({ entry }) => entry));
+  });
 </script>
 
 <section aria-label={m.general_notebook()}>
@@ -23,7 +30,7 @@
     {heading ? m.notebook_page({ page: heading }) : m.general_notebook()}<Term of={m.terms_storage()} />
   </p>
   <dl hidden={lines.length === 0}>
-    {#each lines as { label, entry, struck = '' } (label)}
+    {#each lines as { label, entry, struck = '' }, i (label)}
       <div>
         <dt class="small muted">{label}</dt>
         <dd class="hand">
@@ -33,7 +40,7 @@
             </s>
           {/if}
           {#key entry}
-            <span class="entry">
+            <span class="entry" class:fresh={entry !== standing[i]}>
               {#if entry === ''}<span class="hidden">{m.general_empty()}</span><span aria-hidden="true">
                   –
                 </span>{:else}{entry}{/if}
@@ -48,15 +55,25 @@
 
 <style>
   section {
+    position: relative;
     display: flex;
     flex-direction: column;
     gap: var(--s-1);
     min-width: 0;
-    padding: var(--s-1) var(--s-2) var(--s-2);
+    padding: calc(var(--s-1) + 0.5 * var(--grow)) calc(var(--s-2) + 0.75 * var(--grow))
+      calc(var(--s-2) + 0.25 * var(--grow));
     border-left: 4px double var(--ruling);
     border-radius: var(--r-paper);
     background: var(--notebook);
     box-shadow: var(--lift-1);
+  }
+  /* The rings of its binding, which have no width on a phone. */
+  section::before {
+    content: '';
+    position: absolute;
+    inset: var(--s-3) auto var(--s-2) calc(-2px - 0.6 * var(--grow));
+    width: calc(1.2 * var(--grow));
+    background: repeating-linear-gradient(var(--ink-3) 0 3px, transparent 3px 1.25rem);
   }
   /* Beside a letter on a phone, the title has no room for the textbook's term. */
   @media (max-width: 36rem), (max-height: 500px) {
@@ -77,20 +94,20 @@
   }
   dd {
     margin-left: auto;
-    font-size: var(--text-3);
+    font-size: calc(var(--text-3) + 0.5 * var(--grow));
     line-height: 1.4;
     white-space: nowrap;
   }
   .entry {
     display: inline-block;
-    animation: write var(--t-seal) linear;
+  }
+  .fresh {
+    animation: write var(--t-move) var(--ease);
   }
   @keyframes write {
     from {
-      clip-path: inset(0 100% 0 0);
-    }
-    to {
-      clip-path: inset(0);
+      opacity: 0.3;
+      transform: scale(1.4);
     }
   }
 </style>

@@ -44,8 +44,9 @@
     flex-direction: column;
     gap: var(--s-1);
     min-width: 0;
-    padding: var(--s-1) var(--s-2) var(--s-2);
-    border-top: 3px solid;
+    padding: calc(var(--s-1) + 0.25 * var(--grow)) calc(var(--s-2) + 0.75 * var(--grow))
+      calc(var(--s-2) + 0.25 * var(--grow));
+    border-top: calc(3px + 0.25 * var(--grow)) solid;
     animation: arrive var(--t-move) var(--ease);
   }
   article > :global(*) {
@@ -58,8 +59,8 @@
     font-size: var(--text-1);
   }
   .sender > :global(.badge) {
-    width: 1.5rem;
-    height: 1.5rem;
+    width: calc(1.5rem + var(--grow));
+    height: calc(1.5rem + var(--grow));
   }
   .phase {
     flex: none;
@@ -73,6 +74,11 @@
   .words {
     flex: 1;
     line-height: 1.25;
+  }
+  @media (min-width: 62rem) {
+    .words {
+      font-size: calc(1em + 0.25 * var(--grow));
+    }
   }
   .words b {
     font-family: var(--font-display);

@@ -43,10 +43,9 @@
     border-radius: var(--r-control);
     background: var(--raised);
     cursor: pointer;
-    transition: transform var(--t-tap) var(--ease);
   }
   button:active {
-    transform: translateY(2px);
+    box-shadow: inset 0 0 0 2px var(--action);
   }
   b {
     font: 700 var(--text-3) / 1.15 var(--font-display);

@@ -1,11 +1,31 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+
   /** What the viewer can see from their own camp: rain over the valley, a flood on their road, or a raid's fire. */
   let { kind }: { kind: 'rain' | 'flood' | 'fire' } = $props();
 
+  /**
+   * Weather moves like a flip book. It lasts all night and fills the valley, so a smooth animation would keep a slow phone
+   * too busy to answer taps.
+   */
+  const FRAME_MS = 160;
+  const POSES: Readonly<Record<typeof kind, (frame: number) => string>> = {
+    rain: (frame) => `translateY(${(18 * frame) % 90}px)`,
+    flood: (frame) => `translateX(${(-3 * frame) % 90}px)`,
+    fire: (frame) => `scaleY(${0.9 + 0.1 * Math.sin(2 * frame)}) skewX(${3 * Math.sin(frame)}deg)`,
+  };
+
   const uid = $props.id();
+  const moves = new MediaQuery('prefers-reduced-motion: no-preference');
+
+  function flip({ style }: HTMLElement): () => void {
+    let frame = 0;
+    const timer = setInterval(() => (style.transform = POSES[kind]((frame += 1))), FRAME_MS);
+    return () => clearInterval(timer);
+  }
 </script>
 
-<div class={kind} aria-hidden="true">
+<div class={kind} aria-hidden="true" {@attach moves.current && flip}>
   <svg>
     {#if kind === 'rain'}
       <pattern id={uid} width="90" height="90" patternUnits="userSpaceOnUse">
@@ -29,6 +49,8 @@
   div {
     position: absolute;
     inset: auto -90px 0 0;
+    contain: strict;
+    will-change: transform;
   }
   svg {
     display: block;
@@ -38,7 +60,7 @@
   .rain {
     top: -90px;
     stroke: var(--on-valley-2);
-    opacity: 0.5;
+    stroke-opacity: 0.5;
   }
   .flood {
     height: min(70%, 400px);
@@ -52,31 +74,5 @@
   }
   .core {
     fill: var(--red-on-valley);
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    .rain {
-      animation: fall 0.6s linear infinite;
-    }
-    .flood {
-      animation: flow 3s linear infinite;
-    }
-    .fire {
-      animation: flicker 0.5s ease-in-out infinite alternate;
-    }
-  }
-  @keyframes fall {
-    to {
-      transform: translateY(90px);
-    }
-  }
-  @keyframes flow {
-    to {
-      transform: translateX(-90px);
-    }
-  }
-  @keyframes flicker {
-    to {
-      transform: scaleY(0.8) skewX(5deg);
-    }
   }
 </style>

@@ -71,6 +71,16 @@ export function contour(steps: readonly Step[], height: number): string {
   return pathOf(steps.filter((_, i) => i % 4 === 0).map((step) => moved(step, height)));
 }
 
+/** A wood of pines around a point, as an SVG path. They stand in a spiral, so that none hides another. */
+export function wood({ x, y }: Point, trees: number, seed: number): string {
+  const next = chance(seed);
+  return Array.from({ length: trees }, (_, i) => {
+    const [angle, far] = [2.4 * i + seed, Math.sqrt(i + next())];
+    const top = `${near(x + 17 * far * Math.cos(angle))} ${near(y + 8 * far * Math.sin(angle))}`;
+    return `M${top}l3.5 6h-1.5l3.5 6h-4.7v3h-1.6v-3h-4.7l3.5 -6h-1.5z`;
+  }).join('');
+}
+
 /** Hachures are written in tenths of a unit. Whole numbers become text faster than fractions. */
 export const HACHURE_SCALE = 0.1;
 const tenths = (value: number): number => Math.round(value / HACHURE_SCALE) | 0;

@@ -17,6 +17,8 @@ export interface Layout {
   readonly near: readonly Seat[];
   readonly width: number;
   readonly height: number;
+  /** The board of a seat on a laptop, whose hills and pieces are larger. */
+  readonly grand?: boolean;
 }
 
 /** The two edges for someone without a seat: the generals far, and the officers near. */
@@ -36,7 +38,8 @@ export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number
 }
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
-export function ridgeOf({ height }: Pick<Layout, 'height'>): number {
+export function ridgeOf({ height, grand }: Pick<Layout, 'height' | 'grand'>): number {
+  if (grand === true && height >= 170) return height < 240 ? 38 : height < 380 ? 54 : 72;
   return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
 }
 

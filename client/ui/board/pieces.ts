@@ -30,4 +30,6 @@ export interface Walker {
   /** `errand`: a reply is expected, so the messenger stays in the fog. */
   readonly way: 'errand' | 'out' | 'horse' | 'home';
   readonly label?: string;
+  /** The letter that the messenger carries. Only a large board has room to show it. */
+  readonly carries?: string;
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Item } from '../../../shared/learning/course/course.ts';
   import { placeOf } from '../../../shared/learning/course/paths.ts';
+  import { rootClass } from '../../platform/browser/root-class.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { pathNames } from '../words/course.ts';
 
@@ -10,7 +11,7 @@
   const { path, number, count } = $derived(placeOf(item));
 </script>
 
-<p class="course-place small muted" data-cuts>
+<p class="course-place small muted" data-cuts {@attach rootClass('in-course')}>
   <b>{m.course_place({ number, count })}</b>
   {#each pathNames(path) as name (name)}<span>&nbsp;· {name}</span>{/each}
 </p>

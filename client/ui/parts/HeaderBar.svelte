@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { withBase } from '../../platform/browser/base.ts';
+  import { rootClass } from '../../platform/browser/root-class.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { terms } from '../../platform/i18n/terms.svelte.ts';
@@ -47,7 +48,7 @@
 {/snippet}
 
 {#if seat}
-  <header class="row-2 seated screen-only">
+  <header class="row-2 seated screen-only" {@attach rootClass('at-seat')}>
     {@render seat()}
     <button class="button plain square" aria-label={m.menu()} popovertarget="{uid}-menu"><Icon name="menu" /></button>
     <div class="menu floating" id="{uid}-menu" popover>{@render settings()}</div>
@@ -72,11 +73,11 @@
       top: 0;
       background: var(--paper);
     }
-    :global(html:has(.course-place)) {
+    :global(html.in-course) {
       --pinned: 3.5rem;
       scroll-padding-top: var(--pinned);
     }
-    :global(html:has(.seated .course-place)) {
+    :global(html.in-course.at-seat) {
       --pinned: 3.25rem;
     }
   }
@@ -126,7 +127,7 @@
     padding: 0 0.25rem 0 1rem;
     border-bottom: 0;
   }
-  .seated > :global(.badge) {
+  .seated :global(.who > .badge) {
     width: 2rem;
     height: 2rem;
   }

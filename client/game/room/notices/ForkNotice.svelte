@@ -10,19 +10,26 @@
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
   import { untrack } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: Parent } = $props();
 
-  /** On a phone, a running game needs the whole screen. */
-  const tall = new MediaQuery('min-height: 700px');
   const kept = $derived(findStored(fork.session));
   const waits = $derived(
     model.view?.phase === 'playing' && model.view.you.host && model.view.game?.running === false && !model.view.stalled,
   );
   const code = $derived(model.view?.code ?? '');
+
+  /** For how long the notice stays once the game runs. */
+  const TOLD_MS = 12_000;
+  const isRunning = $derived(model.view?.phase === 'playing' && model.view.game?.running === true);
+  let isRead = $state(false);
+  $effect(() => {
+    if (!isRunning) return undefined;
+    const timer = setTimeout(() => (isRead = true), TOLD_MS);
+    return () => clearTimeout(timer);
+  });
 
   $effect(() => {
     if (waits && forksToStart.delete(code)) untrack(() => void model.rule({ type: 'resume' }));
@@ -38,8 +45,8 @@
     </span>
   </Notice>
 {/if}
-{#if tall.current || model.view?.game?.running !== true}
-  <Notice icon="fork">
+{#if !isRead || !isRunning}
+  <Notice icon="fork" kind={waits ? 'first' : null}>
     {fork.seq === 0 ? m.fork_notice_start() : m.fork_notice({ seq: fork.seq })}
     {#await kept then found}
       {#if found !== null}

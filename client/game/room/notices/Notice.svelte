@@ -6,7 +6,8 @@
 
   interface Props {
     icon: IconName;
-    kind?: 'bad' | 'dawn' | null;
+    /** `first`: it should be answered before any move, so a seat shows it even if that hides part of the board. */
+    kind?: 'bad' | 'first' | 'dawn' | null;
     children: Snippet;
     /** A control for acting on the notice. */
     action?: Snippet;
@@ -17,7 +18,7 @@
 </script>
 
 <p class={kind}>
-  <Icon name={icon} /><span class="words">{@render children()}</span>
+  <Icon name={icon} /><span class="words" data-notice={kind ?? ''}>{@render children()}</span>
   {@render action?.()}
   {#if onclose}<button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
       <Icon name="close" />
@@ -32,7 +33,7 @@
     justify-content: end;
     gap: var(--s-1) var(--s-2);
     min-height: 2.5rem;
-    padding: var(--s-1) var(--s-5);
+    padding: var(--s-1) var(--notice-inset, var(--s-5));
     border-bottom: 1px solid var(--edge);
     background: var(--away-soft);
     color: var(--ink);
@@ -50,7 +51,7 @@
   }
   @media (max-width: 900px) {
     p {
-      padding: var(--s-1) var(--s-4);
+      padding: var(--s-1) var(--notice-inset, var(--s-4));
     }
   }
 </style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { atSeat } from '../../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import Notice from './Notice.svelte';
@@ -6,7 +7,7 @@
 
   /**
    * Shows the host how to end a battle that isn't getting anywhere. It goes by the host's own letters and the clock, so it
-   * reveals nothing. `now` is game time.
+   * reveals nothing, and it waits while the host has a move to make. `now` is game time.
    */
   let { model, now }: { model: Pick<RoomModel, 'play' | 'rule'>; now: number } = $props();
 
@@ -19,8 +20,8 @@
   const isSilent = $derived(model.play !== null && now - model.play.view.at >= SILENCE_MS);
 </script>
 
-{#if now >= snoozedUntil && (isSilent || now >= LONG_MS)}
-  <!-- It keeps to one line, so that a phone's desk stays in place. -->
+{#if !atSeat.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
+  <!-- It keeps to one line, so that it fits a phone's valley. -->
   <div style:--words="3rem">
     <Notice icon="wait" onclose={() => (snoozedUntil = now + SNOOZE_MS)}>
       {isSilent ? m.stall_silent() : m.stall_long()}

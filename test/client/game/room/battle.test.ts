@@ -1,6 +1,8 @@
 /** What a room shows during and after a battle. */
 import { afterEach, expect, test, vi } from 'vitest';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
+import { settled } from '../../support/desk.ts';
+import { paxos, prepare } from '../../support/seated-game.ts';
 import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
 import { outline as march } from '../../../../shared/protocols/paxos/march/outline.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
@@ -55,6 +57,15 @@ test('the host is offered the end after a silence, and again some time after dis
   await press('End the battle');
   await press('Yes, end it now');
   expect(model.rule).toHaveBeenCalledExactlyOnceWith({ type: 'end' });
+});
+
+test('the host is not offered the end while a letter waits for their answer', async () => {
+  const game = await paxos('A2', { level: 'coached' }).sit();
+  render(StallNotice, { model: { play: game.play }, now: 400_000 });
+  expect(screen.queryByRole('button', { name: 'End the battle' })).not.toBeNull();
+  game.by('P1', prepare(1, ['A2'])).wait(10_000);
+  await settled();
+  expect(screen.queryByRole('button', { name: 'End the battle' })).toBeNull();
 });
 
 test('the host is also offered the end of a long duel, in which letters keep arriving', () => {

@@ -1,6 +1,6 @@
 /** The board's marks for friends who aren't playing their seats. */
 import { cleanup, render } from '../../support/render.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { friendsView } from '../../support/friends.ts';
 import LiveSeats from '../../support/LiveSeats.svelte';
 
@@ -15,6 +15,18 @@ test('marks who is away and for whom a bot plays, until they are back', async ()
   expect(captions()).toEqual(['away', 'bot playing', 'officer 1']);
   await rerender({ view });
   expect(captions()).toEqual(['general 1', 'general 2', 'officer 1']);
+});
+
+test('says only for a while that a bot plays for a friend, whose name stays marked', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => vi.useRealTimers());
+  const view = friendsView({ A1: 'Bo', P1: 'Ada' }, 'Ada');
+  const seats = view.seats.map((one) => ({ ...one, bot: one.seat === 'A1' }));
+  const { container } = render(LiveSeats, { view: { ...view, seats } });
+  expect(container.textContent).toContain('A bot is playing for Bo.');
+  await vi.advanceTimersByTimeAsync(13_000);
+  expect(container.textContent).not.toContain('A bot is playing for Bo.');
+  expect(captions()).toContain('bot playing');
 });
 
 test('tells a returning player that the seat is theirs again, unless a bot has it once more', async () => {

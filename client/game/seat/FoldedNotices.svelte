@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { atSeat } from '../../platform/browser/notice-place.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+
+  /** Opens the notices that have no room in the valley. It lies over the seat's name, and repeats a `secret` that it hides. */
+  let { secret }: { secret: string } = $props();
+</script>
+
+{#if atSeat.folded !== null}
+  {@const { words, count, isBad } = atSeat.folded}
+  <button
+    class={['bare-button', { bad: isBad }]}
+    type="button"
+    aria-label={m.board_notices({ count })}
+    aria-expanded={atSeat.isOpen}
+    onclick={() => (atSeat.isOpen = !atSeat.isOpen)}
+  >
+    <span class="lines" data-cuts data-words={words} data-secret={secret} style:--lines={secret === '' ? 3 : 2}></span>
+    <b>{count > 1 ? count : ''}<Icon name={atSeat.isOpen ? 'up' : 'down'} /></b>
+  </button>
+{/if}
+
+<style>
+  button {
+    position: absolute;
+    inset: 2px 0 2px -0.75rem;
+    display: flex;
+    align-items: center;
+    padding: 0 2px 0 var(--s-2);
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--away-soft);
+    font-size: 0.75rem;
+    outline-offset: -3px;
+  }
+  .bad {
+    background: var(--violation-soft);
+  }
+  .lines {
+    flex: 1;
+    min-width: 0;
+    line-height: 1.2;
+    text-align: left;
+  }
+  /* Both texts are already in the page, so these copies are only drawn. */
+  .lines::before {
+    content: attr(data-words);
+    display: -webkit-box;
+    overflow: hidden;
+    font-weight: 600;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines);
+    line-clamp: var(--lines);
+  }
+  .lines::after {
+    content: attr(data-secret);
+    display: block;
+    overflow: hidden;
+    white-space: nowrap;
+  }
+  b {
+    display: grid;
+    line-height: 1;
+  }
+</style>
