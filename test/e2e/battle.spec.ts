@@ -39,11 +39,11 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await test.step('the second round adopts the reported time', async () => {
     await ask(ann, 4);
     await preparePromise(bo, 4, null);
-    await bo.press(bo.stamp('Promise'));
+    await bo.press(bo.stamp('Promise and report nothing'));
     await expect(bo.warning).toBeInViewport({ ratio: 1 });
-    await bo.press(bo.stamp('Report #2 07:00'));
+    await bo.press(bo.button('Dismiss'));
     await picture('battle', bo.page);
-    await bo.move(bo.stamp('Promise'));
+    await bo.move(bo.stamp('Promise and report #2 07:00'));
     await read(ann, 'promise #4,');
     await picture('battle', ann.page);
     await ann.move(ann.stamp('Propose 07:00'));

@@ -28,7 +28,8 @@ const EDGES: Readonly<Record<string, string>> = {
   'shared/protocols/paxos/room/settings-schema.ts': "accepts a version-1 lesson in a room's settings",
 
   // The page.
-  'client/protocols/paxos/desk/Desk.svelte': 'shows a script, and asks fixed questions',
+  'client/protocols/paxos/desk/Desk.svelte': 'asks fixed questions',
+  'client/protocols/paxos/desk/agenda.ts': 'follows a script',
   'client/protocols/paxos/march/table.ts': "follows a night of the march's first edition",
   'client/protocols/paxos/march/seat/Seat.svelte': "shows that edition's ambushes and rules",
   'client/protocols/paxos/judge/LessonDebrief.svelte': 'lists the answers to fixed questions',

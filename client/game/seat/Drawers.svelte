@@ -10,6 +10,8 @@
     readonly news?: string | undefined;
     /** No lesson teaches it. */
     readonly isAdvanced?: boolean;
+    /** It is listed only after a tap on More. */
+    readonly isFolded?: boolean;
   }
 </script>
 
@@ -30,18 +32,26 @@
   }
   let { drawers, open = $bindable(), more, children }: Props = $props();
 
+  let isUnfolded = $state(false);
+
+  const listed = $derived(drawers.filter(({ isFolded }) => isUnfolded || !isFolded));
+  const fold = $derived(
+    drawers.some(({ isFolded }) => isFolded)
+      ? { expanded: isUnfolded, toggle: () => (isUnfolded = !isUnfolded) }
+      : more,
+  );
   const drawn = $derived(drawers.find(({ icon }) => icon === open));
 </script>
 
 <nav aria-label={m.table_drawers()}>
-  {#each drawers as { name, icon, news } (icon)}
+  {#each listed as { name, icon, news } (icon)}
     <button class="bare-button" type="button" title={news} onclick={() => (open = icon)}>
       <Icon name={icon} />{name}{#if news !== undefined}<i></i>{/if}
     </button>
   {/each}
-  {#if more !== null}
-    <button class="bare-button more" type="button" aria-expanded={more.expanded} onclick={more.toggle}>
-      <Icon name={more.expanded ? 'down' : 'up'} />{more.expanded ? m.table_less() : m.table_more()}
+  {#if fold !== null}
+    <button class="bare-button more" type="button" aria-expanded={fold.expanded} onclick={fold.toggle}>
+      <Icon name={fold.expanded ? 'down' : 'up'} />{fold.expanded ? m.table_less() : m.table_more()}
     </button>
   {/if}
 </nav>

@@ -25,6 +25,7 @@
     {#if hint.part}<b>{hint.part}</b> ·{/if}
     {explains ? sentences([ruleWords(rule, 'right'), ruleWords(rule, 'why')]) : hintWords(hint)}
   </p>
+  {#if hint.reason && !explains}<p class="small">{hint.reason()}</p>{/if}
   <div class="row-2">
     <button class="button" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>
       {m.letter_why()}

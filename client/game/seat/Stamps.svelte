@@ -1,13 +1,7 @@
-<script lang="ts" module>
-  import type { ComponentProps } from 'svelte';
-  import Stamp from '../../ui/board/Stamp.svelte';
-
-  /** `key` stands for what the stamp does. */
-  export type Offer = ComponentProps<typeof Stamp> & { readonly key: string };
-</script>
-
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type ComponentProps } from 'svelte';
+  import Stamp from '../../ui/board/Stamp.svelte';
+  import type { Offer } from './offer.ts';
   import { Places } from './places.svelte.ts';
   import Row from './Row.svelte';
 

@@ -22,6 +22,8 @@ export interface Hint {
   /** Names the message `remark_…`, which `facts` fill. */
   readonly sentence: string;
   readonly facts: Readonly<Record<string, string | number>>;
+  /** Why the rule exists, if the warning is to say so unasked. */
+  readonly reason?: () => string;
   /** Names the part of the move that is meant, if it has several. */
   readonly part?: string | undefined;
 }

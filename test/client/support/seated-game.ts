@@ -138,6 +138,13 @@ export class SeatedGame {
 
 export const paxos = (seat: Seat, settings = {}): SeatedGame => new SeatedGame(seat, settings, PaxosDesk, generalBot);
 
+/** The seat is told that the red army is cunning, and whatever else is given, but the test still delivers the letters. */
+export function battle(seat: Seat, { level = 'coached', ...told } = {}): SeatedGame {
+  const game = paxos(seat, { battle: true, level });
+  Object.assign(game.play.header, { cunning: true, ...told });
+  return game;
+}
+
 export function twoPhaseCommit(seat: Seat, settings = {}): SeatedGame {
   const { format, protocol } = headerOf('');
   return new SeatedGame(seat, { format, protocol, ready: [true, true, true], ...settings }, CommitDesk, nextMove);
@@ -150,6 +157,10 @@ export const accept = (n: number, value: string, to = GENERALS) => ({ type: 'acc
 export const promised = (game: SeatedGame): SeatedGame => game.by('P1', prepare(1)).answer('A1', 'A2');
 /** They have also accepted 06:00. */
 export const chosen = (game: SeatedGame): SeatedGame => promised(game).by('P1', accept(1, '06:00')).answer('A1', 'A2');
+
+/** General 2 has promised #2 when officer 1's proposal under #1 arrives. */
+export const lateProposal = (game: SeatedGame): SeatedGame =>
+  promised(game).by('P2', prepare(2)).answer('A2').by('P1', accept(1, '06:00')).wait();
 
 /** General 2 gets officer 1's proposal, without having been asked for a promise. */
 export function proposedTo(game: SeatedGame): SeatedGame {

@@ -50,7 +50,7 @@ const wishesOf = (armies) => Object.fromEntries(Array.from({ length: armies }, (
 function turnOfOthers(game, seat, dice, think) {
   for (const other of Object.keys(game.views).filter((one) => one !== seat && dice.below(2) === 0)) {
     const move = think(game.views[other], game.now);
-    if (move !== null) game.by(other, move);
+    if (move !== null && !game.play.view.ended) game.by(other, move);
   }
   game.wait(1000);
 }
@@ -58,9 +58,15 @@ function turnOfOthers(game, seat, dice, think) {
 /** Each shows a seat, and returns one turn of the rest of the world. */
 const GAMES = {
   async Paxos(seat, armies, dice) {
-    const game = paxos(seat, { armies, wishes: wishesOf(armies), level: levelOf(dice) });
+    const game = paxos(seat, {
+      armies,
+      wishes: wishesOf(armies),
+      level: levelOf(dice),
+      ...dice.pick([{}, { battle: true }]),
+    });
     await game.sit(dice.below(2) ? { ondawn() {} } : {});
     return () => {
+      if (game.play.view.ended) return;
       // Careless officers put many times into the valley, and each becomes a stamp.
       const army = 2 + dice.below(armies - 1);
       const letter = dice.pick([

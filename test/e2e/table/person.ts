@@ -71,7 +71,11 @@ export class Person {
 
   /** Opens a drawer below the desk. */
   async drawer(name: string | RegExp): Promise<Locator> {
-    await this.press(this.page.getByRole('navigation', { name: /^(Panels|面板)$/ }).getByRole('button', { name }));
+    const drawers = this.page.getByRole('navigation', { name: /^(Panels|面板)$/ });
+    const drawer = drawers.getByRole('button', { name });
+    await drawers.waitFor();
+    if (!(await drawer.isVisible())) await this.press(drawers.getByRole('button', { name: /^(More|更多)$/ }));
+    await this.press(drawer);
     return this.page.getByRole('dialog', { name });
   }
 

@@ -21,6 +21,8 @@
     letter: Request | null;
     submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
     drafts: Drafts;
+    /** In a battle, an answer takes two taps at most: one writes the letter down, and the reply carries its report. */
+    inBattle?: boolean;
     /** Whether the letter can be left without a reply. */
     offersSilence: boolean;
     /** The move whose taps are pointed at. */
@@ -40,6 +42,7 @@
     letter,
     submission,
     drafts,
+    inBattle = false,
     offersSilence,
     shown,
     progress = null,
@@ -50,6 +53,13 @@
     instead,
     children,
   }: Props = $props();
+
+  const REPORT_KEYS = { accepted: 'R', remembered: undefined, nothing: 'N' };
+
+  interface Report {
+    readonly source: keyof typeof REPORT_KEYS;
+    readonly report: Pair | null;
+  }
 
   /** The letter that the player has tried to promise without a report. */
   let unreported = $state<string>();
@@ -63,6 +73,27 @@
   const written = $derived(enter(notebook, sheet.entry));
   /** An accept's number needs writing by itself only if it raises the promise. */
   const fillsBoth = $derived(letter?.kind === 'accept' && letter.n > notebook.promised);
+  /** What a promise can report. Empty if there is no choice to make. */
+  const reports = $derived.by((): readonly Report[] => {
+    const { accepted } = notebook;
+    if (letter?.kind !== 'prepare' || (accepted ?? remembered) === null) return [];
+    return [
+      ...(accepted === null ? [] : [{ source: 'accepted', report: accepted } as const]),
+      ...(remembered === null || samePair(remembered, accepted)
+        ? []
+        : [{ source: 'remembered', report: remembered } as const]),
+      { source: 'nothing', report: null },
+    ];
+  });
+
+  const reportWords = (report: Pair | null): string => (report === null ? m.desk_nothing() : pairSign(report));
+  const isRight = (report: Pair | null): boolean =>
+    right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report);
+
+  function meaningOf(request: Request): string {
+    if (request.kind === 'prepare') return m.letter_prepare_means();
+    return inBattle ? m.desk_accept_stakes({ value: request.value }) : m.letter_accept_means();
+  }
 
   function lineOf(label: string, read: (page: Page) => string): Line {
     const entry = read(written);
@@ -75,20 +106,28 @@
     drafts.set({ [`${letter?.id} ${part}`]: value });
   }
 
+  function write(line: keyof Page, value: string | undefined): void {
+    draft(line, value);
+    if (inBattle && fillsBoth) draft('promised', value);
+  }
+
   function answer({ id }: Request, reply: ReplyDraft | null, entry = sheet.entry): void {
     if (submission.pending) return;
     if (reply === null && Object.keys(entry).length === 0) onaside(id);
     else submission.submit({ type: 'answer', re: id, entry, reply });
   }
 
-  function grant(request: Request): void {
-    if (request.kind === 'accept') answer(request, { kind: 'accepted' });
-    else if (sheet.report === undefined) {
+  function grant(request: Request, report = sheet.report): void {
+    // With no referee to stop it, a forgotten tap would count as a broken rule.
+    if (inBattle && play.view.header.level === 'exam' && progress?.current === 'write')
+      submission.remind(() => m.desk_how_agree({ n: request.n }));
+    else if (request.kind === 'accept') answer(request, { kind: 'accepted' });
+    else if (report === undefined) {
       if (progress?.current !== 'write') unreported = request.id;
       submission.remind(
         progress?.current === 'write' ? () => m.desk_write_first({ n: request.n }) : m.desk_enclose_first,
       );
-    } else answer(request, { kind: 'promise', accepted: sheet.report });
+    } else answer(request, { kind: 'promise', accepted: report });
   }
 
   /** A refusal changes nothing, so it rubs out what was written for this letter. */
@@ -107,20 +146,20 @@
     aria-keyshortcuts={line === 'promised' && letter?.kind === 'accept' ? 'Q' : 'W'}
     pressed={isWritten}
     {hinted}
-    onpress={() => draft(line, isWritten ? undefined : 'written')}
+    onpress={() => write(line, isWritten ? undefined : 'written')}
   />
 {/snippet}
 
-{#snippet enclosure(report: Pair | null, source: 'accepted' | 'remembered' | 'nothing')}
-  {@const title = report === null ? m.desk_nothing() : pairSign(report)}
+{#snippet enclosure({ report, source }: Report)}
+  {@const title = reportWords(report)}
   {@const isEnclosed = sheet.report !== undefined && samePair(sheet.report, report)}
   <Stamp
     {title}
     detail={isEnclosed ? m.desk_enclosed() : m.desk_enclose()}
     label={m.desk_enclose_label({ entry: title })}
-    aria-keyshortcuts={{ accepted: 'R', remembered: undefined, nothing: 'N' }[source]}
+    aria-keyshortcuts={REPORT_KEYS[source]}
     pressed={isEnclosed}
-    hinted={right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report)}
+    hinted={isRight(report)}
     onpress={() => draft('report', source)}
   />
 {/snippet}
@@ -135,11 +174,11 @@
         {sender}
         kind={kindWords(letter.kind)}
         term={letter.kind === 'prepare' ? m.terms_phase_prepare() : m.terms_phase_accept()}
-        words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
+        words={meaningOf(letter)}
       >
         <!-- Once there is a promise to compare with, a marked row would suggest writing. -->
         <Row label={m.desk_write()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
-          {#if letter.kind === 'prepare' || fillsBoth}
+          {#if letter.kind === 'prepare' || (fillsBoth && !inBattle)}
             {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
             {@render token('promised', ballotLabel(letter.n), isDue)}
           {/if}
@@ -158,20 +197,15 @@
       lineOf(m.notebook_accepted(), ({ accepted }) => (accepted === null ? '' : pairSign(accepted))),
     ]}
   >
-    {#if letter?.kind === 'prepare' && (notebook.accepted ?? remembered) === null}
+    {#if letter?.kind === 'prepare' && reports.length === 0}
       <p class="small muted">{m.desk_no_report()}</p>
-    {:else if letter?.kind === 'prepare'}
+    {:else if letter?.kind === 'prepare' && !inBattle}
       <Row
         label={m.desk_enclose()}
         step={unreported === letter.id && sheet.report === undefined ? 'missed' : rowStep(progress, 'report')}
         bare
       >
-        {#if notebook.accepted !== null}{@render enclosure(notebook.accepted, 'accepted')}{/if}
-        {#if remembered !== null && !samePair(remembered, notebook.accepted)}{@render enclosure(
-            remembered,
-            'remembered',
-          )}{/if}
-        {@render enclosure(null, 'nothing')}
+        {#each reports as one (one.source)}{@render enclosure(one)}{/each}
       </Row>
     {/if}
   </Notebook>
@@ -180,19 +214,32 @@
   {@render children()}
 {:else}
   {@const kind = right === null ? '' : (right.reply?.kind ?? null)}
+  {@const promises = inBattle ? reports : []}
+  {@const grants = Math.max(1, promises.length)}
   <Row
     label={m.desk_reply()}
     step={rowStep(progress, 'reply')}
-    columns={2 + Number(offersSilence) + Number(post !== undefined)}
+    columns={grants + 1 + Number(offersSilence) + Number(post !== undefined)}
     bare
   >
     {@render post?.()}
-    <Stamp
-      title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
-      aria-keyshortcuts="1"
-      hinted={kind === 'promise' || kind === 'accepted'}
-      onpress={() => grant(letter)}
-    />
+    {#each promises as { source, report } (source)}
+      <Stamp
+        title={m.stamp_promise()}
+        detail={report === null ? m.face_no_report() : m.face_report({ pair: pairSign(report) })}
+        label={m.desk_promise_label({ entry: reportWords(report) })}
+        aria-keyshortcuts={REPORT_KEYS[source]}
+        hinted={isRight(report)}
+        onpress={() => grant(letter, report)}
+      />
+    {:else}
+      <Stamp
+        title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
+        aria-keyshortcuts="1"
+        hinted={kind === 'promise' || kind === 'accepted'}
+        onpress={() => grant(letter)}
+      />
+    {/each}
     <Stamp title={m.stamp_refuse()} aria-keyshortcuts="2" hinted={kind === 'reject'} onpress={() => refuse(letter)} />
     {#if offersSilence}
       <Stamp

@@ -4,7 +4,8 @@
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { held } from '../../../game/seat/places.svelte.ts';
-  import Stamps, { type Offer } from '../../../game/seat/Stamps.svelte';
+  import type { Offer } from '../../../game/seat/offer.ts';
+  import Stamps from '../../../game/seat/Stamps.svelte';
   import Steps from '../../../game/seat/Steps.svelte';
   import { ballotLabel } from '../words/letters.ts';
   import type { Choices } from './choices.ts';
@@ -29,8 +30,8 @@
     hidesSteps?: boolean;
     /** The move whose stamp is pointed at. */
     shown?: PlayerCommand | null;
-    /** Takes the place of the open step's stamps. */
-    instead?: Snippet | undefined;
+    /** Takes the place of the open step's stamps, and is given the one that leads forward. */
+    instead?: Snippet<[readonly Offer[]]> | undefined;
   }
   let {
     view,
@@ -55,7 +56,7 @@
 
   const asking = (n: number): Offer => ({
     key: `ask ${n}`,
-    title: numbers.value.length === 1 ? m.desk_ask_label({ n }) : ballotLabel(n),
+    title: n === choices.next || numbers.value.length === 1 ? m.desk_ask_label({ n }) : ballotLabel(n),
     detail: view().proposer.prepared.has(n) ? m.desk_used() : '',
     label: m.desk_ask_label({ n }),
     hinted: shown?.type === 'prepare' && shown.n === n,
@@ -72,7 +73,9 @@
 
   function proposing(time: string, n: number): Offer {
     const { proposer, header } = view();
-    const usual = proposer.accepts.get(n)?.has(time) ? m.desk_resend() : time === header.wish ? m.desk_yours() : '';
+    const isReported = [...(proposer.promises.get(n)?.values() ?? [])].some((report) => report?.value === time);
+    const [yours, others] = isReported ? [m.desk_yours_reported(), m.desk_reported()] : [m.desk_yours(), ''];
+    const usual = proposer.accepts.get(n)?.has(time) ? m.desk_resend() : time === header.wish ? yours : others;
     return {
       key: `propose ${n} ${time}`,
       title: time,
@@ -94,29 +97,41 @@
     };
   }
 
-  const offers = $derived.by(() => {
-    if (turn.step === 'ask') return numbers.value.flatMap((n) => reaching(n) ?? asking(n));
-    if (turn.step === 'attack' && orders) return orders;
-    const own =
-      turn.step === 'propose'
-        ? choices.rounds.flatMap((n) => choices.times.map((time) => proposing(time, n)))
-        : choices.proofs.map(proving);
-    const again: Offer = { key: 'again', class: 'due', title: m.desk_ask_again(), onpress: () => turn.open('ask') };
-    return due === 'ask' && own.length > 0 ? [...own, again] : own;
-  });
+  function stampsAt(step: OfficerStep): readonly Offer[] {
+    if (step === 'propose') return choices.rounds.flatMap((n) => choices.times.map((time) => proposing(time, n)));
+    if (step !== 'ask') return step === 'attack' && orders ? orders : choices.proofs.map(proving);
+    return choices.next === undefined ? numbers.value.flatMap((n) => reaching(n) ?? asking(n)) : [asking(choices.next)];
+  }
+
+  /** A letter never changes the open step under a finger. Instead, that step gains a stamp for the one that is due. */
+  function leadingTo(step: OfficerStep): Offer {
+    if (step === 'ask' && choices.next !== undefined) return asking(choices.next);
+    const onpress = (): void => turn.open(step);
+    return step === 'ask' && view().proposer.highest > 0
+      ? { key: 'again', title: m.desk_ask_again(), onpress }
+      : { key: `open ${step}`, title: m.desk_go_to({ step: stepName(step) }), onpress };
+  }
+
+  const forward = $derived(due && due !== turn.step ? [{ ...leadingTo(due), class: 'due' }] : []);
+  const own = $derived(stampsAt(turn.step));
+  const missing = $derived(turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first());
+  /** In an exam, stamps look the same whether or not it is too early for them. */
+  const isEarly = $derived(
+    due !== undefined && due !== turn.step && turn.step !== 'ask' && view().header.level !== 'exam',
+  );
 </script>
 
 {#key turn.layout}
-  {#if instead}{@render instead()}
-  {:else if offers.length === 0}
-    <p class="muted small">{turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first()}</p>
+  {#if instead}{@render instead(forward)}
+  {:else if own.length + forward.length === 0}
+    <p class="muted small">{missing}</p>
   {:else}
     <Stamps
       label={stepName(turn.step)}
-      {offers}
-      spare={turn.step === 'propose' && due === null ? m.desk_reports_here() : ''}
+      offers={[...own, ...forward]}
+      spare={own.length === 0 ? missing : turn.step === 'propose' && due === null ? m.desk_reports_here() : ''}
       room={turn.step === 'ask' ? 1 : choices.room * (turn.step === 'propose' ? choices.rounds.length : 1)}
-      step={due === undefined || turn.step === 'ask' || due === turn.step ? undefined : 'ahead'}
+      step={isEarly ? 'ahead' : undefined}
     />
   {/if}
 {/key}

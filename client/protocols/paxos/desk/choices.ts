@@ -1,15 +1,18 @@
 /** What an officer can choose from in a single game, and the commands that each choice sends. */
 import { acceptorsOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { isRequest, samePair, type Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { roundInHand } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { isRequest, samePair } from '../../../../shared/protocols/paxos/letters.ts';
+import { nextNumber, roundInHand } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Submission } from '../player-game.ts';
+import type { Agenda } from './agenda.ts';
+import { isBattle } from './battle.ts';
 import { numbersFor, proofsIn, timesIn, type Proof } from './pins.ts';
 
 /** What an officer can choose from at each step, and how the choice is sent. */
 export interface Choices {
   readonly numbers: readonly number[];
+  /** In a battle, the only number on offer, because choosing one is not the point. */
+  readonly next?: number | undefined;
   readonly ask: (n: number) => void;
   /** On the march, the forts that one prepare may cover. Each has a stamp for every number. */
   readonly reaches?: readonly { readonly title: string; readonly ask: (n: number) => void }[] | undefined;
@@ -23,24 +26,21 @@ export interface Choices {
   readonly room: number;
 }
 
-interface Lead {
-  /** The move that a lesson asks for. It decides who gets the letter. */
-  readonly asked: PlayerCommand | null;
-  /** A move that a script dictates or a hint points at. Its number and time are on the desk, whatever they are. */
-  readonly given: PlayerCommand | null;
-  readonly isQuiet: boolean;
-}
-
+/** `shown` is the move that a hint points at. */
 export function choicesOf(
-  view: PlayerView,
-  pinned: readonly Letter[],
-  { asked, given, isQuiet }: Lead,
-  submission: Submission,
+  agenda: Agenda,
+  shown: PlayerCommand | null,
+  submission: Pick<Submission, 'submit'>,
 ): Choices {
+  const { view, asked, isQuiet } = agenda;
+  const pinned = agenda.pinned.map(({ letter }) => letter);
+  // This move's number and time are on the desk, whatever they are.
+  const given = agenda.isDictated ? asked : shown;
   const { header, seat, proposer, sent, claims } = view;
   const generalsFor = (type: 'prepare' | 'accept') => (asked?.type === type ? asked.to : acceptorsOf(header.armies));
   const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
-  const earlier = roundInHand(view) ?? n;
+  // Stale promises are common in a battle, where stamps for their round would crowd out the current one.
+  const earlier = isBattle(header) ? n : (roundInHand(view) ?? n);
   const numbers = new Set([...numbersFor(view), ...(given?.type === 'prepare' ? [given.n] : [])]);
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const own =
@@ -52,6 +52,7 @@ export function choicesOf(
   return {
     // The story has its own numbers.
     numbers: header.story !== undefined && asked?.type === 'prepare' ? [asked.n] : [...numbers].sort((a, b) => a - b),
+    next: isBattle(header) ? nextNumber(view) : undefined,
     ask: (number) => submission.submit({ type: 'prepare', to: generalsFor('prepare'), n: number }),
     rounds: earlier === n || proposer.accepts.has(earlier) ? [n] : [n, earlier],
     times:

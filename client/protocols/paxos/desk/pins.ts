@@ -29,17 +29,23 @@ const KEPT = 2;
 export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
   [...received.values()].map(({ letter }) => letter);
 
+/** Whether this general has answered any sending of the request. */
+export function hasReplied(view: PlayerView, general: Seat, { kind, n }: Request): boolean {
+  const asks = view.sent.filter((one) => one.kind === kind && one.n === n && one.to === general);
+  return lettersOf(view).some((one) => 're' in one && asks.some(({ id }) => id === one.re));
+}
+
 /** Newest first. Older letters give way, unless the player still needs them to answer, propose or prove. */
 export function pinnedFrom(view: PlayerView, from: Seat): readonly Pinned[] {
   const all = [...view.received.values()].filter(({ letter }) => letter.from === from).reverse();
   const letters = all.map(({ letter }) => letter);
   const proves = (vote: Pair | null): boolean =>
     vote !== null && canProve(view.knowledge, vote, quorumOf(view.header.armies));
-  const n = roundInHand(view);
+  const rounds = [roundInHand(view), view.proposer.highest];
   const proof = letters.filter((letter) => proves(voteIn(letter)));
   const needed = [
     all.find(({ letter, answered }) => isRequest(letter) && !answered)?.letter,
-    letters.find((letter) => letter.kind === 'promise' && letter.n === n),
+    ...rounds.map((n) => letters.find((letter) => letter.kind === 'promise' && letter.n === n)),
     ...proof.filter((letter, i) => !proof.slice(0, i).some((newer) => samePair(voteIn(newer), voteIn(letter)))),
   ];
   return all

@@ -2,7 +2,7 @@
  * The order of the steps at a Paxos desk, and how far the player has come. A step never says whether to promise or refuse,
  * or which number, report or time to pick, and it forbids nothing.
  */
-import { quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { acceptorsOf, isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import { isRequest, samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import { roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
@@ -12,6 +12,7 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
 import { doneWords } from '../lessons/next-step.ts';
+import { hasReplied } from './pins.ts';
 
 const NAMES = {
   read: m.desk_step_read,
@@ -70,12 +71,16 @@ export function sheetFor(drafts: Drafts, { notebook, acceptor }: PlayerView, let
   return { entry, report: report === 'nothing' ? null : (report === 'remembered' ? acceptor : notebook).accepted };
 }
 
+/** A general has nothing but letters to answer until an announcement or an order comes. */
+export const expectsLetters = ({ seat, knowledge, order }: PlayerView): boolean =>
+  isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
+
 /** It follows the player's taps, and is the same for a letter that should be refused. */
 export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress {
-  const { notebook, knowledge, order } = view;
+  const { notebook } = view;
   const steps: readonly Step[] =
     letter?.kind === 'accept' ? ['read', 'write', 'reply'] : ['read', 'write', 'report', 'reply'];
-  if (letter === null) return { steps, current: knowledge.told.size === 0 && order === undefined ? 'read' : null };
+  if (letter === null) return { steps, current: expectsLetters(view) ? 'read' : null };
   const { entry, report } = sheetFor(drafts, view, letter);
   const { promised, accepted } = enter(notebook, entry);
   if (letter.kind === 'accept') {
@@ -98,31 +103,57 @@ export function stepAfter({ sent, mishap }: PlayerView): OfficerStep {
   return kind === undefined ? 'ask' : kind === 'prepare' ? 'propose' : kind === 'accept' ? 'announce' : 'attack';
 }
 
-/** The step that an officer's letters call for, or null while they wait. `isRetryDue`: they have waited long enough. */
-export function dueStep(
-  view: PlayerView,
-  isRetryDue: boolean,
-): { readonly step: OfficerStep | null; readonly words?: string } {
-  const { battle, armies } = view.header;
+export interface Due {
+  /** Null while the officer waits. */
+  readonly step: OfficerStep | null;
+  /** Replaces the usual prompt. */
+  readonly words?: string;
+}
+
+/** The step that an officer's letters call for. `isRetryDue`: they have waited long enough. */
+export function dueStep(view: PlayerView, isRetryDue: boolean): Due {
+  const { battle, cunning, armies } = view.header;
   const { known, told } = view.knowledge;
   const quorum = quorumOf(armies);
 
   // An officer who has received an announcement has nothing left to prove.
-  if (told.size > 0 || (known.size > 0 && untold(view).length === 0))
-    return view.order === undefined
-      ? { step: 'attack', words: m.desk_how_order() }
-      : { step: null, words: doneWords(view) };
+  if (told.size > 0 || (known.size > 0 && untold(view).length === 0)) return lastStep(view);
   const last = view.sent.findLast(isRequest);
   if (known.size > 0)
     return { step: 'announce', words: last?.kind === 'accept' ? m.decide_claim() : m.desk_how_reports() };
   if (last === undefined || view.mishap === 'raid') return { step: 'ask' };
-  const { n } = last;
-  const isProposed = view.proposer.accepts.has(n);
-  if (!isProposed && roundInHand(view) === n) return { step: 'propose', words: m.desk_how_propose() };
-  if (isRefused(view))
-    return battle && !isRetryDue
-      ? { step: null, words: m.desk_how_back_off() }
-      : { step: 'ask', words: m.desk_how_refused({ n }) };
+  const { highest, accepts } = view.proposer;
+  if (!accepts.has(highest) && roundInHand(view) === highest) return { step: 'propose', words: m.desk_how_propose() };
+  if (isRefused(view)) return afterRefusal(view, isRetryDue);
   if (battle && isRetryDue) return { step: 'ask', words: m.desk_how_silence() };
-  return { step: null, words: (isProposed ? m.desk_how_await_acceptances : m.desk_how_await_promises)({ quorum }) };
+  // Resending helps against a lost letter, but not against one that is being held.
+  const [promises, acceptances] = cunning
+    ? [m.desk_await_promises, m.desk_await_acceptances]
+    : [m.desk_how_await_promises, m.desk_how_await_acceptances];
+  return { step: null, words: (accepts.has(last.n) ? acceptances : promises)({ quorum }) };
+}
+
+/** The same without a coach. It never counts promises or acceptances, so it can't reveal that a majority is in hand. */
+export function unaidedStep(view: PlayerView, isRetryDue: boolean): Due {
+  const last = view.sent.at(-1);
+  if (view.knowledge.told.size > 0 || view.order !== undefined || last?.kind === 'announce') return lastStep(view);
+  if (last === undefined || !isRequest(last) || view.mishap === 'raid')
+    return { step: 'ask', words: m.table_first_letter() };
+  if (isRefused(view)) return afterRefusal(view, isRetryDue);
+  const words = last.kind === 'prepare' ? m.desk_unaided_propose() : m.desk_unaided_announce();
+  const isAnswered = acceptorsOf(view.header.armies).every((general) => hasReplied(view, general, last));
+  if (isAnswered && last.n === view.proposer.highest) return { step: stepAfter(view), words };
+  return isRetryDue ? { step: 'ask', words: m.desk_unaided_silence() } : { step: null, words };
+}
+
+function afterRefusal({ header, proposer }: PlayerView, isRetryDue: boolean): Due {
+  return header.battle && !isRetryDue
+    ? { step: null, words: m.desk_how_back_off() }
+    : { step: 'ask', words: m.desk_how_refused({ n: proposer.highest }) };
+}
+
+function lastStep(view: PlayerView): Due {
+  return view.order === undefined
+    ? { step: 'attack', words: m.desk_how_order() }
+    : { step: null, words: doneWords(view) };
 }

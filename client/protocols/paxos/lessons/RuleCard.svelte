@@ -23,6 +23,7 @@
   });
 </script>
 
+{#if play.header.cunning}<p>{m.card_red_army()}</p>{/if}
 {#if met.length === 0}<p>{m.lesson_rules_none()}</p>{/if}
 <ul class="stack-2">
   {#each met as { ids, name, term, words } (ids[0])}

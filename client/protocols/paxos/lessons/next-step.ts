@@ -50,7 +50,9 @@ export function nextStepFor(
   if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (here.isDirected(view)) return inScene(here, view, asked);
   if (view.header.letters === 'announcements') return announcing(view);
-  return view.header.level === 'exam' ? unaided(here, view) : freely(here, view, now);
+  // Between letters, a battle's general is only told to wait or to give the order, which gives nothing away.
+  const isUnaided = view.header.level === 'exam' && !(view.header.battle && isAcceptor(view.seat));
+  return isUnaided ? unaided(here, view) : freely(here, view, now);
 }
 
 /** What this player is trying to achieve in a lesson. It holds from start to finish, and never gives the outcome away. */

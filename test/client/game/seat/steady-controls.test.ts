@@ -10,7 +10,7 @@ import { Night } from '../../../support/march.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { settled, tap } from '../../support/desk.ts';
 import { sit } from '../../support/march-seat.ts';
-import { paxos, twoPhaseCommit } from '../../support/seated-game.ts';
+import { battle, paxos, twoPhaseCommit } from '../../support/seated-game.ts';
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] }));
 afterEach(() => {
@@ -72,6 +72,8 @@ async function playAmid(dice, turns, world) {
   expect(compared).toBeGreaterThan(0);
 }
 
+const paxosMove = (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now));
+
 describe.each(['P1', 'A2'])('seat %s', (seat) => {
   test.each(seedsFrom(1, 30))('on the march, seed %i', async (seed) => {
     const dice = new Dice(`march ${seed}`);
@@ -90,7 +92,8 @@ describe.each(['P1', 'A2'])('seat %s', (seat) => {
   });
 
   describe.each([
-    ['Paxos', paxos, (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now))],
+    ['Paxos', paxos, paxosMove],
+    ['a battle', battle, paxosMove],
     ['two-phase commit', twoPhaseCommit, (view, now) => commitMove(view, now, 1500)],
   ])('in %s', (_, newGame, think) => {
     // In the added seeds, the army's other seat gives the order, or a letter arrives after it.
@@ -103,9 +106,10 @@ describe.each(['P1', 'A2'])('seat %s', (seat) => {
       await playAmid(dice, 60, () => {
         for (const other of others.filter(() => dice.below(3) === 0)) {
           const move = think(game.views[other], game.now);
-          if (move !== null) game.by(other, move);
+          if (move !== null && !game.play.view.ended) game.by(other, move);
         }
-        if (dice.below(80) === 0 && game.play.view.ends === null) game.by('host', { type: 'dawn', within: 60_000 });
+        if (dice.below(80) === 0 && !game.play.view.ended && game.play.view.ends === null)
+          game.by('host', { type: 'dawn', within: 60_000 });
         game.wait();
         vi.advanceTimersByTime(250);
       });

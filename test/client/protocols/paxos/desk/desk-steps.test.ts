@@ -2,7 +2,7 @@
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { canTap, page, prompt, settled, tap } from '../../../support/desk.ts';
+import { canTap, control, page, prompt, settled, tap } from '../../../support/desk.ts';
 import { accept, chosen, crossing, paxos, prepare, promised, proposedTo } from '../../../support/seated-game.ts';
 
 afterEach(cleanup);
@@ -85,4 +85,12 @@ test('an exam doesn’t say which step is due', async () => {
     .answer('A1', 'A2')
     .sit();
   expect([current(), document.querySelector('.due, .ahead')]).toEqual(['Propose', null]);
+});
+
+test.each([
+  [promised, m.desk_yours],
+  [crossing, m.desk_yours_reported],
+])('the stamp of an officer’s own time says whether a promise reports it: %#', async (begin, detail) => {
+  await begin(coached('P1')).sit();
+  expect(control('Propose 06:00').querySelector('small').textContent).toBe(detail());
 });

@@ -155,7 +155,7 @@ describe('an officer', () => {
     await crossing(paxos('P1', { level: 'guided' })).sit();
     expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
     await tap('Ask');
-    expect(stamps()).toEqual(['Ask with #4', 'Ask with #7', 'Ask with #10']);
+    expect(stamps()).toEqual(['Ask with #4', 'Ask with #7', 'Ask with #10', 'Next: Propose']);
   });
 
   test('can prove a time with the reports in promises', async () => {
@@ -191,10 +191,11 @@ describe('an officer', () => {
       .by('P1', prepare(1))
       .answer('A3')
       .sit({ names: { A1: 'Ann', A3: 'Cy' } });
+    await tap('Letters');
     expect(page()).toContain(m.wait_have_promised({ n: 1, who: 'Cy' }));
     expect(page()).toContain(m.wait_silent({ who: 'Ann and general 2' }));
     game.by('P2', { type: 'announce', to: ['P1'], value: '07:00' }).wait();
-    await tap('Attack');
+    await tap('Close', 'Attack');
     expect([page(), canTap('Attack at 07:00')]).toEqual([
       expect.stringContaining('we attack at 07:00, from officer 2'),
       true,
