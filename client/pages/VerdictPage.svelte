@@ -15,6 +15,7 @@
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import { sessionFrom, type FullSession } from '../replay/viewer/open-session.ts';
   import type { Story } from '../replay/viewer/story.ts';
+  import VerdictButton from '../replay/viewer/VerdictButton.svelte';
   import { playersOf } from '../replay/library/players-of.ts';
   import type { RoomModel } from '../game/model/room-model.svelte.ts';
   import AfterBattle from '../game/room/AfterBattle.svelte';
@@ -60,6 +61,9 @@
   const battle = $derived(
     view.game?.header.battle && view.class === null && view.campaign === null ? view.game.header : null,
   );
+
+  /** Everyone may replay a battle among friends, so its details are there. */
+  const isBrief = $derived(view.game?.header.battle === true && view.class === null);
 
   /** Null if this member may not have the record. Undefined while it loads. */
   let game = $state.raw<ReplayedGame<FullSession> | null>();
@@ -119,18 +123,22 @@
 
 {#snippet details(verdict: Verdict, story: Story)}
   <div class="stack-2">
-    {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
+    {#if !isBrief && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
       <Fold heading={m.verdict_all()} kept>
         {#key view.record}<LinkedVerdict {model} {view} {verdict} {story} />{/key}
       </Fold>
+    {:else if isBrief && view.you.stopped}
+      <p class="muted">{m.verdict_own_stopped({ count: view.you.stopped })}</p>
     {/if}
 
     <div class="stack-2 screen-only">
       <Fold heading={m.verdict_record()}>
         <div class="stack-3">
           <RecordButtons {model} {view} />
-          <p><PrintButton /></p>
+          <p class="line-2">
+            {#if isBrief}<VerdictButton {verdict} />{/if}<PrintButton />
+          </p>
         </div>
       </Fold>
       {#if lesson === null || !solo}
@@ -162,7 +170,7 @@
   {:else}
     {@const played = view.game}
     {#key judged}
-      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next} offersReplay={battle !== null}>
         {#snippet children(story: Story)}
           {#if isOver}{@render details(verdict, story)}{/if}
         {/snippet}

@@ -53,7 +53,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   });
 
   for (const person of [ann, bo]) await expect(consensus(person)).toBeVisible();
-  for (const name of ['Replay the game', 'Another battle, roles swapped', 'Try the march, a five-night campaign'])
+  for (const name of ['Replay the game', 'Another battle, roles swapped'])
     await expect(ann.button(name)).toBeInViewport({ ratio: 1 });
   await picture('battle', ann.page);
 

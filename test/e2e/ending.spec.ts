@@ -49,7 +49,7 @@ test('a lone army falls in full view before the result is given, and the guests 
   for (const name of ['Menu', 'End now', 'Yes, end it now']) await olga.button(name).click();
 
   const [film, result] = [page.getByRole('region', { name: 'Dawn' }), page.getByRole('heading', { name: /chosen/ })];
-  await expect(film.getByText('Army 2 attacked at 06:00 on a guess.')).toBeInViewport({ ratio: 1 });
+  await expect(film.getByText('Army 2 attacked alone at 06:00, and was lost.')).toBeInViewport({ ratio: 1 });
   await expect(film.locator('.fallen')).toBeInViewport();
   await expect(result).toHaveText('No consensus: no time was chosen');
   await expect(film).toBeHidden();

@@ -155,8 +155,7 @@ test('the host plays with bots, ends the game, reads the verdict and keeps the r
   await expect(page.getByRole('timer')).toHaveCount(1);
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('heading', { name: 'Your mistakes as officer 1' })).toBeVisible();
-  await expect(page.getByRole('group').getByText('No mistakes', { exact: true }).first()).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: /No mistakes got through\s*$/ })).toBeVisible();
   await page.getByRole('heading', { name: 'Game record' }).click();
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download record' }).click();

@@ -138,7 +138,12 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
     await expect(person.page.getByRole('heading', { name: 'Consensus reached: 06:00' })).toBeVisible();
-  await expect(table.at('A3').page.getByText('a general can’t see what the others accept.')).toBeVisible();
+  await expect(
+    table
+      .at('A3')
+      .page.getByText(/^Had you reported nothing|^You reported #1.06:00/)
+      .first(),
+  ).toBeVisible();
 });
 
 test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
@@ -179,12 +184,10 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
     },
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
-  const cause = /^Had Olga proposed 07:00, as the rules required/;
-  await expect(first.page.getByText(cause)).toBeVisible();
-  await first.page.getByRole('heading', { name: 'Your mistakes as officer 1' }).click();
-  await expect(first.page.getByText('A cause of this ending').first()).toBeVisible();
-  const { page: third } = table.at('A3');
-  await expect(third.getByText(cause)).toBeVisible();
-  await third.getByRole('heading', { name: 'Everyone' }).click();
-  await expect(third.getByText('A cause of this ending')).toBeVisible();
+  const third = table.at('A3');
+  for (const { page: own } of [first, third])
+    await expect(own.getByText(/easy to make: Olga ignored the highest-numbered report/)).toBeVisible();
+  await expect(first.page.getByRole('region', { name: 'One of your moves' })).toContainText('could have marched alone');
+  await third.button('Replay the game').click();
+  await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();
 });

@@ -129,13 +129,14 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   for (const person of [host, officer, first, second]) {
     await expect(heading(person, 'Blocked: the generals can only wait')).toBeVisible();
   }
-  await heading(first, 'Everyone').click();
+  await inspect(first, 'verdict');
+  await first.button('Replay the game').click();
+  await first.page.getByRole('tab', { name: 'Verdict' }).click();
   await expect(first.page.locator('dt:text("Who decided what") + dd p')).toHaveText([
     /Olga.*decided to commit/s,
     /Ann.*said yes, still in doubt/s,
     /Bo.*said yes, still in doubt/s,
   ]);
-  await inspect(first, 'verdict');
 });
 
 test('one person plays it with bots, from the home page and without a network', async ({ browser }, info) => {

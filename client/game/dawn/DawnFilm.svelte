@@ -73,6 +73,8 @@
       return { key: `${step} ${id}`, from, to, letter, captured, progress: captured ? 0.5 : 0.72 };
     }),
   );
+  const isLoss = $derived(scene === 'clash' && battle?.orders.some(({ fate }) => fate === 'repelled') === true);
+  const tone = $derived(isLoss ? 'warning' : beat?.tone);
   const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
 
   function standingOf(seat: Seat): Standing | null {
@@ -81,7 +83,7 @@
   }
 </script>
 
-<FilmFrame steps={story.beats.length + Number(secret === null)} {step} tone={beat?.tone} control={children}>
+<FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} control={children}>
   <GameBoard
     {setting}
     standing={standingOf}

@@ -8,6 +8,8 @@
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayOf } from '../../replay/viewer/replay-part.ts';
   import type { Headline } from '../../ui/words/protocol-words.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import ArmyFates from './ArmyFates.svelte';
   import CreditList from './CreditList.svelte';
   import EndingColumns from './EndingColumns.svelte';
   import ResultHeader from './ResultHeader.svelte';
@@ -16,9 +18,9 @@
   import TurningPoints from './TurningPoints.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
-  /** The result of a game: one judgement and its cause, the stars, the credits, what to do next, and the turning points. */
+  /** The result of a game: one judgement and its cause, the stars, and what to do next. A battle leaves the rest to its replay. */
   interface Props {
-    setting: Pick<PlayerHeader, 'protocol' | 'armies' | 'battle'>;
+    setting: Pick<PlayerHeader, 'protocol' | 'armies' | 'battle' | 'story'>;
     /** Null if the reader may not have the record, or while it loads. */
     index: SessionIndex | null;
     story: Story;
@@ -42,27 +44,37 @@
   $effect(() => onjudge(headline.words));
 </script>
 
+{#snippet banner()}
+  {@const orders = story.battle?.orders ?? []}
+  <ResultHeader {headline}>
+    {#if headline.tone === 'broken' && orders.some(({ fate }) => fate === 'repelled')}<ArmyFates {orders} />{/if}
+  </ResultHeader>
+{/snippet}
+
+{#if setting.battle}{@render banner()}{/if}
 <EndingColumns>
   <div class="stack-3">
-    <ResultHeader {headline} />
+    {#if !setting.battle}{@render banner()}{/if}
     {#if cause.length > 0}
       <p class="cause breaks">{sentences(cause.map(cast.sentence))}</p>
     {/if}
     <!-- A campaign is played for its stars, so there they come first. -->
-    {#if setting.battle}{@render lead()}{/if}
-    {#if isScored}
+    {#if isScored && !setting.battle}
       <TeamStars stars={story.stars} />
       <CreditList credits={story.credits} />
     {/if}
-    {#if !setting.battle}{@render lead()}{/if}
+    {@render lead()}
   </div>
   <div class="stack-4">
     {@render children?.()}
+    {#if setting.story !== undefined}<TurningPoints beats={story.beats} heading={m.dawn_whole_story()} />{/if}
     <div class="screen screen-only">
       <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
     </div>
-    <TurningPoints beats={story.beats} />
-    {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
+    {#if !setting.battle}
+      <TurningPoints beats={story.beats} />
+      {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
+    {:else if isScored}<TeamStars stars={story.stars} />{/if}
   </div>
 </EndingColumns>
 

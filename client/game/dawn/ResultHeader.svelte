@@ -1,11 +1,12 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
 
-  let { headline }: { headline: Headline } = $props();
+  let { headline, children }: { headline: Headline; children?: Snippet } = $props();
 
-  const { words, lang, won, idea } = $derived(headline);
+  const { words, lang, won, tone, idea } = $derived(headline);
 </script>
 
 {#snippet taught()}
@@ -18,9 +19,12 @@
   {@render taught()}
   <h2 class="heading-3 breaks" {lang}>{words}</h2>
 {:else}
-  <header class:won={won === true} class:lost={won === false}>
-    {#if won !== null}<span class="mark"><Icon name={won ? 'check' : 'close'} /></span>{/if}
+  <header class={tone ?? { won: won === true, lost: won === false }}>
+    {#if won !== null}<span class="mark">
+        <Icon name={tone === 'flawed' ? 'warn' : won ? 'check' : 'close'} />
+      </span>{/if}
     <h2 class="heading-5 breaks" {lang}>{words}</h2>
+    {@render children?.()}
   </header>
   {@render taught()}
 {/if}
@@ -28,11 +32,16 @@
 <style>
   header {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--s-3);
+    gap: var(--s-2) var(--s-3);
     padding: var(--s-3) var(--s-4);
     border: 2px solid var(--edge);
     border-radius: var(--r-control);
+  }
+  header h2 {
+    flex: 1 1 12rem;
+    min-width: 0;
   }
   .idea {
     padding-left: var(--s-3);
@@ -65,6 +74,35 @@
   .lost {
     border: 2px dashed var(--line);
   }
+  .flawed {
+    border-color: var(--away);
+    background: var(--away-soft);
+  }
+  .mistaken {
+    border: 2px dashed var(--violation);
+    background: var(--violation-soft);
+  }
+  .mistaken .mark {
+    color: var(--violation);
+  }
+  /* The red army's own banner, the same in both themes, with a torn edge. */
+  .broken {
+    --banner: #a3101b;
+    --tooth: 0.75rem;
+    padding: var(--s-5) var(--s-5) calc(var(--s-5) + var(--tooth));
+    border: 0;
+    border-radius: var(--r-control) var(--r-control) 0 0;
+    background:
+      conic-gradient(from 135deg at top, var(--paper) 90deg, transparent 0) bottom / calc(2 * var(--tooth)) var(--tooth)
+        repeat-x,
+      linear-gradient(105deg, transparent 62%, rgb(0 0 0 / 0.25) 0) var(--banner);
+    color: #fff;
+    print-color-adjust: exact;
+  }
+  .broken h2 {
+    font-size: var(--text-6);
+    line-height: 1.1;
+  }
   /* A phone's first screen is shared with the stars and the next action. */
   @media (max-width: 40rem) {
     header {
@@ -73,6 +111,15 @@
     header h2 {
       font-size: var(--text-4);
       line-height: 1.15;
+    }
+    .broken {
+      padding: var(--s-3) var(--s-3) calc(var(--s-2) + var(--tooth));
+    }
+    .broken h2 {
+      font-size: var(--text-5);
+    }
+    .broken .mark {
+      display: none;
     }
   }
 </style>

@@ -25,7 +25,8 @@
   import DawnFilm from './DawnFilm.svelte';
   import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
-  import { asRed, type Story } from '../../replay/viewer/story.ts';
+  import OwnMove from './OwnMove.svelte';
+  import { asRed, plainRecap, type Story } from '../../replay/viewer/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
 
   /** How every game in a room ends: the film, and only then the result. A different game creates a new component. */
@@ -40,10 +41,12 @@
     onresult: (words: string) => void;
     /** What to do next. */
     next: Snippet;
+    /** `next` has the replay's button among its own. */
+    offersReplay: boolean;
     /** The details, below the result. */
     children: Snippet<[story: Story]>;
   }
-  let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
+  let { model, view, played, verdict, game, onresult, next, offersReplay, children }: Props = $props();
 
   const protocol = pageProtocol();
   const { lessons, road, ending: Debrief } = protocol;
@@ -54,18 +57,24 @@
   const place = $derived(placeIn(view, model.play?.seat ?? null));
   const part = replayOf(protocol);
   const account = $derived(game?.account ?? part.account(verdict, null));
-  const told = $derived(
-    part.story(account, {
-      cast,
-      people: peopleIn(view),
-      seat: place === 'red' ? null : place,
-      red: place === 'red' ? m.valley_you() : commanderOf(view),
-      plain: cast.isPlain?.(header) === true,
-    }),
+  const seat = $derived(place === 'red' ? null : place);
+  const reader = $derived({
+    cast,
+    people: peopleIn(view),
+    seat,
+    red: place === 'red' ? m.valley_you() : commanderOf(view),
+    plain: cast.isPlain?.(header) === true,
+    isScene: header.story !== undefined,
+  });
+  const told = $derived(part.story(account, reader));
+  const recapping = $derived(
+    (game?.verdict && part.recap?.(game.session.index, game.verdict, account, seat)) ?? plainRecap,
   );
-  const story = $derived(place === 'red' && lesson === null ? asRed(told) : told);
+  const recap = $derived(header.battle && !reader.plain ? recapping(told, reader) : null);
+  const brief = $derived({ ...told, cause: recap?.cause ?? told.cause });
+  const story = $derived(place === 'red' && lesson === null ? asRed(brief) : brief);
 
-  /** A battle's players are waiting for its verdict, which lists the turning points anyway. */
+  /** A battle's players are waiting for its verdict, and its replay has the turning points. */
   const filmed = $derived(header.battle ? { ...told, beats: [] } : told);
 
   /** A campaign says when its dawn began. Any other dawn is for the pages that saw the game end. */
@@ -118,13 +127,15 @@
 {/snippet}
 
 {#snippet lead()}
+  {#if recap?.own && seat !== null}<OwnMove {seat} own={recap.own} />{/if}
+  {#if recap?.red}<p class="red small" class:last={!told.won}>{recap.red}</p>{/if}
+  <div class="stack-3 screen-only">
+    {@render next()}
+    {#if !offersReplay}<ReplayButton {model} {view} />{/if}
+  </div>
   {#if header.story !== undefined && account.outcome !== 'undecided'}<p class="muted">
       {sceneMoral(header.story)}
     </p>{/if}
-  <div class="stack-3 screen-only">
-    {#if header.battle}<ReplayButton {model} {view} main />{@render next()}
-    {:else}{@render next()}<ReplayButton {model} {view} />{/if}
-  </div>
 {/snippet}
 
 {#if filming}
@@ -151,3 +162,14 @@
     {@render children(told)}
   </div>
 </div>
+
+<style>
+  .red {
+    color: var(--captured);
+    line-height: 1.3;
+  }
+  /* A defeat takes longer to explain, and the next step has to stay in sight. */
+  .last {
+    order: 1;
+  }
+</style>

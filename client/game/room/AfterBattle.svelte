@@ -10,6 +10,7 @@
   import { hostName } from '../model/room-view.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { sceneTitle } from '../../ui/words/story.ts';
+  import ReplayButton from './ReplayButton.svelte';
   import { settledRoom, SettingsEditor } from './settings/settings-editor.svelte.ts';
 
   /** The games that can follow a battle or a scene. Each starts with one press of the host, but a march shows its picture first. */
@@ -30,24 +31,34 @@
   }
 </script>
 
+{#snippet battle(look: string)}
+  <button class="button {look}" onclick={() => start(() => editor.chooseBattle(outline), true)}>
+    <Icon name="duel" />{played.story === undefined ? m.after_battle() : m.after_story_battle()}
+  </button>
+{/snippet}
+
 {#if view.you.host}
-  <div class="wrap-2" role="group" aria-label={m.verdict_next()}>
-    {#if nextScene !== undefined}
-      <button class="button" onclick={() => start(() => editor.chooseScene(nextScene, outline))}>
+  <div class="stack-2">
+    {#if nextScene === undefined}{@render battle('primary main-button')}
+    {:else}
+      <button class="button primary main-button" onclick={() => start(() => editor.chooseScene(nextScene, outline))}>
         <Icon name="forward" />{m.after_scene({ title: sceneTitle(nextScene) })}
       </button>
     {/if}
-    <button class="button" onclick={() => start(() => editor.chooseBattle(outline), true)}>
-      <Icon name="duel" />{played.story === undefined ? m.after_battle() : m.after_story_battle()}
-    </button>
+    <ReplayButton {model} {view} />
+  </div>
+  <div class="others" role="group" aria-label={m.verdict_next()}>
+    {#if nextScene !== undefined}{@render battle('plain')}{/if}
     {#if played.story === undefined && outline.story}
       {@const [first] = outline.story.scenes}
-      <button class="button" onclick={() => start(() => editor.chooseScene(first, outline))}>{m.after_story()}</button>
+      <button class="button plain" onclick={() => start(() => editor.chooseScene(first, outline))}>
+        {m.after_story()}
+      </button>
     {/if}
     {#if campaign !== outline}
-      <button class="button" onclick={() => editor.chooseCampaign(outline)}>{m.after_march()}</button>
+      <button class="button plain" onclick={() => editor.chooseCampaign(outline)}>{m.after_march()}</button>
     {:else if campaign.nights !== undefined}
-      <button class="button" onclick={() => start(() => editor.chooseCampaign(outline))}>
+      <button class="button plain" onclick={() => start(() => editor.chooseCampaign(outline))}>
         {m.host_start_campaign()}
       </button>
     {/if}
@@ -56,10 +67,22 @@
   <p class="muted breaks">
     {view.hostGone ? m.lobby_waiting_host() : m.after_host_chooses({ name: hostName(view) ?? m.room_nameless() })}
   </p>
+  <ReplayButton {model} {view} />
 {/if}
 
 <style>
-  .button {
-    flex: 1 1 auto;
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+  }
+  .others .button {
+    font-weight: 400;
+    text-decoration: underline;
+  }
+  @media (max-width: 40rem) {
+    .main-button {
+      font-size: var(--text-3);
+    }
   }
 </style>

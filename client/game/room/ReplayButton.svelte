@@ -8,7 +8,7 @@
   import { openReplay, replayOpener } from './open-replay.ts';
 
   /** Opens the replay of the whole game. A player who may not have the record gets their own view instead. */
-  let { model, view, main = false }: { model: RoomModel; view: RoomView; main?: boolean } = $props();
+  let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   let error = $state<string | null>(null);
 
@@ -21,7 +21,7 @@
 </script>
 
 {#if view.record}
-  <button class="button" class:primary={main} class:main-button={main} onclick={() => void open()}>
+  <button class="button" onclick={() => void open()}>
     <Icon name="play" />{m.verdict_tour()}
   </button>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

@@ -10,13 +10,14 @@ import diagram from './diagram.ts';
 import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
+import { recapOf } from './judge/recap.ts';
 import replay from './replay/replay.ts';
 import table from './table.ts';
 import settingsFields from './WishFields.svelte';
 
 export default definePage(paxos, table, {
   diagram,
-  replay: { ...replay, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
+  replay: { ...replay, recap: recapOf, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
   dashboard,
   lecture,
   slide,

@@ -1,15 +1,14 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
-  import Icon from '../../ui/parts/Icon.svelte';
   import { viewerProtocol } from '../../protocol.ts';
   import { replayOf } from './replay-part.ts';
   import { countMistakes, type Story } from './story.ts';
   import ChargeList from './ChargeList.svelte';
   import FactList from './FactList.svelte';
+  import VerdictButton from './VerdictButton.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
   /** The whole account of a game: its result, its facts and its mistakes. */
@@ -47,11 +46,7 @@
   <svelte:element this={`h${under + 1}`} class="heading-3-tight">{m.verdict_mistakes({ count })}</svelte:element>
   <ChargeList charges={story.charges} />
 </section>
-<p>
-  <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>
-    <Icon name="save" />{m.save_verdict()}
-  </button>
-</p>
+<p><VerdictButton {verdict} /></p>
 
 <style>
   section {

@@ -2,6 +2,8 @@
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/game/verdict.ts';
+import type { Account } from '../../../shared/engine/replay/account.ts';
+import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Battle } from '../../ui/board/battle.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
@@ -64,7 +66,7 @@ export interface Star {
 }
 
 export interface Story {
-  /** In Paxos, whether consensus was reached. The cause goes on to say what the armies did. */
+  /** Whether the armies agreed, and whether all went well. */
   readonly headline: Headline;
   /** The armies succeeded, and so the red army lost. They can reach consensus and still lose. */
   readonly won: boolean;
@@ -96,6 +98,40 @@ export interface Reader {
   readonly people?: ReadonlyMap<string, string>;
   /** The game had only announcements, so the reader may not know the protocol's terms yet. */
   readonly plain?: boolean;
+  /** The game was a scene of the story, which the verdict alone doesn't show. */
+  readonly isScene?: boolean;
+}
+
+/** A battle in brief, for one reader. */
+export interface Recap {
+  readonly cause: readonly string[];
+  /** One of the reader's own moves. `claim`: the harm that hung on it, as the judge confirmed. `reason`: why its rule exists. */
+  readonly own: {
+    readonly isMistake: boolean;
+    readonly move: string;
+    readonly claim: string | null;
+    readonly reason: string | null;
+  } | null;
+  /** What the server tried as the red army. */
+  readonly red: string | null;
+}
+
+export type Recapping = (story: Story, reader: Reader) => Recap;
+
+/** What any story can say, even without the record. */
+export function plainRecap({ cause, charges, credits, insight }: Story): Recap {
+  const mistakes = charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn);
+  const mistake = mistakes.find(({ isBlamed }) => isBlamed) ?? mistakes[0];
+  const credit = credits.find(({ isOwn }) => isOwn);
+  const move = mistake?.words ?? (credit ? m.dawn_credit_own(credit) : insight);
+  const reason = mistake ? ruleWords(mistake.rule, 'why') : null;
+  return { cause, own: move === null ? null : { isMistake: !!mistake, move, claim: null, reason }, red: null };
+}
+
+export function toneOf({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {
+  if (outcome === 'broken' || isParted) return { tone: 'broken' };
+  if (won) return stars.clean && stars.together ? {} : { tone: 'flawed' };
+  return stars.clean ? {} : { tone: 'mistaken' };
 }
 
 export const countMistakes = (charges: readonly Charge[]): number =>

@@ -13,6 +13,14 @@ import type { Beat, Charge, Credit, Reader, Story } from './story.ts';
 /** A star's reason names this many kinds of mistake. The verdict has them all. */
 const NAMED_MISTAKES = 3;
 
+const lastPerson = ({ seatings }: Pick<Account, 'seatings'>, seat: Seat) =>
+  seatings.findLast((one) => one.seat === seat && one.player !== null)?.player;
+
+/** Whether a move was made by the person who had its seat last, and not by a bot or by someone before them. */
+export function isOwnMove(account: Pick<Account, 'seatings'>, move: Move): boolean {
+  return seatingAt(account, move)?.player === lastPerson(account, move.seat);
+}
+
 /**
  * Names the player who had a seat at an event. A bot that covered for a person isn't given that person's name. `isOwn`:
  * it was the reader.
@@ -30,7 +38,7 @@ export function moverOf(
   // An army's order counts for both of its players, unless the record says who gave it.
   if (player === undefined)
     return { name: cast.label(by), isOwn: by === own || (!!own && by === `army ${armyOf(own)}`) };
-  const last = account.seatings.findLast((one) => one.seat === seat && one.player !== null)?.player;
+  const last = lastPerson(account, seat);
   if (player === null) {
     const isMistakable = by === own || cast.player(seat) !== null || (!!last && people?.has(last) === true);
     return { name: isMistakable ? m.dawn_bot({ seat: cast.seat(by) }) : cast.seat(by), isOwn: false };

@@ -15,6 +15,8 @@ export interface Headline {
   /** The language tag, if it differs from the page's language. */
   readonly lang?: string | undefined;
   readonly won: boolean | null;
+  /** `flawed`: a success, but not all went well. `mistaken`: a failure with mistakes. `broken`: the armies disagreed. */
+  readonly tone?: 'flawed' | 'mistaken' | 'broken';
   /** What a lesson set out to teach. */
   readonly idea?: Pick<Headline, 'words' | 'lang'>;
 }

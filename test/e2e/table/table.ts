@@ -137,7 +137,9 @@ export interface Twice {
 export async function judgedTwice(host: Person): Promise<Twice> {
   await host.page.getByRole('heading', { name: 'Game record' }).click();
   const text = await saved(host, 'Download record');
-  await host.page.getByRole('heading', { name: 'Everyone' }).click();
+  // A battle has both downloads in one place.
+  if (!(await host.button('Download verdict').isVisible()))
+    await host.page.getByRole('heading', { name: 'Everyone' }).click();
   return { text, record: judge(PROTOCOLS, readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
 }
 

@@ -9,6 +9,7 @@ import { letterWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import type { Agenda } from './agenda.ts';
 import { answerWords, isBattle, protectedWords, retryAt } from './battle.ts';
+import { narrationOf } from './narration.ts';
 import { lettersOf } from './pins.ts';
 import { expectsLetters, type OfficerStep, type Progress } from './steps.ts';
 
@@ -27,6 +28,7 @@ export function notesFor(agenda: Agenda, focus: Focus): readonly string[] {
   const opening = openingNotes(agenda, focus);
   return [
     ...opening,
+    narrationOf(agenda.view, agenda.cast) ?? '',
     opening.length > 0 ? '' : protectedNote(agenda, focus),
     instruction(agenda, focus),
     focus.praise === '' || focus.letter === null ? focus.praise : m.right_last_reply({ why: focus.praise }),

@@ -63,8 +63,9 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
         { who: all(point.votes), pair: pairSign(point.pair) },
         point.votes.map(({ seat }) => seat),
       ];
+      const isAgain = telling.account.chosen.some((one) => one.seq < seq);
       return point.before === null
-        ? { words: m.dawn_chosen(params), seats, tone: 'chosen' }
+        ? { words: (isAgain ? m.dawn_chosen_again : m.dawn_chosen)(params), seats, tone: 'chosen' }
         : { words: m.dawn_conflict({ ...params, before: point.before }), seats, tone: 'warning' };
     }
     case 'proved': {

@@ -8,7 +8,7 @@ import type { Point } from '../../../../shared/protocols/paxos/account/points.ts
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Fact, Reader, Story } from '../../../replay/viewer/story.ts';
+import { toneOf, type Fact, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
@@ -19,16 +19,23 @@ export function storyOf(account: Account, reader: Reader): Story {
   const { cast, seat = null, plain = false } = reader;
   const telling = tellingOf(account, reader);
   const { ending, attacked, stars } = account;
-  const isFought = ending !== 'chosen';
+  const isScene = account.isScene || reader.isScene === true;
+  const isFought = isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen';
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
-  const isLucky = attacked !== null && !stars.agreed;
-  const orders = sentences(ordersWords(account.armies).map(cast.sentence));
+  // After a mistake, "You couldn't have known" would read as its excuse.
+  const isExcuse = !stars.clean && (insight?.type === 'answers' || insight?.type === 'general');
+  const isLucky = attacked !== null && !stars.agreed && !account.isParted;
+  const orders = sentences(ordersWords(account).map(cast.sentence));
   const headline = plain ? plainHeadline(account) : headlineOf(account);
   const won = plain ? attacked !== null : account.won;
   const unfought = isFought ? null : m.dawn_battle_unfought();
-  const miss = { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle };
+  const miss = {
+    broken: m.dawn_miss_broken,
+    undecided: m.reason_undecided,
+    consensus: account.isParted ? m.dawn_miss_parted : m.dawn_miss_battle,
+  };
   const shortfall = sentences(shortfalls(telling).slice(0, 2).map(cast.sentence)) || m.dawn_miss_no_plan();
   return {
     ...telling.common(
@@ -41,13 +48,13 @@ export function storyOf(account: Account, reader: Reader): Story {
     headline,
     won,
     outcome: plain ? headline.words : outcomeWords(account),
-    cause: plain ? plainCause(telling) : causeWords(telling),
+    cause: plain ? plainCause(telling) : causeWords(telling, isFought),
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleOf(account, won) : null,
+    battle: isFought ? battleOf(account, won && !account.isParted) : null,
     credits: telling.credits(account.deeds, deedWords),
     facts: factsOf(account),
-    insight: insight ? insightWords(insight, cast) : null,
+    insight: insight && !isExcuse ? insightWords(insight, cast) : null,
     upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
   };
 }
@@ -60,12 +67,26 @@ function outcomeWords(account: Account): string {
   return more.length === 0 ? m.dawn_head_chosen({ value }) : m.dawn_head_broken({ values: listed([value, ...more]) });
 }
 
+/** Consensus alone is no success: the headline also goes by what the armies made of it. */
 function headlineOf(account: Account): Story['headline'] {
+  const { ending, armies, attacked, isParted, mistakes, fort } = account;
   const times = timesOf(account);
   const [value] = times;
-  if (value === undefined) return { words: m.dawn_consensus_none(), won: false };
-  if (times.length === 1) return { words: m.dawn_consensus({ value }), won: true };
-  return { words: m.dawn_consensus_broken({ values: listed(times), count: times.length }), won: false };
+  const hours = [...new Set(armies.flatMap((one) => one.value ?? []))].sort();
+  const failure = (words: string) => ({ words, won: false, ...toneOf(account, false, isParted) });
+  const flawed = (words: string) => ({ words, won: true, tone: 'flawed' }) as const;
+  if (value === undefined) return failure(m.dawn_consensus_none());
+  if (times.length > 1) return failure(m.dawn_consensus_broken({ values: listed(times), count: times.length }));
+  const words = m.dawn_consensus({ value });
+  // The night's own result says what became of a fort.
+  if (fort !== null) return { words, won: true };
+  if (isParted) return failure(m.dawn_head_parted({ values: listed(hours) }));
+  const [hour = value] = hours;
+  if (hour !== value) return failure(m.dawn_head_astray({ value, hour }));
+  if (hours.length > 0 && attacked === null) return failure(m.dawn_head_too_few({ value }));
+  if (ending === 'most') return flawed(m.dawn_head_most({ value }));
+  if (mistakes.length > 0) return flawed(m.dawn_head_lucky({ value, count: mistakes.length }));
+  return account.won || ending === 'proved' ? { words, won: true } : flawed(words);
 }
 
 /** Names the rarest of the turning points, so that victories read differently. */
@@ -92,15 +113,15 @@ function victoryWords(
 }
 
 /** What the armies made of the outcome, and why. */
-function causeWords(telling: Telling): readonly string[] {
+function causeWords(telling: Telling, isFought: boolean): readonly string[] {
   const { account, who } = telling;
-  const { ending, armies, known } = account;
+  const { ending, known, isParted } = account;
   const cause = account.cause.map((point) => pointWords(point, telling));
   const [value = ''] = timesOf(account);
-  const attacks = account.won ? [] : ordersWords(armies);
+  const attacks = account.won && !isParted ? [] : ordersWords(account);
   switch (ending) {
     case 'broken':
-      return [luckWords(account) ?? [], telling.blame((one) => whatIfWords(one, telling))].flat();
+      return [luckWords(account) ?? attacks, telling.blame((one) => whatIfWords(one, telling))].flat();
     case 'undecided':
     case 'guessed':
       return [...attacks, ...(cause.length > 0 ? cause : [m.chosen_none()])];
@@ -108,12 +129,13 @@ function causeWords(telling: Telling): readonly string[] {
       return cause;
     case 'proved':
       return [
-        ...known.slice(0, 1).map(({ seat, seq }) => m.dawn_proved({ who: who(seat, seq), value })),
-        m.dawn_no_charge(),
+        ...known.slice(0, 2).map(({ seat, seq }) => m.dawn_proved({ who: who(seat, seq), value })),
+        ...(isFought ? [m.dawn_no_charge()] : []),
       ];
     case 'together':
       return [victoryWords(value, telling), ...cause];
     default: {
+      if (isParted) return [...attacks, ...cause];
       const battle = {
         astray: m.dawn_battle_astray,
         unknown: m.dawn_battle_unknown,
@@ -164,21 +186,29 @@ function armiesWords(armies: readonly Army[]): string {
   return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }
 
-function ordersWords(armies: readonly Army[]): readonly string[] {
-  return [...new Set(armies.flatMap(({ value }) => value ?? []))].map((value) => {
-    const together = armies.filter((one) => one.value === value);
-    const words = armiesWords(together);
-    if (together.every(({ basis }) => basis === 'guess')) return m.outcome_guess({ armies: words, value });
-    return together.length === 1
-      ? m.outcome_alone({ army: words, value })
-      : m.outcome_together({ armies: words, value });
-  });
+type Orders = Pick<Account, 'armies' | 'attacked'>;
+
+/** Armies that attack without a majority are lost. */
+export function lossWords({ armies, attacked }: Orders): readonly string[] {
+  return [...new Set(armies.flatMap(({ value }) => (value === null || value === attacked ? [] : value)))].map(
+    (value) => {
+      const lost = armies.filter((one) => one.value === value);
+      return m.outcome_lost({ armies: armiesWords(lost), value, count: lost.length });
+    },
+  );
 }
 
-/** Null unless the armies won their battle although agreement broke. */
+function ordersWords(orders: Orders): readonly string[] {
+  const { armies, attacked: value } = orders;
+  const most = armies.filter((one) => one.value === value);
+  const say = most.every(({ basis }) => basis === 'guess') ? m.outcome_guess : m.outcome_together;
+  return [...lossWords(orders), ...(value === null ? [] : [say({ armies: armiesWords(most), value })])];
+}
+
+/** Null unless the armies attacked together although agreement broke. */
 function luckWords(account: Account): string | null {
   const { ending, attacked: value, armies } = account;
-  if (ending !== 'broken' || value === null) return null;
+  if (ending !== 'broken' || value === null || account.isParted) return null;
   const together = armiesWords(armies.filter((one) => one.value === value));
   return m.dawn_lucky_charge({ armies: together, value, count: timesOf(account).length });
 }
@@ -211,7 +241,7 @@ function battleOf({ armies, attacked }: Account, won: boolean): Battle {
     orders: armies.map(({ army, value, by }) => ({
       seat: acceptorOf(army),
       by,
-      words: value === null ? m.army_holds() : m.army_attacks({ value }),
+      words: value === null ? m.army_holds() : (value === attacked ? m.army_attacks : m.army_lost)({ value }),
       ...(value === null ? {} : { hour: value }),
       fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
     })),
@@ -257,7 +287,7 @@ function plainHeadline({ attacked, armies }: Account): Story['headline'] {
 
 function plainCause({ account: { armies, attacked, lastLetter }, who }: Telling): readonly string[] {
   return [
-    ...ordersWords(armies),
+    ...ordersWords({ armies, attacked }),
     ...(attacked === null ? [] : [m.outcome_unsure()]),
     ...(lastLetter === null ? [] : [m.reason_unconfirmed({ who: who(lastLetter.seat, lastLetter.seq) })]),
   ];

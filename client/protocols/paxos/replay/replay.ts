@@ -54,4 +54,4 @@ export default {
   TryAgain,
   PlayOn,
   BesideParent,
-} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;
+} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault' | 'recap'>, unknown>;

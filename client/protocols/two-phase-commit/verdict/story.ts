@@ -6,7 +6,7 @@ import type { Decision, Letter } from '../../../../shared/protocols/two-phase-co
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Beat, Reader, Story } from '../../../replay/viewer/story.ts';
+import { toneOf, type Beat, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
@@ -49,7 +49,7 @@ export function storyOf(account: Account, reader: Reader): Story {
       agreed: [m.tpc_dawn_star_agreed(), outcome === 'broken' ? m.tpc_dawn_miss_split() : m.tpc_dawn_miss_undecided()],
       together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
     }),
-    headline: { words, won },
+    headline: { words, won, ...toneOf(account, won) },
     won,
     outcome: words,
     cause: causeWords(account, voice),

@@ -16,7 +16,7 @@ import { taintedIn, unawareArmies, whatIf, type WhatIf } from './cause.ts';
 import { deedsIn, type Deed } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
 import { faultsOf, type Mistake } from './mistakes.ts';
-import { momentsIn, type Point } from './points.ts';
+import { momentsIn, sceneIn, type Point } from './points.ts';
 import type { FortNote } from '../march/fort-game.ts';
 
 /**
@@ -62,6 +62,10 @@ export interface Account extends AnyAccount<RuleId> {
   readonly armies: readonly Army[];
   /** The time at which a majority of the armies attacked. */
   readonly attacked: string | null;
+  /** Armies attacked at different times. */
+  readonly isParted: boolean;
+  /** The game is a scene of the story, which ends before any battle. */
+  readonly isScene: boolean;
   readonly mistakes: readonly Mistake[];
   readonly alsoBlamed: readonly Mistake[];
   /** The proposals that rest on an unsafe move, each with that move. */
@@ -82,7 +86,10 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const { outcome, chosen, knows, told, blame, battle } = verdict;
   const game = index && gameOf(index, verdict);
   const ending = endingOf(verdict, game);
-  const stars = starsOf(verdict);
+  const isParted = new Set(battle.armies.flatMap(({ value }) => value ?? [])).size > 1;
+  const isScene = index?.header['story'] !== undefined;
+  // Campaigns and classes score a majority's victory. A battle keeps no score, and one that loses an army isn't won.
+  const stars = { ...starsOf(verdict), ...(isParted && index?.header['battle'] === true && { agreed: false }) };
   const won = stars.agreed || ending === 'chosen';
   const faults = faultsOf(verdict, game);
   const unaware = unawareArmies(verdict);
@@ -90,7 +97,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
   const last = game?.trails.at(-1);
   return {
-    ...{ outcome, ending, won, stars, chosen, blame },
+    ...{ outcome, ending, won, stars, chosen, blame, isParted, isScene },
     fort: game?.fort ?? null,
     prelude: game?.vanguard ?? 0,
     known: inOrder(knows),
@@ -107,6 +114,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     tainted: game === null || stars.clean ? [] : taintedIn(game),
     whatIf: game && blamed && blamed.world !== true && others.length === 0 ? whatIf(game, blamed) : null,
     ...(game ? momentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
+    ...(game && isScene && chosen.length > 0 && sceneIn(game, faults.mistakes)),
     deeds: game && won ? deedsIn(game) : [],
     insights: Object.fromEntries(seatsOf(battle.armies.length).map((seat) => [seat, insightOf(index, verdict, seat)])),
     lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,
@@ -151,12 +159,12 @@ function endingOf(verdict: Verdict, game: Game | null): Ending {
 
 /**
  * No order was given, and dawn never came. A scene may stop anywhere after the choice, and any other game at the proof.
- * A fort and a campaign's night are always played for their battle.
+ * A fort, a campaign's night and a room's battle are always played to the attack.
  */
 function endsBeforeBattle({ index: { header, events }, verdict, trails, fort }: Game): boolean {
   if (events.some(({ type }) => type === 'ordered' || type === 'dawn')) return false;
   if (header['scene'] !== undefined) return true;
-  if (fort !== null || header['campaign'] !== undefined) return false;
+  if (fort !== null || header['campaign'] !== undefined || header['battle'] === true) return false;
   return inOrder(verdict.knows).length > 0 && trails.every(({ letter }) => letter.kind !== 'announce');
 }
 

@@ -79,11 +79,17 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], va
     .filter(({ letter: { accepted } }) => accepted !== null && accepted.value === proposal?.value)
     .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
   const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
-  // A record from another program has no wishes, and the vanguard didn't have tonight's.
-  const wish: unknown = first.sent > vanguard && (header as Partial<GameHeader>).wishes?.[officer];
-  const gaveUp = report !== null && typeof wish === 'string' && wish !== proposal?.value ? wish : null;
+  // The vanguard didn't have tonight's wishes.
+  const wish = first.sent > vanguard ? wishOf(header, officer) : null;
+  const gaveUp = report !== null && wish !== proposal?.value ? wish : null;
   const promises = relied.slice(0, quorumOf(header.armies));
   return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
+}
+
+/** The time that an officer wanted. A record from another program has none. */
+export function wishOf(header: object, officer: Proposer): string | null {
+  const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
+  return typeof wish === 'string' ? wish : null;
 }
 
 export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {

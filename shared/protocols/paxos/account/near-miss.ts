@@ -15,7 +15,7 @@ import { isOwnNumber } from '../own-numbers.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { generalIn } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
-import { votesFor, type Game } from './ballots.ts';
+import { votesFor, wishOf, type Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 
 interface Proposal extends Pair {
@@ -78,30 +78,9 @@ const [MOST_STARTS, MOST_PHASES, MOST_VERDICTS] = [16, 600, 3];
 export function nearMissAfter(game: Game, mistake: Mistake, times: readonly string[]): NearMiss | null {
   const { header } = game.index;
   const { seq } = mistake;
-  const past = (game.index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
-  const { referee } = review(header, past.filter(isProtocolEvent));
-  const generals = acceptorsOf(header.armies);
-  const wished = header['wishes'] as Readonly<Record<Proposer, unknown>> | undefined;
-  const search: Search = {
-    generals,
-    quorum: game.quorum,
-    majorities: subsets(generals, game.quorum),
-    owed: (general) => generalIn(referee, general).acceptor.promised,
-    wishes: (officer) => [...times.filter((time) => time === wished?.[officer]), ...times],
-    phasesLeft: MOST_PHASES,
-  };
-  const start: Position = {
-    notebooks: Object.fromEntries(generals.map((general) => [general, generalIn(referee, general).notebook])),
-    rounds: [...openRounds(game, seq), ...newRounds(game, mistake)],
-    proposals: proposalsBy(game, seq),
-    chosen: [...referee.chosenValues],
-    steps: [],
-  };
-  const chosen = start.proposals.find((one) => samePair(one, referee.chosen[0] ?? null)) ?? null;
-  const plans = [start, ...preludes(search, start)]
-    .slice(0, MOST_STARTS)
-    .flatMap((position) => splits({ ...search, phasesLeft: MOST_PHASES }, position));
-  for (const { steps } of plans.sort((a, b) => a.steps.length - b.steps.length).slice(0, MOST_VERDICTS)) {
+  const past = eventsUpTo(game, seq);
+  const { start, chosen, plans } = plansAfter(game, mistake, times);
+  for (const steps of plans.slice(0, MOST_VERDICTS)) {
     const added = actsOf(start, steps).map((act, i) => ({ ...act, seq: seq + i + 1, at: past.at(-1)?.at ?? 0 }));
     const record = { header, events: [...past, ...added] };
     const { blame, violations } = judgeRecord(record);
@@ -109,6 +88,43 @@ export function nearMissAfter(game: Game, mistake: Mistake, times: readonly stri
     if (isFair && blame.some((one) => one.seq === seq)) return { mistake, chosen, steps, record };
   }
   return null;
+}
+
+const eventsUpTo = ({ index }: Game, seq: number): SessionRecord['events'] =>
+  (index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
+
+/** Ways to a second value, the shortest first, as yet unjudged. A value that an army has `believed` counts as the first. */
+export function plansAfter(
+  game: Game,
+  mistake: Pick<Mistake, 'seq' | 'letter'>,
+  times: readonly string[],
+  believed?: string,
+): { readonly start: Position; readonly chosen: Proposal | null; readonly plans: readonly (readonly Step[])[] } {
+  const { header } = game.index;
+  const { seq } = mistake;
+  const { referee } = review(header, eventsUpTo(game, seq).filter(isProtocolEvent));
+  const generals = acceptorsOf(header.armies);
+  const search: Search = {
+    generals,
+    quorum: game.quorum,
+    majorities: subsets(generals, game.quorum),
+    owed: (general) => generalIn(referee, general).acceptor.promised,
+    wishes: (officer) => [...times.filter((time) => time === wishOf(header, officer)), ...times],
+    phasesLeft: MOST_PHASES,
+  };
+  const start: Position = {
+    notebooks: Object.fromEntries(generals.map((general) => [general, generalIn(referee, general).notebook])),
+    rounds: [...openRounds(game, seq), ...newRounds(game, mistake)],
+    proposals: proposalsBy(game, seq),
+    chosen: [...new Set([...referee.chosenValues, believed ?? []].flat())],
+    steps: [],
+  };
+  const plans = [start, ...preludes(search, start)]
+    .slice(0, MOST_STARTS)
+    .flatMap((position) => splits({ ...search, phasesLeft: MOST_PHASES }, position))
+    .map(({ steps }) => steps);
+  const chosen = start.proposals.find((one) => samePair(one, referee.chosen[0] ?? null)) ?? null;
+  return { start, chosen, plans: plans.sort((a, b) => a.length - b.length) };
 }
 
 function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
@@ -134,7 +150,10 @@ function openRounds({ tonight }: Game, seq: number): readonly Round[] {
 }
 
 /** A rival's number just below the mistake's, and two numbers above all others. Only their order matters. */
-function newRounds({ ballots, index: { header } }: Game, { seq, letter }: Mistake): readonly Round[] {
+function newRounds(
+  { ballots, index: { header } }: Game,
+  { seq, letter }: Pick<Mistake, 'seq' | 'letter'>,
+): readonly Round[] {
   const begun = ballots.filter((ballot) => ballot.seq <= seq);
   const highest = Math.max(0, ...begun.map(({ n }) => n));
   const officers = proposersOf(header.armies);
@@ -232,6 +251,7 @@ function preludes(search: Search, start: Position): readonly Position[] {
 /** Gets one more value chosen, until there are two. It returns the first plan that it finds, if any. */
 function splits(search: Search, position: Position): readonly Position[] {
   if (position.chosen.length > 1) return [position];
+  if (search.phasesLeft <= 0) return [];
   for (const asked of [position, ...askings(search, position, position.rounds)]) {
     for (const proposal of asked === position ? asked.proposals : asked.proposals.slice(-1)) {
       for (const next of vote(search, asked, proposal, search.quorum - proposal.voters.length)) {

@@ -127,6 +127,31 @@ export function momentsIn(
   return { cause: [...settled, ...chosen, ...troubles].slice(-2).sort((a, b) => a.seq - b.seq), points };
 }
 
+/** Far more than a scene has, unless its players write letters of their own. */
+const MOST_SCENE_POINTS = 40;
+
+/** A scene of the story is told in full, and ends with the proof that was found last. */
+export function sceneIn(game: Game, mistakes: readonly Mistake[]): Moments {
+  const { ballots, verdict } = game;
+  const proofs = verdict.battle.armies.flatMap((_, nth) => proved(game, nthProof(game, nth)));
+  const choices = verdict.chosen.map((pair) => choice(game, pair));
+  const points = [
+    ...[...ballots.map(asked), ...ballots.flatMap(proposal)].filter(({ seq }) =>
+      mistakes.every((one) => one.seq !== seq),
+    ),
+    ...mistakes.map(erred),
+    ...lostLetters(game, () => true),
+    ...outbidIn(game).map(outbidden),
+    ...minority(game),
+    ...choices,
+    ...proofs,
+  ];
+  return {
+    cause: [...settlement(game), ...[...choices, ...proofs].slice(-1)].sort((a, b) => a.seq - b.seq),
+    points: points.sort((a, b) => a.seq - b.seq).slice(0, MOST_SCENE_POINTS),
+  };
+}
+
 /** Every fort's record has all the night's raids. A raid counts there only if it cost a letter before the attack. */
 function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[] {
   if (fort === null) return raidsIn(index);

@@ -84,7 +84,7 @@ describe('a game that stops at the proof', () => {
 
   test('is still the red army’s night in a campaign', () => {
     const story = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
-    expect([story.headline, asRed(story).headline.won]).toEqual([REACHED, true]);
+    expect([story.headline, asRed(story).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
   });
 });
 
@@ -161,7 +161,11 @@ describe('the cause', () => {
         deliver accept 2
         A2 A3 accept`),
     );
-    expect(headline).toEqual({ words: 'Consensus broken: 06:00 and 07:00 were both chosen', won: false });
+    expect(headline).toEqual({
+      words: 'Consensus broken: 06:00 and 07:00 were both chosen',
+      won: false,
+      tone: 'broken',
+    });
     expect(cause).toEqual(['Had Bo reported #1 06:00, Pia would have proposed 06:00.']);
     expect(points).toEqual([
       'Ann proposed #1 06:00.',
@@ -192,7 +196,7 @@ describe('the cause', () => {
   test('of a victory shows a harmless slip on the board, and calls it lucky', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
     expect([headline, cause[0]]).toEqual([
-      REACHED,
+      { words: 'Consensus reached: 06:00, despite a mistake', won: true, tone: 'flawed' },
       'Every army attacked at 06:00, though an unsafe move could have split them.',
     ]);
     expect(misses.clean).toBe(
@@ -258,7 +262,7 @@ describe('the cause', () => {
 
   test('is not a victory if the armies only guessed alike', () => {
     const { headline, cause } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
-    expect(headline).toEqual({ words: 'No consensus: no time was chosen', won: false });
+    expect(headline).toEqual({ words: 'No consensus: no time was chosen', won: false, tone: 'mistaken' });
     expect(cause[0]).toBe('armies 1 and 2 attacked at 06:00 on a guess.');
   });
 
@@ -431,7 +435,7 @@ describe('chosen, known and attacked', () => {
 
   test('stay apart when the armies guess another time than the chosen one', () => {
     const { headline, cause, facts, stars } = story();
-    expect(headline).toEqual(REACHED);
+    expect(headline).toEqual({ words: 'The wrong time: 06:00 was chosen, not 07:00', won: false, tone: 'mistaken' });
     expect(cause.at(-1)).toBe('armies 1, 2 and 3 attacked at 07:00 on a guess.');
     expect(facts).toMatchObject([
       { label: 'Chosen', lines: [{ chosen: '06:00' }] },
@@ -443,7 +447,7 @@ describe('chosen, known and attacked', () => {
 
   test('an army that attacked alone is part of the cause, and its order stands with the player who gave it', () => {
     const { cause, battle } = tell(scene(`${PROMISED}A2 orders attack 06:00`));
-    expect(cause[0]).toBe('army 2 attacked at 06:00 on a guess.');
+    expect(cause[0]).toBe('army 2 attacked alone at 06:00, and was lost.');
     expect(battle.orders[1]).toMatchObject({ by: 'A2', fate: 'repelled' });
   });
 

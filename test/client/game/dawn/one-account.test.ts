@@ -28,12 +28,14 @@ const lead = createRawSnippet(() => ({ render: () => '<span></span>' }));
 /** What each protocol's judge found, read from the verdict without the account. */
 const ORACLES = {
   paxos: {
-    headline({ chosen }) {
+    headline({ chosen, battle }) {
       const [value, ...more] = new Set<string>(chosen.map((pair) => pair.value));
       if (value === undefined) return /^No consensus: no time was chosen$/;
-      return more.length === 0
-        ? new RegExp(`^Consensus reached: ${value}$`)
-        : new RegExp(`^Consensus broken: ${value}.* ${more.at(-1)} were`);
+      if (more.length > 0) return new RegExp(`^Consensus broken: ${value}.* ${more.at(-1)} were`);
+      const [hour = value, other] = new Set<string>(battle.armies.flatMap((army) => army.value ?? []));
+      if (other !== undefined) return /^The armies split between/;
+      if (hour !== value) return new RegExp(`^The wrong time: ${value} was chosen, not ${hour}$`);
+      return new RegExp(battle.outcome === 'defeat' ? `^${value} was chosen, but` : `^Consensus reached: ${value}`);
     },
     attackers: ({ battle }) => battle.armies.filter(({ value }) => value !== null).map(({ army }) => `A${army}`),
     outcomeWithout: (record, faults) =>
@@ -112,7 +114,10 @@ describe.each([
       const earned = stars.map((star) => star.querySelector('.missed') === null);
       expect(earned, seed).toEqual(Object.values(protocol.stars(verdict)));
       const won = earned[0] || story.battle === null;
-      expect([story.won, story.headline.won], seed).toEqual([won, won || verdict.outcome === 'consensus']);
+      expect([story.won, story.headline.won], seed).toEqual([
+        won,
+        id === 'paxos' ? headline.startsWith('Consensus reached') : won,
+      ]);
       if (story.battle === null)
         expect(
           record.events.filter(({ type }) => /ordered|dawn/.test(type)),
@@ -244,11 +249,11 @@ describe.each([false, true])('random nights of the march, with slips: %s', (slip
       ).toEqual(wrong.map(name).sort());
       const pages = [await dawn({ story }), await sheet({ verdict, index: given, under: 2 })];
       const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
+      const blamed = own?.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
+      const cause = own?.upset === 'broken' ? blamed.slice(0, 2) : own && [`${own.headline.words}.`, ...own.cause];
       for (const { textContent } of pages) {
         expect(textContent).toContain(`${taken} of ${forts.length} forts`);
-        expect(textContent).toContain(
-          own ? [`${own.headline.words}.`, ...own.cause].map(cast.sentence).join(' ') : 'Nothing could stop',
-        );
+        expect(textContent).toContain(own ? cause.map(cast.sentence).join(' ') : 'Nothing could stop');
         expect(textContent.includes('fell for nothing')).toBe(
           forts.slice(taken).some(({ status }) => status === 'taken'),
         );

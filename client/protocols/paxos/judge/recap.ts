@@ -1,0 +1,137 @@
+/** A battle as its dawn tells it to one player: what came of it, and why their own rule exists. */
+import { isProposer, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { causesIn } from '../../../../shared/engine/replay/account.ts';
+import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import { gameOf, votesFor, wishOf, type Game } from '../../../../shared/protocols/paxos/account/ballots.ts';
+import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
+import { ownMoveIn, riskOf, type OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
+import type { SideLine } from '../../../../shared/protocols/paxos/account/side-line.ts';
+import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
+import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { plainRecap, type Recap, type Recapping } from '../../../replay/viewer/story.ts';
+import { isOwnMove } from '../../../replay/viewer/voice.ts';
+import { ruleWords } from '../../../ui/words/by-id.ts';
+import { mistakeWords, tellingOf, type Telling } from './point-words.ts';
+import { lossWords } from './story.ts';
+
+/** The replay has the rest. */
+const NAMED_MISTAKES = 3;
+
+export function recapOf(index: SessionIndex, verdict: Verdict, account: Account, seat: Seat | null): Recapping {
+  const [record, game] = [index as SessionRecord, gameOf(index, verdict)];
+  const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
+  const culprits = culpritsIn(account);
+  const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq));
+  const risk = mistake && !account.isParted ? riskOf(record, verdict, mistake.seq) : null;
+  const move = seat === null || mistake ? null : ownMoveIn(record, verdict, seat, isOwn);
+  return (story, reader) => {
+    const telling = tellingOf(account, reader);
+    const lost = seat === null || !account.won || account.isScene ? null : lostTimeWords(game, seat, telling);
+    const plain = lost === null || account.ending !== 'together' ? story.cause : story.cause.slice(0, 1);
+    const harmless = account.won ? account.mistakes.slice(0, 1).filter((one) => one !== mistake) : [];
+    const cause =
+      culprits.length > 0
+        ? [account.isParted ? lossWords(account) : (story.charge ?? []), ...culpritWords(culprits, telling)]
+        : [...plain.slice(0, 1), ...harmless.map((one) => mistakeWords(one, telling)), ...plain.slice(1), lost ?? []];
+    const own = mistake && {
+      isMistake: true,
+      move: culprits.includes(mistake) ? ruleWords(mistake.rule, 'right') : mistakeWords(mistake, telling),
+      claim: risk && m.own_risk({ harm: harmWords(risk) }),
+      reason: mistake.rule === 'O7' || mistake.rule === 'O8' ? m.own_unproven_why() : ruleWords(mistake.rule, 'why'),
+    };
+    return {
+      cause: [...new Set(cause.flat())],
+      own: own ?? (move ? moveWords(move) : plainRecap(story).own),
+      red: redWords(index, account),
+    };
+  };
+}
+
+/** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
+function culpritsIn(account: Account): readonly Mistake[] {
+  const { outcome, blame, mistakes, armies, chosen, attacked } = account;
+  if (blame.some(({ world }) => world)) return [];
+  if (outcome === 'broken') return mistakes.filter(({ seq }) => causesIn(account).some((one) => one.seq === seq));
+  const stray = armies.filter(
+    ({ value, basis }) => value !== null && (value !== chosen[0]?.value || (attacked === null && basis === 'guess')),
+  );
+  return [...new Set(stray.map(({ value }) => value))].flatMap(
+    (time) => mistakes.find(({ severity, value }) => severity === 'belief' && value === time) ?? [],
+  );
+}
+
+function culpritWords(culprits: readonly Mistake[], telling: Telling): readonly string[] {
+  const [move = '', ...more] = new Set(culprits.map((one) => mistakeWords(one, telling)));
+  // The only scene that lets this rule be broken also orders it.
+  if (telling.account.isScene && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'))
+    return [move, m.dawn_as_scripted()];
+  return [m.dawn_culprit({ count: culprits.length, move }), ...more].slice(0, NAMED_MISTAKES);
+}
+
+/** Why the time that an officer wanted, or that a general accepted, isn't the chosen one. */
+function lostTimeWords(game: Game, seat: Seat, { who }: Telling): string | null {
+  const { ballots, quorum, verdict, index } = game;
+  const [chosen] = verdict.chosen;
+  const winner = ballots.find(({ n }) => n === chosen?.n);
+  if (chosen === undefined || winner === undefined) return null;
+  for (const { officer, n, proposal, report } of ballots.toReversed()) {
+    if (proposal === null || proposal.value === chosen.value || n > chosen.n) continue;
+    const votes = votesFor(game, { n, value: proposal.value });
+    const about = { value: proposal.value, count: votes.length, quorum, n, higher: chosen.n };
+    if (officer === seat && report === null) return m.own_time_outbid(about);
+    if (votes.some(({ by }) => by === seat)) return m.own_vote_outbid(about);
+  }
+  const wish = isProposer(seat) ? wishOf(index.header, seat) : null;
+  const origin = ballots.find(({ proposal }) => proposal?.value === chosen.value);
+  if (wish === null || wish === chosen.value || origin?.officer === seat) return null;
+  const report = ballots.find((one) => one.officer === seat && one.proposal?.value === chosen.value)?.report;
+  const about = { wish, value: chosen.value };
+  return report ? m.own_time_yielded({ ...about, who: who(report.letter.from, report.sent) }) : m.own_time_late(about);
+}
+
+const harmWords = ({ army, value }: SideLine): string => m.own_harm({ army, value });
+
+function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove): Recap['own'] {
+  const [move, reason, claim] = (
+    {
+      refused: [m.own_refused, m.own_refused_why, m.own_if_accepted],
+      reported: [m.own_reported, m.own_reported_why, m.own_if_hidden],
+      highest: [m.own_highest, m.own_highest_why, m.own_if_proposed],
+      adopted: [m.own_adopted, m.own_adopted_why, m.own_if_kept],
+      copy: [m.own_copy, m.own_waited_why, m.own_if_hurried],
+      stale: [m.own_stale, m.own_stale_why, m.own_if_hurried],
+      waited: [m.own_waited, m.own_waited_why, m.own_if_hurried],
+      unproven: [m.own_unproven, m.own_unproven_why, m.own_if_announced],
+      accepted: [m.own_accepted, m.own_accepted_why, null],
+      promised: [m.own_promised, m.own_refused_why, null],
+      asked: [m.own_asked, m.own_waited_why, null],
+    } as const
+  )[kind];
+  const about = { n, value, instead };
+  return {
+    isMistake: false,
+    move: move(about),
+    claim: sideLine && claim ? claim({ ...about, harm: harmWords(sideLine) }) : null,
+    reason: reason(),
+  };
+}
+
+/** A letter that was stopped and let go in the same instant doesn't count. */
+function countHeld(events: SessionIndex['events']): number {
+  const stopped = new Map<string, number>();
+  for (const event of events) {
+    if (event.type !== 'departed' && event.type !== 'diverted') continue;
+    if (event.due === null) stopped.set(event.letter, event.at);
+    else if (stopped.get(event.letter) === event.at) stopped.delete(event.letter);
+  }
+  return stopped.size;
+}
+
+function redWords({ header, events }: SessionIndex, { stars, outcome, isParted }: Account): string | null {
+  const count = countHeld(events);
+  if (header['ambush'] === undefined || count === 0) return null;
+  if (stars.agreed && stars.clean) return m.dawn_cunning_lost({ count });
+  return (outcome === 'broken' || isParted ? m.dawn_cunning_won : m.dawn_cunning_tried)({ count });
+}

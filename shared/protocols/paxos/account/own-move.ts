@@ -1,0 +1,191 @@
+/** The move of a player's that best shows why their rules exist, and what the tempting wrong one would have allowed. */
+import { letterOf } from '../../../engine/game/message-log.ts';
+import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import { isMistake } from '../../../engine/game/verdict.ts';
+import { toReply } from '../answer.ts';
+import type { Answered, ProtocolAct, ProtocolEvent } from '../events.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import type { AcceptLetter, Letter, Pair } from '../letters.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import { advance, findings, newReferee, officerIn, type Referee } from '../referee.ts';
+import { highestReported } from '../safe-values.ts';
+import { wishOf } from './ballots.ts';
+import { sideLineAfter, type SideLine } from './side-line.ts';
+
+/**
+ * What a player did right, the most telling first, with the tempting alternative.
+ *
+ *  refused   refused a late proposal          accepting it
+ *  reported  reported an acceptance           reporting nothing
+ *  highest   followed the highest report      proposing a lower one
+ *  adopted   gave way to a report             keeping their own time
+ *  copy      counted a repeated promise once  proposing on it
+ *  stale     left an old promise uncounted    proposing on it
+ *  waited    waited for more promises         proposing at once
+ *  unproven  waited for proof                 announcing at once
+ */
+const KINDS = [
+  ...['refused', 'reported', 'highest', 'adopted', 'copy', 'stale', 'waited', 'unproven'],
+  ...['accepted', 'promised', 'asked'],
+] as const;
+
+interface Choice {
+  readonly kind: (typeof KINDS)[number];
+  /** The number and the time that the real move was about. The time is empty if it had none. */
+  readonly n: number;
+  readonly value: string;
+  /** The time that the wrong move would have proposed. */
+  readonly instead?: string;
+  readonly wrong?: readonly ProtocolAct[];
+}
+
+export interface OwnMove extends Omit<Choice, 'wrong'> {
+  /** The real move. For a player who waited, it is their next one. */
+  readonly seq: number;
+  /** Null unless the judge confirms that the wrong move could have left an army alone. */
+  readonly sideLine: SideLine | null;
+}
+
+/** Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame. */
+const [MOST_EVENTS, MOST_MISTAKES, MOST_OF_A_KIND, MOST_SEARCHES] = [1500, 3, 3, 8];
+
+/** `isOwn` says whether the player had the seat at an event. Null if they made no correct move with a letter. */
+export function ownMoveIn(
+  record: SessionRecord,
+  verdict: Verdict,
+  seat: Seat,
+  isOwn: (seq: number) => boolean,
+): OwnMove | null {
+  const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
+  const choices = choicesIn(record, seat).filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq));
+  const ranked = KINDS.flatMap((kind) => choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND));
+  const told = ({ kind, n, value, instead, seq }: Placed, sideLine: SideLine | null): OwnMove => ({
+    ...{ kind, n, value, seq, sideLine },
+    ...(instead !== undefined && { instead }),
+  });
+  for (const choice of ranked.slice(0, MOST_SEARCHES)) {
+    const sideLine = choice.wrong && branch(record, verdict, choice.from, choice.wrong);
+    if (sideLine) return told(choice, sideLine);
+  }
+  return ranked[0] === undefined ? null : told(ranked[0], null);
+}
+
+/** What a mistake that was really made could have led to. */
+export function riskOf(record: SessionRecord, verdict: Verdict, seq: number): SideLine | null {
+  const wrong = record.events.filter(isProtocolEvent).filter((event) => event.seq === seq);
+  return branch(record, verdict, seq, wrong);
+}
+
+function branch(
+  { header, events }: SessionRecord,
+  { violations, chosen }: Verdict,
+  from: number,
+  wrong: readonly ProtocolAct[],
+): SideLine | null {
+  const past = events.filter(({ seq }) => seq < from);
+  const unsafe = violations.filter(({ seq, severity }) => seq < from && severity === 'unsafe');
+  // The judge ignores raids, so it couldn't confirm that a raided seat was able to play on.
+  const isRaided = past.some(({ type }) => type === 'crashed');
+  if (isRaided || past.length > MOST_EVENTS || unsafe.length > MOST_MISTAKES) return null;
+  return sideLineAfter({ header, events: past }, wrong, chosen[0]?.value);
+}
+
+/** `from`: the seq that the wrong move would have had. */
+type Placed = Choice & { readonly seq: number; readonly from: number };
+
+function choicesIn({ header, events }: SessionRecord, seat: Seat): readonly Placed[] {
+  const referee = newReferee(header);
+  const wish = isProposer(seat) ? wishOf(header, seat) : null;
+  const choices: Placed[] = [];
+  const waits: Omit<Placed, 'seq'>[] = [];
+  const place = (from: number) => (choice: Choice) => {
+    const { wrong = [], ...right } = choice;
+    const isWrong = wrong.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
+    return { ...(isWrong ? choice : right), from };
+  };
+  for (const event of events.filter(isProtocolEvent)) {
+    const { seq } = event;
+    if ((event.type === 'sent' ? event.letter.from : 'by' in event && event.by) === seat) {
+      const made = [...waits.splice(0), ...choicesAt(referee, event, wish).map(place(seq))];
+      choices.push(...made.map((one) => ({ ...one, seq })));
+    }
+    const letter = event.type === 'delivered' ? letterOf(referee.messages, event.letter) : null;
+    const held = isProposer(seat) ? promisesOf(referee, seat).size : 0;
+    advance(referee, event);
+    if (isProposer(seat) && (letter?.to === seat || letter?.from === seat))
+      waits.push(...waitsAfter(referee, letter, held, wish).map(place(seq + 1)));
+  }
+  return choices;
+}
+
+function choicesAt(referee: Referee, event: ProtocolEvent, wish: string | null): readonly Choice[] {
+  if (event.type === 'answered') return answerChoices(referee, event);
+  if (event.type !== 'sent' || event.letter.kind === 'announce') return [];
+  const { letter } = event;
+  return letter.kind === 'accept'
+    ? proposalChoices(referee, letter, wish)
+    : [{ kind: 'asked', n: letter.n, value: '' }];
+}
+
+function answerChoices({ messages }: Referee, { type, by, re, notebook, reply }: Answered): readonly Choice[] {
+  const request = letterOf(messages, re);
+  if (reply?.kind === 'promise') {
+    if (reply.accepted === null) return [{ kind: 'promised', n: reply.n, value: '' }];
+    const wrong = [{ type, by, re, notebook, reply: { ...reply, accepted: null } }];
+    return [{ kind: 'reported', ...reply.accepted, wrong }];
+  }
+  if (reply === null || request?.kind !== 'accept') return [];
+  const pair = { n: request.n, value: request.value };
+  if (reply.kind === 'accepted') return [{ kind: 'accepted', ...pair }];
+  if (pair.n >= notebook.promised) return [];
+  // A higher entry stays, or the general's later reports would be wrong too.
+  const written = (notebook.accepted?.n ?? 0) > pair.n ? notebook : { ...notebook, accepted: pair };
+  const wrong = [{ type, by, re, notebook: written, reply: toReply({ kind: 'accepted' }, request, reply.id) }];
+  return [{ kind: 'refused', ...pair, wrong }];
+}
+
+function proposalChoices(referee: Referee, { from, n, value }: AcceptLetter, wish: string | null): readonly Choice[] {
+  const reports = promisesOf(referee, from, n);
+  if (officerIn(referee, from).proposer.accepts.has(n) || !highestReported(reports).includes(value)) return [];
+  const reported = [...reports.values()].flatMap((report) => report?.value ?? []);
+  return [...new Set([...reported, wish ?? value])]
+    .filter((instead) => instead !== value)
+    .map((instead) => ({
+      kind: reported.includes(instead) ? 'highest' : 'adopted',
+      ...{ n, value, instead },
+      wrong: proposing(referee, from, { n, value: instead }),
+    }));
+}
+
+/** What an officer may be tempted to do once a letter of their round has arrived. They `held` this many promises before it. */
+function waitsAfter(referee: Referee, letter: Letter, held: number, wish: string | null): readonly Choice[] {
+  if (letter.kind !== 'promise' && letter.kind !== 'accept' && letter.kind !== 'accepted') return [];
+  const from = letter.kind === 'accept' ? letter.from : letter.to;
+  const { proposer, knowledge } = officerIn(referee, from);
+  if (knowledge.known.size + knowledge.told.size > 0) return [];
+  if (letter.kind !== 'promise') {
+    const { n, value } = letter;
+    const wrong = seatsOf(referee.settings.armies)
+      .filter((to) => to !== from)
+      .map((to): ProtocolAct => ({ type: 'sent', letter: { id: `side-${to}`, kind: 'announce', from, to, value } }));
+    return [{ kind: 'unproven', n, value, wrong }];
+  }
+  const [n, reports] = [proposer.highest, promisesOf(referee, from)];
+  const instead = highestReported(reports)[0] ?? wish;
+  if (instead === null || proposer.accepts.has(n) || reports.size !== referee.quorum - 1) return [];
+  if (letter.n !== n && reports.has(armyOf(letter.from))) return [];
+  const kind = letter.n !== n ? 'stale' : reports.size === held ? 'copy' : 'waited';
+  return [{ kind, n, value: '', instead, wrong: proposing(referee, from, { n, value: instead }) }];
+}
+
+/** By default, those of the officer's latest round. */
+function promisesOf(referee: Referee, officer: Proposer, n?: number): ReadonlyMap<number, Pair | null> {
+  const { promises, highest } = officerIn(referee, officer).proposer;
+  return promises.get(n ?? highest) ?? new Map();
+}
+
+const proposing = ({ settings }: Referee, from: Proposer, pair: Pair): readonly ProtocolAct[] =>
+  acceptorsOf(settings.armies).map((to) => ({
+    type: 'sent',
+    letter: { id: `side-${to}`, kind: 'accept', from, to, ...pair },
+  }));

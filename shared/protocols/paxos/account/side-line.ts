@@ -1,0 +1,194 @@
+/**
+ * A game that branches off the real one at a wrong move, and goes on by correct moves until an army attacks alone.
+ * near-miss.ts plans the rounds. This plays them through to the orders, and asks the judge what came of it.
+ */
+import { acceptorOf, acceptorsOf, armiesOf, armyOf, proposerOf, proposersOf } from '../../../engine/game/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../../engine/game/seats.ts';
+import { hasVoted } from '../acceptor-state.ts';
+import { dutifulAnswer, toReply } from '../answer.ts';
+import type { ProtocolAct } from '../events.ts';
+import { judgeRecord } from '../judge/judge.ts';
+import { review } from '../judge/review.ts';
+import { firstKnownAt } from '../knowledge.ts';
+import type { Letter, Pair, Request } from '../letters.ts';
+import { ownNumbers } from '../own-numbers.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
+import { advance, generalIn, knowledgeOf, type Referee } from '../referee.ts';
+import { sessionIndexOf } from '../replay/session-index.ts';
+import { SETTINGS } from '../settings.ts';
+import { gameOf, wishOf } from './ballots.ts';
+import { plansAfter, type Step } from './near-miss.ts';
+
+export interface SideLine {
+  /** This army is the only one to attack at `value`. */
+  readonly army: number;
+  readonly value: string;
+  /** The seq of the wrong move. The events before it are the real game's. */
+  readonly from: number;
+  readonly record: SessionRecord;
+}
+
+/** A record that is being continued. */
+interface Line {
+  readonly events: SessionRecord['events'][number][];
+  readonly referee: Referee;
+}
+
+const MOST_PLANS = 4;
+
+/** `wrong` is one move, made after `past`. If it can, the lone army attacks at another time than `real`. */
+export function sideLineAfter(past: SessionRecord, wrong: readonly ProtocolAct[], real?: string): SideLine | null {
+  const { header } = past;
+  const from = (past.events.at(-1)?.seq ?? 0) + 1;
+  const begin = (): Line => {
+    const line = { events: [...past.events], referee: review(header, past.events.filter(isProtocolEvent)).referee };
+    for (const act of wrong) play(line, act);
+    return line;
+  };
+  const [act] = wrong;
+  const letter = act?.type === 'sent' ? act.letter : act?.type === 'answered' ? (act.reply ?? undefined) : undefined;
+  const news = letter?.kind === 'announce' ? letter : undefined;
+  const start = { header, events: begin().events };
+  const game = gameOf(sessionIndexOf(start), judgeRecord(start));
+  const times = [...proposersOf(header.armies).flatMap((one) => wishOf(header, one) ?? []), ...SETTINGS.wishes.default];
+  const { plans } = plansAfter(game, { seq: from + wrong.length - 1, letter }, times, news?.value);
+  for (const steps of plans.slice(0, MOST_PLANS)) {
+    const line = begin();
+    for (const step of steps) playStep(line, step);
+    const seats = news === undefined ? learnBoth(line) : mislead(line, news.from, news.value);
+    const [lone, other] = seats[0] !== undefined && beliefOf(line, seats[0]) === real ? seats.toReversed() : seats;
+    if (lone === undefined || other === undefined || line.referee.orders.has(armyOf(lone))) continue;
+    giveOrders(line, lone, other);
+    const confirmed = confirm({ header, events: line.events }, from, armyOf(lone));
+    if (confirmed !== null) return confirmed;
+  }
+  return null;
+}
+
+/** Null unless the judge finds that this army attacked alone, and that the move at `from` is the last fault and the cause. */
+function confirm(record: SessionRecord, from: number, army: number): SideLine | null {
+  const { violations, blame, battle } = judgeRecord(record);
+  const value = battle.armies[army - 1]?.value ?? null;
+  const isAlone = battle.armies.every((one) => one.army === army || (one.value !== null && one.value !== value));
+  const isCause = violations.at(-1)?.seq === from && blame.every(({ seq }) => seq === from);
+  return value !== null && isAlone && isCause ? { army, value, from, record } : null;
+}
+
+function play({ events, referee }: Line, act: ProtocolAct): void {
+  const { seq = 0, at = 0 } = events.at(-1) ?? {};
+  const event = { seq: seq + 1, at, ...act };
+  events.push(event);
+  advance(referee, event);
+}
+
+const nextId = ({ events }: Line): string => `side-${events.length}`;
+
+function deliver(line: Line, { id }: Letter): void {
+  if (line.referee.messages.undelivered.has(id)) play(line, { type: 'delivered', letter: id });
+}
+
+/** The last such letter that has arrived or still can, and has no answer yet. */
+function findLetter({ events, referee }: Line, isWanted: (letter: Letter) => boolean): Letter | undefined {
+  const { letters, undelivered } = referee.messages;
+  const isSpent = (id: string): boolean =>
+    events
+      .filter(isProtocolEvent)
+      .some((one) =>
+        one.type === 'captured' ? one.letter === id && undelivered.has(id) : one.type === 'answered' && one.re === id,
+      );
+  return [...letters.values()].findLast((letter) => isWanted(letter) && !isSpent(letter.id));
+}
+
+/** A general's reply to a prepare, or with a `value` to an accept. Only letters that don't exist yet are written. */
+function replyTo(line: Line, from: Proposer, to: Acceptor, n: number, value?: string): Letter | null {
+  const fresh: Request = {
+    ...{ id: nextId(line), from, to, n },
+    ...(value === undefined ? { kind: 'prepare' } : { kind: 'accept', value }),
+  };
+  const find = (kind: Letter['kind'], sender: Seat, addressee: Seat): Letter | undefined =>
+    findLetter(line, (one) => {
+      const isSame = 'n' in one && one.n === n && (!('value' in one) || one.value === value);
+      return isSame && one.kind === kind && one.from === sender && one.to === addressee;
+    });
+  const given = find(value === undefined ? 'promise' : 'accepted', to, from);
+  if (given !== undefined) return given;
+  const request = (find(fresh.kind, from, to) as Request | undefined) ?? fresh;
+  if (request === fresh) play(line, { type: 'sent', letter: fresh });
+  deliver(line, request);
+  const answer = dutifulAnswer(generalIn(line.referee, to).acceptor, request);
+  const reply = answer.reply && toReply(answer.reply, request, nextId(line));
+  play(line, { type: 'answered', by: to, re: request.id, notebook: answer.notebook, reply });
+  return reply;
+}
+
+function collect(line: Line, officer: Proposer, generals: readonly Acceptor[], n: number, value?: string): void {
+  for (const general of generals) {
+    const reply = replyTo(line, officer, general, n, value);
+    if (reply !== null) deliver(line, reply);
+  }
+}
+
+function playStep(line: Line, { type, proposal: { officer, n, value }, generals }: Step): void {
+  if (type === 'promised') collect(line, officer, generals, n);
+  else for (const general of generals) replyTo(line, officer, general, n, value);
+}
+
+/** The time on which a seat would act. */
+function beliefOf({ referee }: Line, seat: Seat): string | null {
+  const { known, told } = knowledgeOf(referee, seat);
+  return (firstKnownAt(known) ?? firstKnownAt(told))?.value ?? null;
+}
+
+/**
+ * Brings the proof of a chosen pair to an officer outside the army `except`: the acceptances to its proposer, or else the
+ * reports of a new round to another.
+ */
+function learn(line: Line, { n, value }: Pair, except?: number): readonly Seat[] {
+  const { referee } = line;
+  const officers = proposersOf(referee.settings.armies).filter((one) => armyOf(one) !== except);
+  const aware = (): readonly Seat[] => officers.filter((one) => beliefOf(line, one) === value).slice(0, 1);
+  const unaware = officers.filter((one) => beliefOf(line, one) === null);
+  const officer = unaware.find((one) => one === referee.owners.get(n)) ?? unaware[0];
+  if (aware().length > 0 || officer === undefined) return aware();
+  const voters = acceptorsOf(referee.settings.armies).filter((one) =>
+    hasVoted(generalIn(referee, one).acceptor, n, value),
+  );
+  const { first, step } = ownNumbers(officer, referee.settings);
+  if (officer === referee.owners.get(n)) collect(line, officer, voters, n, value);
+  else collect(line, officer, voters, first + step * Math.ceil(Math.max(...referee.owners.keys()) / step));
+  return aware();
+}
+
+/** Two officers learn of different chosen times. The lower number goes first, because a new round finds only the higher. */
+function learnBoth(line: Line): readonly Seat[] {
+  const chosen = line.referee.chosen.toSorted((a, b) => a.n - b.n);
+  const [lower, higher] = [chosen[0], chosen.findLast(({ value }) => value !== chosen[0]?.value)];
+  return lower === undefined || higher === undefined ? [] : [...learn(line, lower), ...learn(line, higher)];
+}
+
+/** An unproven announcement reaches only its writer's own general, while another army learns what was really chosen. */
+function mislead(line: Line, writer: Seat, value: string): readonly Seat[] {
+  const general = acceptorOf(armyOf(writer));
+  const chosen = line.referee.chosen.at(-1);
+  announce(line, writer, general, value);
+  return chosen === undefined ? [] : [general, ...learn(line, chosen, armyOf(writer))];
+}
+
+function announce(line: Line, from: Seat, to: Seat, value: string): void {
+  const fresh = { id: nextId(line), kind: 'announce', from, to, value } as const;
+  const sent = findLetter(line, (one) => one.kind === 'announce' && one.to === to && one.value === value);
+  if (sent === undefined) play(line, { type: 'sent', letter: fresh });
+  deliver(line, sent ?? fresh);
+}
+
+/** The remaining armies hear from `other`, and each acts on what it believes. */
+function giveOrders(line: Line, lone: Seat, other: Seat): void {
+  const { settings, orders } = line.referee;
+  const value = beliefOf(line, other);
+  for (const army of armiesOf(settings.armies).filter((one) => !orders.has(one))) {
+    const by = [lone, other].find((seat) => armyOf(seat) === army) ?? proposerOf(army);
+    if (value !== null && beliefOf(line, by) === null) announce(line, other, by, value);
+    play(line, { type: 'ordered', army, by, value: beliefOf(line, by) });
+  }
+  play(line, { type: 'ended' });
+}
