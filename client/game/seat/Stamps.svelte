@@ -1,12 +1,15 @@
 <script lang="ts">
-  import { untrack, type ComponentProps } from 'svelte';
+  import { untrack } from 'svelte';
   import Stamp from '../../ui/board/Stamp.svelte';
   import type { Offer } from './offer.ts';
   import { Places } from './places.svelte.ts';
   import Row from './Row.svelte';
 
   /** A row of stamps that arriving letters may add to or take from. No stamp moves until the row is created anew. */
-  interface Props extends Pick<ComponentProps<typeof Row>, 'label' | 'step'> {
+  interface Props {
+    label: string;
+    /** Set if it is too early for these stamps. */
+    step?: 'ahead' | undefined;
     offers: readonly Offer[];
     /** How many stamps to leave room for. Any more get another line, above the first. */
     room?: number;

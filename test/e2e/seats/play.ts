@@ -150,7 +150,10 @@ async function lookSteadily(change) {
   const before = [...document.querySelectorAll('.stamp[data-move]')].map((stamp) => [stamp, placeOf(stamp)]);
   await look(change);
   const stamps = await look(() => clock.advance(1000));
-  const moved = before.find(([stamp, place]) => stamp.isConnected && placeOf(stamp) !== place);
+  // When a battle ends, its drawers go, and its stamps can no longer be pressed.
+  const moved = before.find(
+    ([stamp, place]) => stamp.isConnected && stamp.matches(':enabled') && placeOf(stamp) !== place,
+  );
   if (moved) throw new Error(`Moved: ${nameOf(moved[0])}`);
   return stamps;
 }
