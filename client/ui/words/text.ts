@@ -12,7 +12,7 @@ export function listed(items: readonly (string | number)[]): string {
 export const sentenceGap = (): string => (language.locale === 'zh' ? '' : ' ');
 
 /** Joins sentences into a paragraph, leaving out those that are missing. */
-export const sentences = (all: readonly (string | null | undefined)[]): string =>
+export const sentences = (all: readonly (string | false | null | undefined)[]): string =>
   all.filter(Boolean).join(sentenceGap());
 
 /** For a sentence that may begin with a seat's name, which is lower-case. */

@@ -50,10 +50,10 @@ describe('a letter in words', () => {
   test('in Chinese, with the words that the puzzles use', () => {
     language.choose('zh');
     expect(LETTERS.map(letterWords)).toEqual([
-      'prepare #3',
+      '询问 #3',
       '承诺 #3，报告：没接受过',
       '承诺 #3，报告（#2，07:00）',
-      'commit（#1，06:00）',
+      '提议（#1，06:00）',
       '已接受（#1，06:00）',
       '拒绝 #1：已承诺 #2',
       '我们在 06:00 进攻',
