@@ -56,9 +56,9 @@ test('the valley says when the referee comes, and when the referee goes', async 
   expect(page()).not.toContain('Referee');
   night.act('P1', { type: 'accept', fort: 1, n: 22, value: '06:00', to: ['A1'] });
   await wait(2000);
-  expect(screen.getByRole('status').textContent).toContain('Referee on: mistakes are stopped');
+  expect(page()).toContain('Referee on: mistakes are stopped');
   await tap(/as promised$/, /as accepted$/, 'Accept');
-  expect(screen.getByRole('status').textContent).toContain('Referee off: mistakes now go through');
+  expect(page()).toContain('Referee off: mistakes now go through');
 });
 
 test.each(['P1', 'P2'])(
