@@ -97,7 +97,7 @@ test('a raid is announced, and takes the open letter off the desk', async () => 
   expect(screen.queryByRole('article')).not.toBeNull();
   await wait(2000);
   expect(screen.queryByRole('article')).toBeNull();
-  expect(screen.getByRole('status').textContent).toMatch(/raid/i);
+  expect(document.querySelector('[role=status] .line').textContent).toMatch(/raid/i);
 });
 
 test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk back when unmasked', async () => {
@@ -382,5 +382,5 @@ test('a turncoat’s night without a clock says how to end it, once it has dragg
   await wait(170_000);
   expect(page()).not.toContain('calls last orders');
   await wait(11_000);
-  expect(screen.getByRole('status').textContent).toContain('the host calls last orders');
+  expect(document.querySelector('[role=status] .line').textContent).toContain('the host calls last orders');
 });
