@@ -13,8 +13,8 @@ import { newToken } from '../server/system/random-ids.ts';
 import type { Seat } from '../shared/engine/game/seats.ts';
 import { outline } from '../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../shared/engine/room/campaign.ts';
-import { battleSettings } from '../shared/engine/room/battle.ts';
-import type { RoomSettings } from '../shared/engine/room/settings.ts';
+import { asBattle } from '../shared/engine/room/battle.ts';
+import { defaultSettings, type RoomSettings } from '../shared/engine/room/settings.ts';
 import { outline as paxos } from '../shared/protocols/paxos/outline.ts';
 import { buildIfStale, BUILT_SERVER } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
@@ -45,7 +45,8 @@ const STORM: Game = {
   pastime: (turn) => `[data-fort="${1 + 5 * (turn % 3)}"]`,
 };
 const BATTLE: Game = {
-  settings: battleSettings(paxos),
+  // Without the cunning red army, so that every release plays the same battle.
+  settings: asBattle(defaultSettings(paxos)),
   seconds: STORM.seconds / 2,
   pastime: (turn) => `.controls li:nth-child(${1 + (turn % 3)}) button, .seat nav button`,
 };

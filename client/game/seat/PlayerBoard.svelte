@@ -257,7 +257,6 @@
   {/snippet}
   {#snippet aside()}
     <h2 class="heading-4">{m.table_letters()}</h2>
-    <Knowledge {...knowledge} />
     <History {play} {words} {forgotten} />
   {/snippet}
 </SeatScreen>

@@ -104,7 +104,8 @@
   export async function backToDesk(): Promise<void> {
     open = null;
     await tick();
-    heading?.focus({ preventScroll: true });
+    // Focusing lays out the page, even if the focus stays where it is.
+    if (document.activeElement !== heading) heading?.focus({ preventScroll: true });
   }
 
   /** Presses the control that shows this key, unless the focus is in a field, a dialog or the page's header. */
