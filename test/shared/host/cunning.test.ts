@@ -85,6 +85,19 @@ describe('a first battle', () => {
     expect(told.slice(told.indexOf('announce'))).not.toContain('prepare');
   });
 
+  it('does not starve an officer who asks again every few seconds', async () => {
+    const battle = await playBattle({ seed: 'impatient', seats: ['P1'], patience: 7000, slowness: 0.1 });
+    expect(secondsOf(battle)).toBeLessThan(70);
+    expect(deedsOf(battle, 'P1').adopts).toBe(true);
+  });
+
+  it('shows a general that their report was taken up', async () => {
+    const proposals = deliveredTo(await playBattle({ seed: 'heeded', seats: ['A1'] }), 'A1').filter(
+      ({ kind }) => kind === 'accept',
+    );
+    expect(proposals.map(({ n, value }) => `${n} ${value}`)).toEqual(['1 06:00', '2 07:00', '4 07:00']);
+  });
+
   it('waits for a person who plays alone and reads slowly', async () => {
     const battle = await playBattle({ seed: 'slow', seats: ['A1'], slowness: 7, mistaken: { A1: 'reports-nothing' } });
     expect(isParted(battle)).toBe(true);

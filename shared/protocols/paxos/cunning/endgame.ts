@@ -102,9 +102,9 @@ export function finish(field: Field): Plan {
       if (isRequest(letter)) return disturbs(field, leader, letter);
       if (!survey.completesProof(letter)) return false;
       if (field.stanceOf(armyOf(letter.to)) !== undefined) return true;
-      if (!field.isPerson(letter.to)) return isNewsComing || (leader !== undefined && leader.officer !== letter.to);
-      // Someone who has just proposed expects their proof to come from acceptances.
-      return letter.kind === 'promise' && leader?.officer === letter.to && leader.value !== null;
+      // An officer who has just proposed expects the proof to come from acceptances.
+      if (leader?.officer === letter.to && leader.value !== null && letter.kind === 'promise') return true;
+      return !field.isPerson(letter.to) && (isNewsComing || (leader !== undefined && leader.officer !== letter.to));
     },
   };
 }

@@ -206,5 +206,10 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   const askedAt = state.memory.arrivedAt.get(letter.re) ?? 0;
   if (!hasAllReports) return !(isPerson && survey.isChosen(winner) && field.hasCome(askedAt + LAST_REPORT * slowness));
   if (first === Infinity) return [...follower.promises.values()].some((one) => !reportsWinner(one, winner));
-  return isPerson && !field.hasCome(first + Math.min(TEMPTATION.most, TEMPTATION.least * slowness));
+  // An officer who has already given up a round over this wait would only give up again.
+  const isImpatient = survey.rounds.some(
+    (one) =>
+      one.officer === follower.officer && one.n > winner.n && one.n < follower.n && one.promises.size > few.length,
+  );
+  return isPerson && !isImpatient && !field.hasCome(first + Math.min(TEMPTATION.most, TEMPTATION.least * slowness));
 }
