@@ -98,6 +98,11 @@ describe('a first battle', () => {
     expect(proposals.map(({ n, value }) => `${n} ${value}`)).toEqual(['1 06:00', '2 07:00', '4 07:00']);
   });
 
+  it.each(['A1', 'A2', 'A3'])('lets an officer hear the chosen time from the person at %s', async (general) => {
+    const letters = deliveredTo(await playBattle({ seed: general, seats: ['P1', general] }), 'P1');
+    expect(letters.find(({ accepted }) => accepted && accepted.value !== '06:00').from).toBe(general);
+  });
+
   it('waits for a person who plays alone and reads slowly', async () => {
     const battle = await playBattle({ seed: 'slow', seats: ['A1'], slowness: 7, mistaken: { A1: 'reports-nothing' } });
     expect(isParted(battle)).toBe(true);

@@ -5,7 +5,7 @@
   import NightCard from '../../../ui/parts/NightCard.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import PinnedBar from '../PinnedBar.svelte';
-  import PlaceBadge from './PlaceBadge.svelte';
+  import PlaceBadge from '../lobby/PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 

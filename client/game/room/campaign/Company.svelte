@@ -6,7 +6,7 @@
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import { peopleIn } from './people.ts';
-  import PlaceBadge from './PlaceBadge.svelte';
+  import PlaceBadge from '../lobby/PlaceBadge.svelte';
 
   /** Everyone's crest for the next night, with who is ready and how they took it. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();

@@ -15,7 +15,7 @@
   import ComingNight from './ComingNight.svelte';
   import Company from './Company.svelte';
   import NightTrack from '../NightTrack.svelte';
-  import PlaceBadge from './PlaceBadge.svelte';
+  import PlaceBadge from '../lobby/PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
   import { conductOf, type NightConduct } from './conduct.ts';
   import { honoursOf } from './honours.ts';

@@ -2,7 +2,7 @@
   import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../ui/parts/cast.ts';
-  import PlaceBadge from '../campaign/PlaceBadge.svelte';
+  import PlaceBadge from './PlaceBadge.svelte';
 
   /** Opens a guest's lobby: their place, and how to play it. */
   let { view }: { view: RoomView } = $props();

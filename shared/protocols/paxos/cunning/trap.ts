@@ -195,6 +195,10 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   const { few, many } = state.header.ambush;
   const isRight = reportsWinner(letter, winner);
   if (isMisled(field, follower, winner)) return isRight;
+  // If one report is to save the battle, it should be a person's.
+  const isPersonsReport = (one: PromiseLetter): boolean =>
+    field.isPerson(one.from) && reportsWinner(one, winner) && !state.memory.arrivedAt.has(one.id);
+  if (isRight && !field.isPerson(letter.from) && [...follower.promises.values()].some(isPersonsReport)) return true;
   const isAwaited = (general: Acceptor): boolean =>
     survey.canPromise(follower, general) && !follower.promises.has(general);
   const hasAllReports = ![...few, ...many].some(isAwaited);
