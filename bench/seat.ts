@@ -33,7 +33,7 @@ const { values: options } = parseArgs({
 });
 
 interface Game {
-  readonly settings: RoomSettings;
+  readonly settings: RoomSettings & { readonly road?: string };
   readonly seconds: number;
   /** What the player taps between moves. */
   readonly pastime: (turn: number) => string;

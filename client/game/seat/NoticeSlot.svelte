@@ -44,7 +44,7 @@
   });
 </script>
 
-<svelte:window onkeydown={(event) => keyOf(event) === 'Escape' && (atSeat.isOpen = false)} />
+<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && (atSeat.isOpen = false)} />
 
 <div class="slot" bind:clientWidth={width} bind:clientHeight={room}>
   <div class={['frame', isFolded && (atSeat.isOpen ? 'open' : 'folded')]} style:width="{width}px">

@@ -299,7 +299,6 @@
     display: flex;
     flex-direction: column;
     grid-area: side;
-    border-top-left-radius: var(--r-sheet);
     background: var(--sunk);
     contain: size;
   }
