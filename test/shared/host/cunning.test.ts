@@ -210,6 +210,7 @@ describe('later battles', () => {
     it('no report, so that their own time wins', async () => {
       const { promises, battle } = await lastPromises('own-time', seat);
       expect(promises.map(({ accepted }) => accepted)).toEqual([null, null]);
+      expect(deliveredTo(battle, seat).filter(({ accepted }) => accepted)).toEqual([]);
       expect(judgeRecord(battle).battle.value).toBe(battle.header.wishes[seat]);
     });
 
@@ -223,6 +224,15 @@ describe('later battles', () => {
       expect(promises.map(({ n }) => n === proposal.n)).toEqual([true, false, true]);
     });
   });
+
+  it.each(['earlier-report', 'own-time', 'copied-promise', 'stale-promise'])(
+    'make two friends rivals in %s',
+    async (opening) => {
+      const battle = await withOpening(opening, { seed: opening, seats: ['P1', 'P2', 'A1', 'A3'] });
+      expect(['06:00', '07:00']).toContain(judgeRecord(battle).battle.value);
+      for (const seat of ['P1', 'P2']) expect(deedsOf(battle, seat).proposes).toBe(true);
+    },
+  );
 
   it('give a general different things to answer in each opening', async () => {
     const answers = [];

@@ -100,6 +100,10 @@ export function finish(field: Field): Plan {
     cue: needsBot ? field.botFor(activeOfficers) : undefined,
     holds(letter) {
       if (isRequest(letter)) return disturbs(field, leader, letter);
+      // A report of another time that arrives after the proposal would look as if it had been ignored.
+      const proposed = survey.roundOf(letter)?.value ?? null;
+      if (letter.kind === 'promise' && proposed !== null && (letter.accepted?.value ?? proposed) !== proposed)
+        return true;
       if (!survey.completesProof(letter)) return false;
       if (field.stanceOf(armyOf(letter.to)) !== undefined) return true;
       // An officer who has just proposed expects the proof to come from acceptances.

@@ -53,12 +53,13 @@ function preferring(field: Field, people: boolean, officers: readonly Proposer[]
   return preferred.length > 0 ? preferred : officers;
 }
 
-/** The winner sits through a time-out, so that part goes to a bot if possible. */
+/** The winner sits through a time-out and adopts nothing, so in the first opening that part goes to a bot if possible. */
 function castOpening(field: Field): Parts | null {
   const { survey, state, activeOfficers } = field;
-  const { few, many } = state.header.ambush;
+  const { few, many, opening } = state.header.ambush;
   const personWins = twistsOf(field).personWins === true;
-  const openers = preferring(field, !personWins, activeOfficers);
+  const hasRivals = activeOfficers.filter((officer) => field.isPerson(officer)).length > 1;
+  const openers = preferring(field, !personWins || hasRivals, activeOfficers);
   const decoy = decoysIn(field).find(({ officer }) => !personWins || openers.includes(officer));
   if (decoy === undefined) {
     const isLate = state.memory.people.size > 1 && survey.rounds.length === 0 && field.hasCome(FIRST_MOVE);
@@ -66,7 +67,7 @@ function castOpening(field: Field): Parts | null {
   }
   const others = activeOfficers.filter((officer) => officer !== decoy.officer);
   if (others.length === 0) return null;
-  const rivals = preferring(field, personWins, others);
+  const rivals = preferring(field, opening !== 'later-report', others);
   const canWin = (round: Round): boolean =>
     field.canPropose(round) &&
     many.every((one) => survey.canVote(round, one) && (round.value !== null || survey.canPromise(round, one)));
@@ -152,7 +153,9 @@ function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: 
   const round = survey.roundOf(letter);
   const getsLatePrepare = twistsOf(field).latePrepare === true && to === many.at(-1);
   if (round === decoy) return getsLatePrepare && survey.promisedBy(to) <= n;
-  if (round !== winner && round !== follower) return field.holdsUntilLate(letter);
+  // A round that the winner is about to outbid can do no harm among the few, and its officer gets an early reply.
+  const isHarmless = few.includes(to) && n > survey.promisedBy(to) && n < (winner?.n ?? 0) && !field.isPerson(to);
+  if (round !== winner && round !== follower && !isHarmless) return field.holdsUntilLate(letter);
   const owesVote = (part?: Round): boolean =>
     part !== undefined && survey.canVote(part, to) && !survey.hasVoted(part, to);
   if (few.includes(to)) return owesVote(decoy);
@@ -179,7 +182,7 @@ function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: 
   const { survey, state } = field;
   const round = survey.roundOf(letter);
   if (round === undefined) return false;
-  if (round === winner) return round.value === null && letter.accepted !== null;
+  if (round === winner) return letter.accepted !== null;
   if (round === follower && winner !== undefined) return holdsReport(field, round, winner, letter);
   const isStale = round === decoy && twistsOf(field).stalePromise && letter.from === state.header.ambush.many[0];
   return isStale === true && (follower?.officer !== letter.to || firstPromiseAt(field, follower) === Infinity);
