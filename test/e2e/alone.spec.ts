@@ -61,7 +61,7 @@ test.describe('by touch', () => {
     await officer.order('06:00');
     await page.getByRole('button', { name: 'Skip to the result' }).tap();
     await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
-    await expect(page.getByText(/^Why the rule/)).toBeVisible();
+    await expect(page.getByText('No mistakes got through')).not.toHaveClass(/missed/);
     await expect(page.getByRole('heading', { name: /06:00/ })).toBeVisible();
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(beyond).toBeLessThanOrEqual(0);
@@ -97,7 +97,7 @@ test.describe('by keyboard', () => {
     await keys.again('Yes, end it now');
     await keys.press('Skip to the result');
     await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
-    await expect(page.getByText(/^Why the rule/)).toBeVisible();
+    await expect(page.getByText('No mistakes got through')).not.toHaveClass(/missed/);
   });
 });
 
