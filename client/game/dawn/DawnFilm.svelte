@@ -26,6 +26,8 @@
     story: Story;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
+    /** Plays at a battle's pace. */
+    brisk?: boolean;
     /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
     held?: number;
     /** The class is about to be asked for this seat's move. Its notebook is left out, and so are the referee's marks. */
@@ -34,7 +36,7 @@
     /** A control at the end of the top bar. */
     children?: Snippet;
   }
-  let { setting, index, story, since = 0, held, secret = null, onend, children }: Props = $props();
+  let { setting, index, story, since = 0, brisk = false, held, secret = null, onend, children }: Props = $props();
 
   const cast = castHere();
   const clock = new FilmClock(untrack(() => since));
@@ -51,7 +53,7 @@
     if (index === undefined) return frameAt(0, 0, true);
     const { beats, charge } = story;
     return held === undefined
-      ? frameAt(elapsed, beats.length, charge !== null, waited)
+      ? frameAt(elapsed, beats.length, charge !== null, waited, brisk)
       : heldFrame(held, beats.length, elapsed);
   });
   // These change only from one scene to the next, and not with every tick.

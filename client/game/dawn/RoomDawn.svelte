@@ -74,8 +74,8 @@
   const brief = $derived({ ...told, cause: recap?.cause ?? told.cause });
   const story = $derived(place === 'red' && lesson === null ? asRed(brief) : brief);
 
-  /** A battle's players are waiting for its verdict, and its replay has the turning points. */
-  const filmed = $derived(header.battle ? { ...told, beats: [] } : told);
+  /** A battle's players are waiting for its verdict, and its replay has the other turning points. */
+  const filmed = $derived(header.battle ? { ...told, beats: recap?.beats ?? [] } : told);
 
   /** A campaign says when its dawn began. Any other dawn is for the pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
@@ -128,7 +128,7 @@
 
 {#snippet lead()}
   {#if recap?.own && seat !== null}<OwnMove {seat} own={recap.own} />{/if}
-  {#if recap?.red}<p class="red small" class:last={!told.won}>{recap.red}</p>{/if}
+  {#if recap?.red}<p class={['red', told.won ? 'bold' : 'lost small']}>{recap.red}</p>{/if}
   <div class="stack-3 screen-only">
     {@render next()}
     {#if !offersReplay}<ReplayButton {model} {view} />{/if}
@@ -143,7 +143,15 @@
   <FullScreenDawn {onend}>
     {#snippet film(skip: Snippet)}
       {#if road}<road.Film story={told} {since} {onend} children={skip} />
-      {:else}<DawnFilm setting={header} {index} story={filmed} {since} {onend} children={skip} />{/if}
+      {:else}<DawnFilm
+          setting={header}
+          {index}
+          story={filmed}
+          brisk={header.battle === true}
+          {since}
+          {onend}
+          children={skip}
+        />{/if}
     {/snippet}
   </FullScreenDawn>
 {/if}
@@ -165,11 +173,11 @@
 
 <style>
   .red {
-    color: var(--captured);
     line-height: 1.3;
   }
   /* A defeat takes longer to explain, and the next step has to stay in sight. */
-  .last {
+  .lost {
     order: 1;
+    color: var(--captured);
   }
 </style>

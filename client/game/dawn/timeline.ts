@@ -3,19 +3,21 @@ import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
 
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
+const BRISK = [1500, 2500, 1500] as const;
 
 export type Frame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
   | { readonly scene: 'beat'; readonly beat: number };
 
-/** `fog`: how long the opening lasts, if the film had to wait for its record. */
-export function frameAt(elapsed: number, beats: number, isFought: boolean, fog = 0): Frame {
-  // With turning points, a late film skips some and stays in step. Without any, it has only the charge to show.
-  const played = elapsed - (beats === 0 ? Math.max(FOG, fog) : FOG);
+/** `waited`: how long the film had to wait for its record. A battle's film is `brisk`. */
+export function frameAt(elapsed: number, beats: number, isFought: boolean, waited = 0, brisk = false): Frame {
+  const [fog, beat, clash] = brisk ? BRISK : [FOG, BEAT, CLASH];
+  // A long film that is late skips some turning points and stays in step. A short one has none to spare.
+  const played = elapsed - (brisk || beats === 0 ? Math.max(fog, waited) : fog);
   if (played < 0) return { scene: 'fog' };
-  if (played < beats * BEAT) return { scene: 'beat', beat: Math.floor(played / BEAT) };
-  const fought = played - beats * BEAT;
-  if (!isFought || fought >= CHARGE + CLASH) return { scene: 'over' };
+  if (played < beats * beat) return { scene: 'beat', beat: Math.floor(played / beat) };
+  const fought = played - beats * beat;
+  if (!isFought || fought >= CHARGE + clash) return { scene: 'over' };
   return { scene: fought < CHARGE ? 'charge' : 'clash' };
 }
 

@@ -180,7 +180,7 @@
     .wrong:not(.expanded) :global(.reason) {
       display: none;
     }
-    .expanded {
+    .wrong {
       height: auto;
       min-height: var(--comment);
       max-height: 50vh;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import type { Battle } from '../../ui/board/battle.ts';
+  import type { Battle, Order } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
   import { sidesOf } from '../../ui/board/layout.ts';
@@ -53,7 +53,10 @@
   /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
-  const orderOf = (seat: Seat) => battle?.orders.find((one) => (one.by ?? commanderOf(one.seat)) === seat)?.words;
+  /** A film is read at a glance, so there it stands under both, or one of them would seem to stay behind. */
+  const placesOf = ({ seat, by }: Order): readonly Seat[] =>
+    filmed ? [seat, commanderOf(seat)] : [by ?? commanderOf(seat)];
+  const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 

@@ -112,6 +112,8 @@ export interface Recap {
     readonly claim: string | null;
     readonly reason: string | null;
   } | null;
+  /** The few turning points that its film shows. */
+  readonly beats: readonly Beat[];
   /** What the server tried as the red army. */
   readonly red: string | null;
 }
@@ -125,7 +127,12 @@ export function plainRecap({ cause, charges, credits, insight }: Story): Recap {
   const credit = credits.find(({ isOwn }) => isOwn);
   const move = mistake?.words ?? (credit ? m.dawn_credit_own(credit) : insight);
   const reason = mistake ? ruleWords(mistake.rule, 'why') : null;
-  return { cause, own: move === null ? null : { isMistake: !!mistake, move, claim: null, reason }, red: null };
+  return {
+    cause,
+    own: move === null ? null : { isMistake: !!mistake, move, claim: null, reason },
+    beats: [],
+    red: null,
+  };
 }
 
 export function toneOf({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {

@@ -5,7 +5,10 @@ import { language } from '../../platform/i18n/language.svelte.ts';
 /** "a", "a and b", "a, b and c". */
 export function listed(items: readonly (string | number)[]): string {
   const last = String(items.at(-1) ?? '');
-  return items.length < 2 ? last : m.list_and({ most: items.slice(0, -1).join(m.list_comma()), last });
+  if (items.length < 2) return last;
+  const list = m.list_and({ most: items.slice(0, -1).join(m.list_comma()), last });
+  // Chinese sets a time off with a space on each side.
+  return list.replace(/(?<=\d:\d\d)\p{Script=Han}(?=\d)/u, ' $& ');
 }
 
 /** What stands between two sentences. Chinese punctuation includes its own space. */

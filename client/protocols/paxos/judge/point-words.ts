@@ -53,6 +53,11 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
         seats: [rival.officer, ballot.officer],
       };
     }
+    case 'refused':
+      return {
+        words: m.dawn_kept_promise({ who: who(point.seat, seq), pair: pairSign(point.pair) }),
+        seats: [point.seat],
+      };
     case 'minority':
       return {
         words: m.dawn_minority({ who: all(point.votes), pair: pairSign(point.pair) }),

@@ -2,18 +2,32 @@
 import { isProposer, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { causesIn } from '../../../../shared/engine/replay/account.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import { gameOf, votesFor, wishOf, type Game } from '../../../../shared/protocols/paxos/account/ballots.ts';
+import {
+  gameOf,
+  votesFor,
+  wishOf,
+  type Ballot,
+  type Game,
+} from '../../../../shared/protocols/paxos/account/ballots.ts';
 import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
-import { ownMoveIn, riskOf, type OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
+import {
+  correctionOf,
+  ownMoveIn,
+  riskOf,
+  type Correction,
+  type OwnMove,
+} from '../../../../shared/protocols/paxos/account/own-move.ts';
+import { revealIn, type Point } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { SideLine } from '../../../../shared/protocols/paxos/account/side-line.ts';
 import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
 import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { plainRecap, type Recap, type Recapping } from '../../../replay/viewer/story.ts';
+import { plainRecap, type Beat, type Recap, type Recapping } from '../../../replay/viewer/story.ts';
 import { isOwnMove } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
-import { mistakeWords, tellingOf, type Telling } from './point-words.ts';
+import { pairSign } from '../words/letters.ts';
+import { beatOf, mistakeWords, tellingOf, type Telling } from './point-words.ts';
 import { lossWords } from './story.ts';
 
 /** The replay has the rest. */
@@ -24,26 +38,35 @@ export function recapOf(index: SessionIndex, verdict: Verdict, account: Account,
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
   const culprits = culpritsIn(account);
   const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq));
-  const risk = mistake && !account.isParted ? riskOf(record, verdict, mistake.seq) : null;
+  const hasLoss = account.armies.some(({ value }) => value !== null && value !== account.attacked);
+  const risk = seat !== null && mistake && !hasLoss ? riskOf(record, verdict, seat, mistake.seq) : null;
+  const correction = mistake && culprits.includes(mistake) ? correctionOf(record, mistake.seq) : null;
+  const isBroken = account.outcome === 'broken';
+  const revealed = account.isScene ? [] : revealIn(game, [...culprits, ...account.mistakes]);
   const move = seat === null || mistake ? null : ownMoveIn(record, verdict, seat, isOwn);
   return (story, reader) => {
     const telling = tellingOf(account, reader);
-    const lost = seat === null || !account.won || account.isScene ? null : lostTimeWords(game, seat, telling);
-    const plain = lost === null || account.ending !== 'together' ? story.cause : story.cause.slice(0, 1);
+    const why =
+      seat === null || !account.won || account.isScene
+        ? []
+        : [lostTimeWords(game, seat, telling) ?? wonTimeWords(game, seat, telling)].flat();
+    const first = isBroken ? firstChoiceWords(revealed, telling) : [];
+    const plain = why.length === 0 || account.ending !== 'together' ? story.cause : story.cause.slice(0, 1);
     const harmless = account.won ? account.mistakes.slice(0, 1).filter((one) => one !== mistake) : [];
     const cause =
       culprits.length > 0
-        ? [account.isParted ? lossWords(account) : (story.charge ?? []), ...culpritWords(culprits, telling)]
-        : [...plain.slice(0, 1), ...harmless.map((one) => mistakeWords(one, telling)), ...plain.slice(1), lost ?? []];
+        ? [account.isParted ? lossWords(account) : (story.charge ?? []), ...culpritWords(culprits, telling), first]
+        : [...plain.slice(0, 1), ...harmless.map((one) => mistakeWords(one, telling)), ...plain.slice(1), why];
     const own = mistake && {
       isMistake: true,
-      move: culprits.includes(mistake) ? ruleWords(mistake.rule, 'right') : mistakeWords(mistake, telling),
-      claim: risk && m.own_risk({ harm: harmWords(risk) }),
+      move: correction ? rightMoveWords(mistake, correction, game) : mistakeWords(mistake, telling),
+      claim: isBroken && correction?.agrees ? m.own_would_hold() : risk && m.own_risk({ harm: harmWords(risk) }),
       reason: mistake.rule === 'O7' || mistake.rule === 'O8' ? m.own_unproven_why() : ruleWords(mistake.rule, 'why'),
     };
     return {
       cause: [...new Set(cause.flat())],
-      own: own ?? (move ? moveWords(move) : plainRecap(story).own),
+      own: own ?? (move ? moveWords(move, hasLoss) : plainRecap(story).own),
+      beats: revealed.map((point) => revealBeat(point, game, telling)),
       red: redWords(index, account),
     };
   };
@@ -91,9 +114,57 @@ function lostTimeWords(game: Game, seat: Seat, { who }: Telling): string | null 
   return report ? m.own_time_yielded({ ...about, who: who(report.letter.from, report.sent) }) : m.own_time_late(about);
 }
 
+const isFree = ({ promises }: Ballot, { quorum }: Game): boolean =>
+  promises.filter(({ letter }) => letter.accepted === null).length >= quorum;
+
+/** Why the chosen time could be proposed. A higher number is never the reason. */
+function wonTimeWords(game: Game, seat: Seat, { account, who, all }: Telling): readonly string[] {
+  const [chosen] = account.chosen;
+  if (chosen === undefined || account.mistakes.some(({ severity }) => severity === 'unsafe')) return [];
+  const { value } = chosen;
+  const rounds = game.ballots.filter(({ n, proposal }) => n <= chosen.n && proposal?.value === value);
+  const ballot = rounds.findLast(({ officer }) => officer === seat) ?? rounds.find(({ n }) => n === chosen.n);
+  if (!ballot?.proposal) return [];
+  if (!isFree(ballot, game)) return ballot.officer === seat ? [m.own_time_reported({ value })] : [];
+  const rivals = game.ballots.flatMap(({ n, proposal }) => {
+    if (proposal === null || proposal.value === value || n > ballot.n) return [];
+    const pair = { n, value: proposal.value };
+    const votes = votesFor(game, pair).map(({ by, seq }) => ({ seat: by, seq }));
+    return votes.length === 0 ? [] : m.own_time_rival({ who: all(votes), pair: pairSign(pair) });
+  });
+  return [m.own_time_free({ who: who(ballot.officer, ballot.proposal.seq), value }), ...rivals.slice(-1)];
+}
+
+function firstChoiceWords(points: readonly Point[], { all }: Telling): readonly string[] {
+  const first = points.find((point) => point.type === 'chosen');
+  return first ? [m.dawn_chosen_first({ ...first.pair, who: all(first.votes) })] : [];
+}
+
+function revealBeat(point: Point, game: Game, telling: Telling): Beat {
+  const { account, who, all } = telling;
+  const beat = { ...point, ...beatOf(point, telling) };
+  if (point.type === 'proposed' && isFree(point.ballot, game))
+    return { ...beat, words: m.dawn_free({ who: who(point.ballot.officer, point.seq), value: point.value }) };
+  if (point.type === 'chosen' && point.before === null && account.known.every(({ seq }) => seq > point.seq))
+    return { ...beat, words: m.dawn_chosen_unseen({ who: all(point.votes), pair: pairSign(point.pair) }) };
+  return beat;
+}
+
+/** The rarer mistakes get their rule's general advice. */
+function rightMoveWords({ rule, letter, value, ignored }: Mistake, { move }: Correction, { quorum }: Game): string {
+  const reply = move?.type === 'answered' ? move.reply : null;
+  if (reply?.kind === 'reject' && reply.promised > reply.n) return m.own_right_refuse(reply);
+  if (reply?.kind === 'promise' && reply.accepted && ['G4', 'G5', 'G6'].includes(rule))
+    return m.own_right_report({ n: reply.n, pair: pairSign(reply.accepted) });
+  if (ignored) return m.own_right_propose(ignored.pair);
+  if ((rule === 'O1' || rule === 'O2') && letter?.kind === 'accept') return m.own_right_wait({ n: letter.n, quorum });
+  if ((rule === 'O7' || rule === 'O8') && value !== undefined) return m.own_right_prove({ value, quorum });
+  return ruleWords(rule, 'right');
+}
+
 const harmWords = ({ army, value }: SideLine): string => m.own_harm({ army, value });
 
-function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove): Recap['own'] {
+function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove, hasLoss: boolean): Recap['own'] {
   const [move, reason, claim] = (
     {
       refused: [m.own_refused, m.own_refused_why, m.own_if_accepted],
@@ -113,7 +184,7 @@ function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove): Recap['
   return {
     isMistake: false,
     move: move(about),
-    claim: sideLine && claim ? claim({ ...about, harm: harmWords(sideLine) }) : null,
+    claim: sideLine && claim ? claim({ ...about, harm: hasLoss ? m.own_harm_too() : harmWords(sideLine) }) : null,
     reason: reason(),
   };
 }

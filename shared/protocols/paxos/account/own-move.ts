@@ -4,10 +4,11 @@ import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } fr
 import { isMistake } from '../../../engine/game/verdict.ts';
 import { toReply } from '../answer.ts';
 import type { Answered, ProtocolAct, ProtocolEvent } from '../events.ts';
+import { asPlayed, repair } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
-import type { AcceptLetter, Letter, Pair } from '../letters.ts';
+import { voteIn, type AcceptLetter, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
-import { advance, findings, newReferee, officerIn, type Referee } from '../referee.ts';
+import { advance, agreementHolds, findings, newReferee, officerIn, type Referee } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { wishOf } from './ballots.ts';
 import { sideLineAfter, type SideLine } from './side-line.ts';
@@ -46,6 +47,14 @@ export interface OwnMove extends Omit<Choice, 'wrong'> {
   readonly sideLine: SideLine | null;
 }
 
+export interface Correction {
+  readonly move: ProtocolEvent | undefined;
+  readonly agrees: boolean;
+}
+
+/** A shorter wait leaves a person no time to be tempted. */
+const LEAST_WAIT_MS = 3000;
+
 /** Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame. */
 const [MOST_EVENTS, MOST_MISTAKES, MOST_OF_A_KIND, MOST_SEARCHES] = [1500, 3, 3, 8];
 
@@ -64,21 +73,42 @@ export function ownMoveIn(
     ...(instead !== undefined && { instead }),
   });
   for (const choice of ranked.slice(0, MOST_SEARCHES)) {
-    const sideLine = choice.wrong && branch(record, verdict, choice.from, choice.wrong);
+    const sideLine = choice.wrong && branch(record, verdict, seat, choice.from, choice.wrong);
     if (sideLine) return told(choice, sideLine);
   }
   return ranked[0] === undefined ? null : told(ranked[0], null);
 }
 
 /** What a mistake that was really made could have led to. */
-export function riskOf(record: SessionRecord, verdict: Verdict, seq: number): SideLine | null {
+export function riskOf(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): SideLine | null {
   const wrong = record.events.filter(isProtocolEvent).filter((event) => event.seq === seq);
-  return branch(record, verdict, seq, wrong);
+  return branch(record, verdict, seat, seq, wrong);
+}
+
+/** The move that the judge puts in place of a mistake, if any, and whether that alone gives agreement. */
+export function correctionOf({ header, events }: SessionRecord, seq: number): Correction {
+  const played = events.filter(isProtocolEvent);
+  const repaired = repair(header, played, asPlayed(header, played), new Set([seq]));
+  return { move: repaired.events.find((event) => event.seq === seq), agrees: agreementHolds(repaired.referee) };
+}
+
+/** A seat's own wish, and the times in the letters that it wrote or received. */
+function timesSeen({ header, events }: SessionRecord, seat: Seat): readonly string[] {
+  const played = events.filter(isProtocolEvent);
+  const arrived = new Set(played.flatMap((event) => (event.type === 'delivered' ? event.letter : [])));
+  const times = played
+    .flatMap((event): Letter | [] =>
+      event.type === 'sent' ? event.letter : event.type === 'answered' ? (event.reply ?? []) : [],
+    )
+    .filter(({ id, from, to }) => from === seat || (to === seat && arrived.has(id)))
+    .map((letter) => ('value' in letter ? letter.value : voteIn(letter)?.value));
+  return [...new Set([isProposer(seat) ? wishOf(header, seat) : null, ...times].flatMap((time) => time ?? []))];
 }
 
 function branch(
   { header, events }: SessionRecord,
   { violations, chosen }: Verdict,
+  seat: Seat,
   from: number,
   wrong: readonly ProtocolAct[],
 ): SideLine | null {
@@ -87,7 +117,9 @@ function branch(
   // The judge ignores raids, so it couldn't confirm that a raided seat was able to play on.
   const isRaided = past.some(({ type }) => type === 'crashed');
   if (isRaided || past.length > MOST_EVENTS || unsafe.length > MOST_MISTAKES) return null;
-  return sideLineAfter({ header, events: past }, wrong, chosen[0]?.value);
+  const rank = (time: string): number => Number(time === chosen[0]?.value);
+  const times = timesSeen({ header, events }, seat).toSorted((a, b) => rank(a) - rank(b));
+  return sideLineAfter({ header, events: past }, wrong, times);
 }
 
 /** `from`: the seq that the wrong move would have had. */
@@ -97,23 +129,27 @@ function choicesIn({ header, events }: SessionRecord, seat: Seat): readonly Plac
   const referee = newReferee(header);
   const wish = isProposer(seat) ? wishOf(header, seat) : null;
   const choices: Placed[] = [];
-  const waits: Omit<Placed, 'seq'>[] = [];
+  let waits: (Omit<Placed, 'seq'> & { readonly since: number })[] = [];
+  const isWrong = (acts: readonly ProtocolAct[] = []): boolean =>
+    acts.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
   const place = (from: number) => (choice: Choice) => {
-    const { wrong = [], ...right } = choice;
-    const isWrong = wrong.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
-    return { ...(isWrong ? choice : right), from };
+    const { wrong, ...right } = choice;
+    return { ...(isWrong(wrong) ? choice : right), from };
   };
   for (const event of events.filter(isProtocolEvent)) {
-    const { seq } = event;
+    const { seq, at } = event;
+    const isLong = ({ since }: { readonly since: number }): boolean => at - since >= LEAST_WAIT_MS;
     if ((event.type === 'sent' ? event.letter.from : 'by' in event && event.by) === seat) {
-      const made = [...waits.splice(0), ...choicesAt(referee, event, wish).map(place(seq))];
+      const made = [...waits.splice(0).filter(isLong), ...choicesAt(referee, event, wish).map(place(seq))];
       choices.push(...made.map((one) => ({ ...one, seq })));
     }
     const letter = event.type === 'delivered' ? letterOf(referee.messages, event.letter) : null;
     const held = isProposer(seat) ? promisesOf(referee, seat).size : 0;
     advance(referee, event);
     if (isProposer(seat) && (letter?.to === seat || letter?.from === seat))
-      waits.push(...waitsAfter(referee, letter, held, wish).map(place(seq + 1)));
+      waits.push(...waitsAfter(referee, letter, held, wish).map((one) => ({ ...place(seq + 1)(one), since: at })));
+    // A wait is over once the move is allowed, however long the player then takes.
+    waits = waits.filter((one) => isLong(one) || isWrong(one.wrong));
   }
   return choices;
 }

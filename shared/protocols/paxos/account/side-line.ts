@@ -36,8 +36,12 @@ interface Line {
 
 const MOST_PLANS = 4;
 
-/** `wrong` is one move, made after `past`. If it can, the lone army attacks at another time than `real`. */
-export function sideLineAfter(past: SessionRecord, wrong: readonly ProtocolAct[], real?: string): SideLine | null {
+/** `wrong` is one move, made after `past`. The lone army attacks at one of the `wanted` times, which are in order of preference. */
+export function sideLineAfter(
+  past: SessionRecord,
+  wrong: readonly ProtocolAct[],
+  wanted: readonly string[],
+): SideLine | null {
   const { header } = past;
   const from = (past.events.at(-1)?.seq ?? 0) + 1;
   const begin = (): Line => {
@@ -56,7 +60,10 @@ export function sideLineAfter(past: SessionRecord, wrong: readonly ProtocolAct[]
     const line = begin();
     for (const step of steps) playStep(line, step);
     const seats = news === undefined ? learnBoth(line) : mislead(line, news.from, news.value);
-    const [lone, other] = seats[0] !== undefined && beliefOf(line, seats[0]) === real ? seats.toReversed() : seats;
+    const [lone] = (news ? [news.value] : wanted).flatMap((time) =>
+      seats.filter((one) => beliefOf(line, one) === time),
+    );
+    const other = seats.find((one) => one !== lone);
     if (lone === undefined || other === undefined || line.referee.orders.has(armyOf(lone))) continue;
     giveOrders(line, lone, other);
     const confirmed = confirm({ header, events: line.events }, from, armyOf(lone));

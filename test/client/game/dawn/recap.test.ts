@@ -27,7 +27,9 @@ function tell({ header, events }, seat, more = {}) {
   const account = part.account(verdict, index);
   const story = part.story(account, { cast, seat });
   const recap = part.recap(index, verdict, account, seat)(story, { cast, seat });
-  return JSON.parse(JSON.stringify({ ...story, ...recap, verdict }).replaceAll('\u00a0', ' '));
+  return JSON.parse(
+    JSON.stringify({ ...story, ...recap, beats: story.beats, film: recap.beats, verdict }).replaceAll('\u00a0', ' '),
+  );
 }
 
 const crossingWith = (before, after) => ({
@@ -51,8 +53,23 @@ describe('a battle that is won', () => {
     expect(tell(WON, 'A2').own.claim).toBe('Had you accepted #1, army 1 could have marched alone at 06:00.');
   });
 
+  test('tells an officer why they could keep their own time', () => {
+    expect(tell(WON, 'P2').cause.slice(1)).toEqual([
+      'A majority reported nothing, so no time could have been chosen, which left you free to propose 07:00.',
+      'Only general 1 accepted #1 06:00: too few to count.',
+    ]);
+  });
+
+  test('films the refusal, the unseen choice and the report', () => {
+    expect(
+      tell(WON, null, { wishes: { P1: '06:00' } })
+        .film.map(({ words }) => words)
+        .join(' '),
+    ).toMatch(/refused #1 06:00.*nobody knew.*reported 07:00/);
+  });
+
   test('says what a cunning red army tried', async () => {
-    expect(tell(await playBattle({ seed: 'red', seats: ['A2'] }), null).red).toMatch(/held back \d+\. It lost/);
+    expect(tell(await playBattle({ seed: 'red', seats: ['A2'] }), null).red).toMatch(/^You beat.*held back \d+/);
     expect(tell(WON, null).red).toBeNull();
   });
 
@@ -73,9 +90,24 @@ describe('a battle that goes wrong', () => {
       expect(cause).toEqual([
         'army 1 attacked alone at 06:00, and was lost.',
         'It came from one mistake that is easy to make: general 2 accepted #1 after promising a higher number.',
+        expect.stringMatching(/^0.:00 was chosen first, when .* accepted #/),
       ]);
       expect([headline.tone, battle.orders[0].fate]).toEqual(['broken', 'repelled']);
     }
+  });
+
+  test.each([
+    ['A2', 'You had promised #2, so the right move was to refuse #1.'],
+    ['P1', 'Your highest report was #2 07:00, so the right move was to propose 07:00.'],
+  ] as const)('films both choices, and tells %s the right move', (seat, move) => {
+    const { own, film } = tell(ownMoveIn(CROSSING, paxos.judge(CROSSING), seat, () => true).sideLine.record, seat);
+    expect(own).toMatchObject({ move, claim: 'Agreement would then have held.' });
+    expect(film.map(({ type }) => type).sort()).toEqual(['chosen', 'chosen', 'mistake']);
+  });
+
+  test('doesn’t tell the real loss as a what-if', () => {
+    const { own } = tell(crossingWith([], attackAt('06:00', '07:00', '07:00')), 'A2');
+    expect(own.claim).toBe('Had you accepted #1, that too could have split the armies.');
   });
 
   test.each([

@@ -2,9 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../../bench/support/battle-table.ts';
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
+import { perspectiveOf } from '../../../../../shared/engine/replay/perspective.ts';
 import { ownMoveIn, riskOf } from '../../../../../shared/protocols/paxos/account/own-move.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
+import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { parseScene } from '../../../../support/scene/parse.ts';
 import { playScene } from '../../../../support/scene/play.ts';
@@ -42,16 +44,21 @@ function moveOf(record, seat, isOwn = (_seq) => true) {
   const move = ownMoveIn(record, judgeRecord(record), seat, isOwn);
   if (!move?.sideLine) return move;
   expectTrue(record, move.sideLine, seat, RULES[move.kind]);
+  const seen = [record.header.wishes?.[seat], perspectiveOf(sessionIndexOf(record), seat).events];
+  expect(JSON.stringify(seen)).toContain(move.sideLine.value);
   const { letter, reply } = move.sideLine.record.events[move.sideLine.from - 1];
   if (move.kind === 'refused') expect(reply).toMatchObject({ kind: 'accepted', n: move.n });
   else if (move.kind !== 'reported') expect(letter.value).toBe(move.instead ?? move.value);
   return move;
 }
 
-function scene(moves, armies = 3) {
+function scene(moves, armies = 3, pause = 3000) {
   const text = `title t\nchecks O1\narmies ${armies}\n${moves}\nverdict undecided stuck\nbattle stalemate`;
   const { header, events } = playScene(parseScene(text, 'own.scene')).record;
-  return { header: { ...header, wishes: { P1: '06:00', P2: '07:00' } }, events };
+  return {
+    header: { ...header, wishes: { P1: '06:00', P2: '07:00' } },
+    events: events.map((one) => ({ ...one, at: one.seq * pause })),
+  };
 }
 
 const promised = (officer, n, generals) =>
@@ -75,7 +82,10 @@ describe('the tempting move', () => {
     const [left, right] = [generals.slice(0, middle + 1).join(' '), generals.slice(middle).join(' ')];
     const moves = asked('P1', 1, left) + proposed('P1', 1, left) + asked('P2', 2, right) + proposed('P2', 2, right);
     const sideLine = { army: 2, value: '07:00' };
-    expect(moveOf(scene(moves, armies), generals[middle])).toMatchObject({ kind: 'reported', sideLine });
+    expect(moveOf(scene(moves, armies), generals[middle])).toMatchObject({
+      kind: 'reported',
+      sideLine: { army: 1, value: '06:00' },
+    });
     expect(moveOf(scene(moves, armies), 'P2')).toMatchObject({ kind: 'adopted', sideLine });
   });
 
@@ -96,6 +106,12 @@ describe('the tempting move', () => {
     expect(move).toMatchObject({ kind: 'unproven', sideLine: { army: 1, value: '06:00' } });
   });
 
+  test('is no wait that the next letter ended at once', () => {
+    const record = scene(`${asked('P2', 2, 'A1 A2')}P2 accept 2 07:00 -> A1`, 3, 100);
+    record.events.at(-1).at += 10_000;
+    expect(moveOf(record, 'P2')).toMatchObject({ kind: 'asked', sideLine: null });
+  });
+
   test('gets no claim if it could have done no harm', () => {
     expect(moveOf(CROSSING, 'A1')).toMatchObject({ kind: 'reported', sideLine: null });
   });
@@ -114,7 +130,7 @@ test('the judge confirms every claim about random games with mistakes, losses an
     const verdict = judgeRecord(record);
     claims += seatsOf(record.header.armies).filter((seat) => moveOf(record, seat)?.sideLine).length;
     for (const { seq, by, rule } of verdict.violations.slice(0, 1)) {
-      const risk = riskOf(record, verdict, seq);
+      const risk = riskOf(record, verdict, by, seq);
       if (risk !== null) expectTrue(record, risk, by, rule);
       risks += Number(risk !== null);
     }
