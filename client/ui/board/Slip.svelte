@@ -12,7 +12,7 @@
     kind: string;
     words: string;
     /** The textbook's name for the letter. */
-    term?: string;
+    term?: string | undefined;
     /** The writer, if it isn't the seat's player. */
     sender?: string | undefined;
     children?: Snippet;

@@ -8,7 +8,7 @@ import type { Person } from './person.ts';
 export async function stampAt(officer: Person, step: string, stamp: Locator): Promise<void> {
   const closed = officer.stamp(step).and(officer.page.locator(':not([aria-current])'));
   await closed.or(stamp).first().waitFor();
-  if (await closed.isVisible()) await officer.press(closed);
+  if (await closed.isVisible()) await officer.press(officer.stamp(step));
   await officer.move(stamp);
 }
 

@@ -39,7 +39,7 @@
   import RuleCard from '../lessons/RuleCard.svelte';
   import SecretOrder from '../lessons/SecretOrder.svelte';
   import words from '../words/words.ts';
-  import { agendaOf, hasTimedOut, isLockedAt, stepFor, stepToOpen, turnKey } from './agenda.ts';
+  import { agendaOf, hasTimedOut, isLockedAt, stepFor, stepToFollow, stepToOpen, turnKey } from './agenda.ts';
   import { explainedHints, isBattle } from './battle.ts';
   import { choicesOf } from './choices.ts';
   import GeneralDesk from './GeneralDesk.svelte';
@@ -112,6 +112,7 @@
   const turn = new OpenStep(
     () => `${ownMoves()} ${turnKey(agenda)}`,
     () => stepToOpen(agenda, lastOrder !== undefined),
+    () => stepToFollow(agenda),
   );
   const situation = $derived(isGeneral ? `${letter?.id} ${ownMoves()}` : turn.layout);
   const shown = $derived(shownIn === `${situation} ${step.move?.type}` ? step.move : null);
@@ -210,7 +211,10 @@
         {note}
       </Note>{/each}
     {#if retry !== null}
-      <Note>{m.desk_retry_in()} <span aria-live="off"><Countdown ends={retry} now={desk.now} /></span></Note>
+      <Note>
+        {here.company ? m.desk_retry_busy() : m.desk_retry_in()}
+        <span aria-live="off"><Countdown ends={retry} now={desk.now} /></span>
+      </Note>
     {/if}
     {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
       <Later part={() => import('./PseudocodeLine.svelte')}>
@@ -246,14 +250,18 @@
     <OfficerDesk
       view={() => play.view}
       choices={choicesOf(agenda, shown, submission)}
-      orders={[...orders(), ...dawn()]}
+      orders={[
+        ...orderOffers(agenda, shown, submission, turn.isFollowing),
+        ...(turn.isFollowing && agenda.due?.step ? [] : dawn()),
+      ]}
       isQuiet={agenda.isQuiet}
       {turn}
       due={agenda.due?.step}
+      lead={stepToFollow(agenda)}
       {isLocked}
       hidesSteps={isLocked && !agenda.showsSteps}
       {shown}
-      instead={!agenda.isLed && lastOrder !== undefined && turn.step === 'attack' ? resting : undefined}
+      instead={!agenda.isLed && lastOrder !== undefined && turn.laidOut === 'attack' ? resting : undefined}
     />
   {:else}
     {#if agenda.offersOrders || agenda.offersDawn}{@render closing([])}{/if}

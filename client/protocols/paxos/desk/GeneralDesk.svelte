@@ -8,6 +8,7 @@
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { terms } from '../../../platform/i18n/terms.svelte.ts';
   import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import Panels from '../../../game/seat/Panels.svelte';
   import Row from '../../../game/seat/Row.svelte';
@@ -53,6 +54,8 @@
     instead,
     children,
   }: Props = $props();
+
+  const PHASES = { prepare: m.terms_phase_prepare, accept: m.terms_phase_accept };
 
   const REPORT_KEYS = { accepted: 'R', remembered: undefined, nothing: 'N' };
 
@@ -173,7 +176,7 @@
         from={letter.from}
         {sender}
         kind={kindWords(letter.kind)}
-        term={letter.kind === 'prepare' ? m.terms_phase_prepare() : m.terms_phase_accept()}
+        term={inBattle && !terms.textbook ? undefined : PHASES[letter.kind]()}
         words={meaningOf(letter)}
       >
         <!-- Once there is a promise to compare with, a marked row would suggest writing. -->

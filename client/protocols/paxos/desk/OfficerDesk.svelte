@@ -8,6 +8,7 @@
   import Stamps from '../../../game/seat/Stamps.svelte';
   import Steps from '../../../game/seat/Steps.svelte';
   import { ballotLabel } from '../words/letters.ts';
+  import { isBattle } from './battle.ts';
   import type { Choices } from './choices.ts';
   import type { Proof } from './pins.ts';
   import type { OpenStep } from './open-step.svelte.ts';
@@ -24,6 +25,8 @@
     turn: OpenStep;
     /** The step that the letters call for: null while the officer has to wait, and missing if the desk doesn't say. */
     due?: OfficerStep | null | undefined;
+    /** The step that a battle's desk follows. */
+    lead?: OfficerStep | null;
     /** A lesson keeps the desk at one step. */
     isLocked?: boolean;
     /** The lesson explains its steps itself. */
@@ -40,6 +43,7 @@
     isQuiet = false,
     turn,
     due,
+    lead = null,
     isLocked = false,
     hidesSteps = false,
     shown = null,
@@ -49,6 +53,8 @@
   const steps = $derived<readonly OfficerStep[]>(
     orders ? ['ask', 'propose', 'announce', 'attack'] : ['ask', 'propose', 'attack'],
   );
+  const inBattle = $derived(isBattle(view().header));
+  const isCrowded = $derived(choices.room > 3);
   const numbers = held(
     () => turn.layout,
     () => choices.numbers,
@@ -80,6 +86,8 @@
       key: `propose ${n} ${time}`,
       title: time,
       detail: choices.rounds.length > 1 ? m.desk_with({ n }) : usual,
+      ...(inBattle &&
+        (isCrowded ? { detail: m.desk_propose() } : { title: m.desk_propose_label({ time }), class: 'wordy' })),
       label: m.desk_propose_label({ time }) + (n === choices.rounds[0] ? '' : ` ${m.desk_with({ n })}`),
       hinted: shown?.type === 'accept' && shown.value === time && shown.n === n,
       onpress: () => choices.propose(time, n),
@@ -90,7 +98,8 @@
     const label = (orders === undefined ? m.desk_attack : isQuiet ? m.desk_declare : m.desk_announce)(proof);
     return {
       key: `prove ${proof.value}`,
-      title: choices.room > 3 ? proof.value : label,
+      title: isCrowded ? proof.value : label,
+      detail: isCrowded && inBattle ? m.desk_announce_any() : '',
       label,
       hinted: (shown?.type === 'claim' || shown?.type === 'announce') && shown.value === proof.value,
       onpress: () => choices.prove(proof),
@@ -103,7 +112,7 @@
     return choices.next === undefined ? numbers.value.flatMap((n) => reaching(n) ?? asking(n)) : [asking(choices.next)];
   }
 
-  /** A letter never changes the open step under a finger. Instead, that step gains a stamp for the one that is due. */
+  /** An open step that isn't due gains a stamp for the one that is. */
   function leadingTo(step: OfficerStep): Offer {
     if (step === 'ask' && choices.next !== undefined) return asking(choices.next);
     const onpress = (): void => turn.open(step);
@@ -115,14 +124,16 @@
   const forward = $derived(due && due !== turn.step ? [{ ...leadingTo(due), class: 'due' }] : []);
   const own = $derived(stampsAt(turn.step));
   const missing = $derived(turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first());
-  /** In an exam, stamps look the same whether or not it is too early for them. */
+  /** In an exam, stamps recede only if the prompt has already said that it isn't their turn. */
   const isEarly = $derived(
-    due !== undefined && due !== turn.step && turn.step !== 'ask' && view().header.level !== 'exam',
+    due !== undefined &&
+      due !== turn.step &&
+      (lead !== null || (turn.step !== 'ask' && view().header.level !== 'exam')),
   );
 </script>
 
 {#key turn.layout}
-  {#if instead}{@render instead(forward)}
+  {#if instead}{@render instead(turn.step === turn.laidOut ? forward : own)}
   {:else if own.length + forward.length === 0}
     <p class="muted small">{missing}</p>
   {:else}
@@ -130,7 +141,9 @@
       label={stepName(turn.step)}
       offers={[...own, ...forward]}
       spare={own.length === 0 ? missing : turn.step === 'propose' && due === null ? m.desk_reports_here() : ''}
-      room={turn.step === 'ask' ? 1 : choices.room * (turn.step === 'propose' ? choices.rounds.length : 1)}
+      room={turn.step === 'ask' || (turn.step === 'attack' && turn.isFollowing)
+        ? 1
+        : choices.room * (turn.step === 'propose' ? choices.rounds.length : 1)}
       step={isEarly ? 'ahead' : undefined}
     />
   {/if}

@@ -6,6 +6,7 @@ import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../sha
 import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
+import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { actOf, isBound, scriptedStep } from '../../../compat/lessons/script.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
@@ -111,7 +112,7 @@ function dueIn(agenda: Omit<Agenda, 'due'>): Due | undefined {
   if (idle.move?.type === 'order' || (agenda.offersOrders && view.ends !== null)) return { step: 'attack' };
   if (agenda.isLed) return asked === null || choosesStep ? undefined : { step: stepOf(asked) };
   if (choosesStep || agenda.isReplay) return undefined;
-  if (level === 'exam') return showsSteps ? unaidedStep(view, agenda.isTimedOut) : undefined;
+  if (level === 'exam') return showsSteps ? unaidedStep(view, agenda.isTimedOut, agenda.cast) : undefined;
   if (level === 'guided' || !showsSteps) return { step: idle.move && stepOf(idle.move) };
   return dueStep(view, idle.move?.type === 'prepare');
 }
@@ -129,11 +130,19 @@ export const turnKey = ({ mayWrite, isLed, choosesStep, asked }: Agenda): string
 
 /** The step at which an officer's desk opens after their move. */
 export function stepToOpen({ view, due, isLed }: Agenda, hasOrdered: boolean): OfficerStep {
-  if (due?.step) return due.step;
+  if (due?.step && !due.isOptional) return due.step;
   if (hasOrdered && !isLed) return 'attack';
   const next = stepAfter(view);
   // An officer who is told to wait has no proof, so their announcement was a guess, and leads no further.
   return next === 'attack' && due?.step === null && view.order === undefined ? 'announce' : next;
+}
+
+/** The step to which a battle's desk turns by itself, so that its stamps agree with the prompt. Null leaves it alone. */
+export function stepToFollow({ view, due }: Agenda): OfficerStep | null {
+  if (!isBattle(view.header) || due === undefined || due.isOptional) return null;
+  if (due.step !== null) return due.step;
+  if (view.order !== undefined) return 'attack';
+  return isRefused(view) ? 'ask' : null;
 }
 
 /** On a simple desk and in the story, a step gets only its own stamps, unless choosing the kind of move is the point. */

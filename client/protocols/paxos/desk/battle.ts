@@ -35,8 +35,7 @@ export function answerWords({ header, notebook }: PlayerView, letter: Request, i
   const isCoached = header.level !== 'exam';
   if (isWritten)
     return isCoached && letter.kind === 'prepare' && accepted !== null ? m.desk_how_report() : m.desk_how_reply();
-  if (promised === 0) return m.desk_how_agree({ n: letter.n });
-  return isCoached ? m.desk_how_keep({ promised }) : m.desk_how_decide();
+  return promised === 0 ? m.desk_how_agree({ n: letter.n }) : m.desk_how_decide();
 }
 
 /**
@@ -75,14 +74,22 @@ const REASONS: Partial<Record<RuleId, () => string>> = {
   O1: m.desk_reason_majority,
   O2: m.desk_reason_stale,
   O3: m.desk_reason_adopt,
-  O4: m.desk_reason_highest,
 };
+
+function reasonFor(rule: RuleId, { proposer }: PlayerView, command: PlayerCommand): string {
+  if (rule === 'O4' && command.type === 'accept') {
+    const reports = [...(proposer.promises.get(command.n)?.values() ?? [])].filter((report) => report !== null);
+    reports.sort((a, b) => b.n - a.n);
+    const [highest, taken] = [reports[0], reports.find(({ value }) => value === command.value)];
+    if (highest && taken)
+      return m.desk_reason_highest({ n: highest.n, value: highest.value, lower: taken.n, taken: taken.value });
+  }
+  return REASONS[rule]?.() ?? ruleWords(rule, 'why');
+}
 
 /** The referee's hints. No lesson comes before a battle, so its warnings also say why the rule exists. */
 export function explainedHints(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).map((hint) =>
-    isBattle(view.header) && isMistake(hint)
-      ? { ...hint, reason: REASONS[hint.rule] ?? (() => ruleWords(hint.rule, 'why')) }
-      : hint,
+    isBattle(view.header) && isMistake(hint) ? { ...hint, reason: () => reasonFor(hint.rule, view, command) } : hint,
   );
 }

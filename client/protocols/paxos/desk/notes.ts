@@ -11,6 +11,7 @@ import type { Agenda } from './agenda.ts';
 import { answerWords, isBattle, protectedWords, retryAt } from './battle.ts';
 import { narrationOf } from './narration.ts';
 import { lettersOf } from './pins.ts';
+import { roundNote } from './round-note.ts';
 import { expectsLetters, type OfficerStep, type Progress } from './steps.ts';
 
 /** What the player has in front of them. */
@@ -26,33 +27,37 @@ interface Focus {
 
 export function notesFor(agenda: Agenda, focus: Focus): readonly string[] {
   const opening = openingNotes(agenda, focus);
+  const round = roundNote(agenda);
   return [
     ...opening,
     narrationOf(agenda.view, agenda.cast) ?? '',
     opening.length > 0 ? '' : protectedNote(agenda, focus),
-    instruction(agenda, focus),
+    round === '' ? instruction(agenda, focus) : round,
     focus.praise === '' || focus.letter === null ? focus.praise : m.right_last_reply({ why: focus.praise }),
     orderNote(agenda),
     agenda.isReplay ? '' : againWords(agenda.view),
-    opening.length === 0 && mayBeHeldUp(agenda, focus) ? m.desk_red_holds() : '',
+    opening.length === 0 && round === '' ? heldUpNote(agenda, focus) : '',
   ].filter((words) => words !== '');
 }
 
 function openingNotes({ view, here, showsSteps }: Agenda, { letter, isEarly }: Focus): readonly string[] {
-  const { battle, story, level, cunning, varied, uncoached } = view.header;
+  const { battle, story, level, cunning, uncoached } = view.header;
   if (!battle || !showsSteps || here.part?.breaks) return [];
   const hasMoved = view.sent.length > 0;
   if (cunning || uncoached) {
-    // Neither a quick letter nor a quick move cuts the reading short.
-    if (hasMoved && !isEarly) return [];
-    const redArmy = varied ? m.desk_red_varies() : m.desk_red_reads();
-    return [uncoached ? m.desk_uncoached() : m.desk_goal(), cunning ? redArmy : ''];
+    // A letter may hurry a general into moving, but an officer begins when they have finished reading.
+    if (hasMoved && !(isEarly && isAcceptor(view.seat))) return [];
+    const headline = uncoached ? m.desk_uncoached() : m.desk_goal();
+    // An open letter leaves little of the valley on a phone.
+    return cunning && letter === null ? [headline, redArmyWords(view)] : [headline];
   }
   if (hasMoved || letter !== null) return [];
   if (story !== undefined) return [scenePremise(story)];
   if (level === 'exam') return [m.desk_goal()];
   return [isAcceptor(view.seat) ? m.desk_goal_general() : m.desk_goal_officer()];
 }
+
+const redArmyWords = ({ header }: PlayerView): string => (header.varied ? m.desk_red_varies() : m.desk_red_reads());
 
 function protectedNote({ view, cast, showsSteps }: Agenda, { letter }: Focus): string {
   const isCoaching = showsSteps && isBattle(view.header) && view.header.level !== 'exam';
@@ -73,7 +78,12 @@ function instruction({ view, due, isReplay, isLesson, isLed }: Agenda, { letter,
 
 /** The army's order, or else an announcement that has no pin: a general has none, and an officer none for the near side. */
 function orderNote({ view, far, cast }: Agenda): string {
-  if (view.order !== undefined) return standingOrder(view);
+  const { order, seat, orderedBy = seat, header } = view;
+  if (order !== undefined) {
+    if (orderedBy === seat || !isBattle(header)) return standingOrder(view);
+    const who = cast.label(orderedBy);
+    return order === null ? m.order_other_hold({ who }) : m.order_other_attack({ who, value: order });
+  }
   const heard = lettersOf(view).findLast(
     ({ kind, from }) => kind === 'announce' && (isAcceptor(view.seat) || !far.includes(from)),
   );
@@ -85,10 +95,13 @@ export function standingOrder({ order }: PlayerView): string {
   return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
 }
 
-function mayBeHeldUp(agenda: Agenda, { letter }: Focus): boolean {
+function heldUpNote(agenda: Agenda, { letter }: Focus): string {
   const { view, showsSteps } = agenda;
-  if (!view.header.cunning || !showsSteps || view.ended || letter !== null) return false;
-  return expectsLetters(view) || view.order !== undefined || retryCountdown(agenda) !== null;
+  if (!view.header.cunning || !showsSteps || view.ended || letter !== null) return '';
+  if (expectsLetters(view)) return view.sent.length === 1 ? redArmyWords(view) : m.desk_red_holds();
+  // Once a reply is in, an officer without a coach might take this line for advice to wait.
+  const isSilent = [...view.received.values()].every(({ after }) => after < view.sent.length);
+  return view.order !== undefined || (isSilent && retryCountdown(agenda) !== null) ? m.desk_red_holds() : '';
 }
 
 /** The game time to which a waiting officer's desk counts down. Null if it shows no countdown. */

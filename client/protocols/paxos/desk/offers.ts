@@ -8,18 +8,24 @@ import type { Pin } from '../../../ui/board/pieces.ts';
 import type { Submission } from '../player-game.ts';
 import type { Agenda } from './agenda.ts';
 import { isBattle } from './battle.ts';
-import { hasReplied, lettersOf, pinOf, sendingPin, timesIn } from './pins.ts';
+import { hasReplied, isLateReport, lettersOf, pinOf, sendingPin, timesIn } from './pins.ts';
 
 type Sender = Pick<Submission, 'submit' | 'paused'>;
 
-/** `shown` is the move that a hint points at. */
+/** `shown` is the move that a hint points at. `isBrief`: once a time has been announced, offer nothing else. */
 export function orderOffers(
   { view, idle: { move } }: Agenda,
   shown: PlayerCommand | null,
   sender: Sender,
+  isBrief = false,
 ): readonly Offer[] {
-  const times = timesIn(view, [...view.sent, ...lettersOf(view)], move?.type === 'order' ? move.value : null);
-  return [...times, null].map((value) => ({
+  const letters = [...view.sent, ...lettersOf(view)];
+  const advised = move?.type === 'order' ? move.value : null;
+  const times = timesIn(view, letters, advised);
+  const announced = times.filter(
+    (time) => time === advised || letters.some((one) => one.kind === 'announce' && one.value === time),
+  );
+  return (isBrief && announced.length > 0 ? announced : [...times, null]).map((value) => ({
     key: `order ${value}`,
     title: value === null ? m.desk_hold() : m.desk_attack({ value }),
     disabled: sender.paused,
@@ -59,7 +65,10 @@ export function cardsOf(agenda: Agenda, from: Seat, sender: Sender): readonly Pi
     isBattle(header) && header.level !== 'exam' && letter.kind === 'promise' && letter.n < proposer.highest;
   const cards = pinned
     .filter(({ letter }) => letter.from === from)
-    .map((pin): Pin => ({ ...pinOf(pin, who), ...(isFaded(pin.letter) && { look: 'old' }) }));
+    .map((pin): Pin => ({
+      ...pinOf(pin, who, isBattle(header) && isLateReport(view, pin.letter)),
+      ...(isFaded(pin.letter) && { look: 'old' }),
+    }));
   const mayResend = mayWrite && !isLed && !ended && !isReplay && !(order !== undefined && idle.waits);
   if (last === undefined || !isRequest(last) || !isAcceptor(from) || !mayResend || hasReplied(view, from, last))
     return cards;

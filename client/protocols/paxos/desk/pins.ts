@@ -35,6 +35,12 @@ export function hasReplied(view: PlayerView, general: Seat, { kind, n }: Request
   return lettersOf(view).some((one) => 're' in one && asks.some(({ id }) => id === one.re));
 }
 
+/** Whether this is a report that arrived after the officer had proposed under its number. */
+export function isLateReport({ sent, received }: PlayerView, letter: Letter): boolean {
+  if (letter.kind !== 'promise' || letter.accepted === null) return false;
+  return sent.slice(0, received.get(letter.id)?.after).some((one) => one.kind === 'accept' && one.n === letter.n);
+}
+
 /** Newest first. Older letters give way, unless the player still needs them to answer, propose or prove. */
 export function pinnedFrom(view: PlayerView, from: Seat): readonly Pinned[] {
   const all = [...view.received.values()].filter(({ letter }) => letter.from === from).reverse();
@@ -88,9 +94,10 @@ export function proofsIn(letters: readonly Letter[], proposed: Pair | null): rea
 }
 
 /** A letter's card on its sender's hill. */
-export function pinOf({ key, letter, isCopy }: Pinned, who: string): Pin {
+export function pinOf({ key, letter, isCopy }: Pinned, who: string, isLate = false): Pin {
   const { title, detail } = faceOf(letter);
-  const marked = (text: string): string => (isCopy ? m.board_copy({ letter: text }) : text);
+  const marked = (text: string): string =>
+    isCopy ? m.board_copy({ letter: text }) : isLate ? m.desk_late({ letter: text }) : text;
   return {
     key,
     ...(letter.kind === 'reject' && { look: 'old', icon: 'close' }),

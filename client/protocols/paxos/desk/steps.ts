@@ -11,8 +11,9 @@ import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { doneWords } from '../lessons/next-step.ts';
-import { hasReplied } from './pins.ts';
+import { hasReplied, lettersOf } from './pins.ts';
 
 const NAMES = {
   read: m.desk_step_read,
@@ -108,6 +109,8 @@ export interface Due {
   readonly step: OfficerStep | null;
   /** Replaces the usual prompt. */
   readonly words?: string;
+  /** Going on with the round may be just as right. */
+  readonly isOptional?: true;
 }
 
 /** The step that an officer's letters call for. `isRetryDue`: they have waited long enough. */
@@ -134,16 +137,26 @@ export function dueStep(view: PlayerView, isRetryDue: boolean): Due {
 }
 
 /** The same without a coach. It never counts promises or acceptances, so it can't reveal that a majority is in hand. */
-export function unaidedStep(view: PlayerView, isRetryDue: boolean): Due {
+export function unaidedStep(view: PlayerView, isRetryDue: boolean, cast: Cast): Due {
   const last = view.sent.at(-1);
   if (view.knowledge.told.size > 0 || view.order !== undefined || last?.kind === 'announce') return lastStep(view);
   if (last === undefined || !isRequest(last) || view.mishap === 'raid')
     return { step: 'ask', words: m.table_first_letter() };
   if (isRefused(view)) return afterRefusal(view, isRetryDue);
-  const words = last.kind === 'prepare' ? m.desk_unaided_propose() : m.desk_unaided_announce();
+  const words = unaidedWords(view, last, cast);
   const isAnswered = acceptorsOf(view.header.armies).every((general) => hasReplied(view, general, last));
   if (isAnswered && last.n === view.proposer.highest) return { step: stepAfter(view), words };
-  return isRetryDue ? { step: 'ask', words: m.desk_unaided_silence() } : { step: null, words };
+  return isRetryDue ? { step: 'ask', words: m.desk_unaided_silence(), isOptional: true } : { step: null, words };
+}
+
+/** Names the latest general to agree, in the same words whether or not that makes a majority. */
+function unaidedWords(view: PlayerView, { kind, n }: Request, { label }: Cast): string {
+  const [agreement, waiting, news] =
+    kind === 'prepare'
+      ? ['promise', m.desk_unaided_propose, m.desk_unaided_promised]
+      : ['accepted', m.desk_unaided_announce, m.desk_unaided_accepted];
+  const reply = lettersOf(view).findLast((one) => 're' in one && one.kind === agreement && one.n === n);
+  return reply === undefined ? waiting() : news({ who: label(reply.from) });
 }
 
 function afterRefusal({ header, proposer }: PlayerView, isRetryDue: boolean): Due {

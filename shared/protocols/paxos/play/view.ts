@@ -22,6 +22,8 @@ export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Note
   readonly claims: Pair[];
   /** The army's last order, or undefined before the first. */
   order: string | null | undefined;
+  /** Which of the army's seats gave it. */
+  orderedBy?: Seat;
 }
 
 export function newView(header: PlayerHeader, seat: Seat): PlayerView {
@@ -67,6 +69,7 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
     case 'ordered':
       if (event.by === view.seat) noteMove(view);
       view.order = event.value;
+      view.orderedBy = event.by;
       break;
     case 'voted':
       learn(view, event.vote, armyOf(view.seat));

@@ -33,9 +33,31 @@ describe('an officer', () => {
       const game = battle('P1', told).by('P1', prepare(1)).answer('A1');
       const ends = retryCountdown(agenda(game));
       const dueAt = (now) => agenda(game, { isTimedOut: hasTimedOut(game.play.view, false, now) }).due.step;
-      expect([dueAt(ends - 1), dueAt(ends), notes(game)]).toEqual([null, 'ask', [m.desk_red_holds()]]);
+      expect([dueAt(ends - 1), dueAt(ends)]).toEqual([null, 'ask']);
     },
   );
+
+  test('has each stage of a round explained, and the rival behind a refusal named', () => {
+    const game = battle('P1').by('P1', prepare(1));
+    expect(notes(game, true)).toEqual([m.desk_round_promise({ n: 1 })]);
+    expect(notes(game.answer('A1'))).toEqual([m.desk_round_nothing({ who: 'A1' })]);
+    game.answer('A2').by('P3', prepare(6)).answer('A2').by('P1', accept(1, '06:00'));
+    expect(notes(game)).toEqual([m.desk_round_majority()]);
+    expect(notes(game.answer('A2'))).toEqual([m.desk_round_rival({ who: 'A2', n: 6, rival: 'P3' })]);
+  });
+
+  test('sees which report came after the proposal', () => {
+    const game = chosen(battle('P2')).by('P2', prepare(2)).answer('A1', 'A3');
+    game.by('P2', accept(2, '06:00', ['A3'])).answer('A2');
+    const titles = ['A1', 'A2'].map((from) => cardsOf(agenda(game), from, {}).at(-1).title);
+    expect([titles, notes(game)]).toEqual([['promise #2', 'promise #2 (late)'], [m.desk_round_late({ who: 'A2' })]]);
+  });
+
+  test('is told who gave the order', () => {
+    const after = (who) => notes(battle('P1').by(who, { type: 'order', value: '06:00' }));
+    expect(after('A1')).toContain(m.order_other_attack({ who: 'A1', value: '06:00' }));
+    expect(after('P1')).toContain(m.order_standing_attack({ value: '06:00' }));
+  });
 
   test('is not led on to the attack by announcing a guess', () => {
     const game = promised(battle('P1')).by('P1', accept(1, '06:00'));
@@ -52,12 +74,15 @@ describe('an officer', () => {
     ['promises', (game) => game.by('P1', prepare(1))],
     ['acceptances', (game) => promised(game).by('P1', accept(1, '06:00'))],
   ])('learns only from a coach that a majority of %s is in hand', (_, begin) => {
-    function said(told, ...generals) {
-      const game = begin(battle('P1', told)).answer(...generals);
+    function said(told, ...earlier) {
+      const game = begin(battle('P1', told))
+        .answer(...earlier)
+        .answer('A2');
       return [agenda(game).due, agenda(game, { isTimedOut: true }).due, retryCountdown(agenda(game)), notes(game)];
     }
-    expect(said(UNCOACHED, 'A1', 'A2')).toEqual(said(UNCOACHED, 'A1'));
-    expect(said({}, 'A1', 'A2')).not.toEqual(said({}, 'A1'));
+    expect(said(UNCOACHED, 'A1')).toEqual(said(UNCOACHED));
+    expect(said({}, 'A1')).not.toEqual(said({}));
+    expect(said(UNCOACHED)[0].words).toContain('A2 has');
   });
 
   test('is told no step in a replay, or in an exam that is no battle', () => {
@@ -93,7 +118,7 @@ describe('the opening notes', () => {
   test('say what has changed, and outlast a quick letter and a quick reply', () => {
     const game = battle('A2', UNCOACHED).by('P1', prepare(1)).wait();
     const news = [m.desk_uncoached(), m.desk_red_varies()];
-    expect([notes(game), notes(game.reply('A2'), true), notes(game)]).toEqual([news, news, [m.desk_red_holds()]]);
+    expect([notes(game), notes(game.reply('A2'), true), notes(game)]).toEqual([[news[0]], news, [news[1]]]);
   });
 });
 

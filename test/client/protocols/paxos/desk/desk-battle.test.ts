@@ -36,10 +36,33 @@ describe.each(['Ask', 'Propose', 'Announce', 'Attack'])('with %s open, the stamp
     const game = await begin(battle('P1')).sit();
     await tap(open);
     happen(game);
-    await settled();
-    await tap(...stamps().filter((name) => name.startsWith('Next: ')));
-    expect(stamps()).toContain(move);
+    await expect.poll(stamps).toContain(move);
   });
+});
+
+describe.each(['guided', 'coached', 'exam'])('at the %s level, the desk turns to the step that is due', (level) => {
+  const places = () => [...document.querySelectorAll('.desk .fixed > *')].map((place) => place.dataset.move);
+
+  test.each([
+    ['Attack', askingAfterChoice, announce, 'Attack at 07:00', 'Propose'],
+    ['Ask', outbid, answer, 'Ask with #4', 'Announce'],
+  ])('%s has the only stamp, in a place of its own', async (step, begin, happen, move, left) => {
+    const game = await begin(battle('P1', { level })).sit();
+    expect(places()[0]).toContain('06:00');
+    happen(game);
+    await settled();
+    const open = document.querySelector('.desk ol [aria-current]').textContent.trim();
+    expect([open, stamps(), places()[0]]).toEqual([step, [move], undefined]);
+    await tap(left);
+    expect(document.querySelector('.ahead .stamp').textContent).toContain(`${left} 06:00`);
+  });
+});
+
+test('silence leaves an officer without a coach both ways forward', async () => {
+  const game = await promised(battle('P1', { level: 'exam' })).sit();
+  game.wait(90_000).by('host', { type: 'pause' });
+  await settled();
+  expect([stamps(), document.querySelector('.ahead')]).toEqual([['Propose 06:00', 'Ask with #4'], null]);
 });
 
 describe.each([
@@ -52,7 +75,13 @@ describe.each([
     m.desk_reason_report,
   ],
   ['O3', 'P1', (game) => answer(askingAfterChoice(game)), ['Propose 06:00'], m.desk_reason_adopt],
-  ['O4', 'P1', crossing, ['Propose 06:00'], m.desk_reason_highest],
+  [
+    'O4',
+    'P1',
+    crossing,
+    ['Propose 06:00'],
+    () => m.desk_reason_highest({ lower: 1, taken: '06:00', n: 2, value: '07:00' }),
+  ],
   ['O1', 'P1', (game) => asking(game).wait().reply('A1').copy().wait(), ['Propose 06:00'], m.desk_reason_majority],
   [
     'O2',
