@@ -61,7 +61,12 @@
   const dawnWords = $derived.by(() => {
     if (board?.ending === undefined) return '';
     if (board.ending.orders.length === 0) return board.ending.words;
-    const orders = board.ending.orders.map(({ seat, words }) => m.puzzle_dawn_order({ army: cast.army(seat), words }));
+    const orders = board.ending.orders.map(({ seat, words, hour }) =>
+      m.puzzle_dawn_order({
+        army: cast.army(seat),
+        words: hour === undefined ? words : m.army_attacks({ value: hour }),
+      }),
+    );
     return m.puzzle_dawn({ orders: listed(orders), outcome: board.ending.words });
   });
 
