@@ -63,7 +63,11 @@ test('a class sees each room’s road and rank, and a latecomer joins people', a
   await look(late.page, 'mission', 'latecomer');
 
   await command(first, 'end');
-  await Promise.all([student, late].map((one) => one.button('Ready').click()));
+  for (const one of [student, late]) {
+    // Ready is offered once the next night's picture has been seen.
+    await one.page.getByRole('heading', { name: 'Night 2: The long road' }).evaluate((title) => title.scrollIntoView());
+    await one.button('Ready').click();
+  }
   await expect(late.page.getByText('Night 2/5')).toBeVisible();
   await command(first, 'pause');
   await expect(late.page.getByRole('toolbar', { name: /^The road/ })).toBeVisible();

@@ -70,7 +70,9 @@ test('a game reaches consensus although its server is killed twice, and no lette
 }) => {
   tolerate(NO_NETWORK);
   const people = await sixPeople(browser, { baseURL: server.origin });
-  const table = await sitDown(people, { level: 'Exam', walk: '1–2 s' });
+  // A host's script makes the cunning red army stand down, so one round is enough.
+  const script = [{ match: { from: 'P2' }, do: 'capture' }];
+  const table = await sitDown(people, { level: 'Exam', walk: '1–2 s', script });
   const officer = table.at('P1');
   await ask(officer, 1);
   // Two messengers are still walking.

@@ -8,7 +8,7 @@ export function listed(items: readonly (string | number)[]): string {
   if (items.length < 2) return last;
   const list = m.list_and({ most: items.slice(0, -1).join(m.list_comma()), last });
   // Chinese sets a time off with a space on each side.
-  return list.replace(/(?<=\d:\d\d)\p{Script=Han}(?=\d)/u, ' $& ');
+  return list.replace(/(\d:\d\d)(\p{Script=Han})(?=\d)/u, '$1 $2 ');
 }
 
 /** What stands between two sentences. Chinese punctuation includes its own space. */
