@@ -187,7 +187,9 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   const third = table.at('A3');
   for (const { page: own } of [first, third])
     await expect(own.getByText(/easy to make: Olga ignored the highest-numbered report/)).toBeVisible();
-  await expect(first.page.getByRole('region', { name: 'One of your moves' })).toContainText('could have marched alone');
+  await expect(first.page.getByRole('region', { name: 'One of your moves' })).toContainText(
+    'the right move was to propose 07:00',
+  );
   await third.button('Replay the game').click();
   await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();
 });
