@@ -3,7 +3,7 @@ import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
 
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
-const BRISK = [1500, 2500, 1500] as const;
+const BRISK = [1500, 3500, 1500] as const;
 
 export type Frame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }

@@ -29,6 +29,11 @@
     choose();
     void model.arrange({ type: 'start', ...(swap && { swap }) });
   }
+
+  function bringCoachBack(): void {
+    editor.chooseBattle(outline);
+    editor.change({ level: 'coached', keepLevel: true });
+  }
 </script>
 
 {#snippet battle(look: string)}
@@ -49,6 +54,9 @@
   </div>
   <div class="others" role="group" aria-label={m.verdict_next()}>
     {#if nextScene !== undefined}{@render battle('plain')}{/if}
+    {#if 'uncoached' in played}
+      <button class="button plain" onclick={() => start(bringCoachBack, true)}>{m.after_coached()}</button>
+    {/if}
     {#if played.story === undefined && outline.story}
       {@const [first] = outline.story.scenes}
       <button class="button plain" onclick={() => start(() => editor.chooseScene(first, outline))}>

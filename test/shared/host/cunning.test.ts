@@ -214,6 +214,19 @@ describe('later battles', () => {
       expect(judgeRecord(battle).battle.value).toBe(battle.header.wishes[seat]);
     });
 
+    it('that even their own time needs a majority of promises', async () => {
+      expect(
+        isParted(
+          await withOpening('own-time', {
+            seed: seat,
+            seats: [seat],
+            slowness: 0.3,
+            mistaken: { [seat]: 'one-promise' },
+          }),
+        ),
+      ).toBe(true);
+    });
+
     it('one promise twice', async () => {
       const { promises } = await lastPromises('copied-promise', seat);
       expect(promises.map(({ id }) => id === promises[0].id)).toEqual([true, true, false]);

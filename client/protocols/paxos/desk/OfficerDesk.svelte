@@ -10,7 +10,7 @@
   import { ballotLabel } from '../words/letters.ts';
   import { isBattle } from './battle.ts';
   import type { Choices } from './choices.ts';
-  import type { Proof } from './pins.ts';
+  import { isUnanswered, type Proof } from './pins.ts';
   import type { OpenStep } from './open-step.svelte.ts';
   import { namedSteps, stepName, type OfficerStep } from './steps.ts';
 
@@ -124,11 +124,12 @@
   const forward = $derived(due && due !== turn.step ? [{ ...leadingTo(due), class: 'due' }] : []);
   const own = $derived(stampsAt(turn.step));
   const missing = $derived(turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first());
-  /** In an exam, stamps recede only if the prompt has already said that it isn't their turn. */
+  /** In an exam, stamps recede only if the prompt has already said that it isn't their turn, or no reply has come at all. */
   const isEarly = $derived(
     due !== undefined &&
       due !== turn.step &&
-      (lead !== null || (turn.step !== 'ask' && view().header.level !== 'exam')),
+      (lead !== null ||
+        (turn.step !== 'ask' && (view().header.level !== 'exam' || (due === null && isUnanswered(view()))))),
   );
 </script>
 

@@ -10,7 +10,7 @@ import { ownNumbersWords } from '../words/own-numbers.ts';
 import type { Agenda } from './agenda.ts';
 import { answerWords, isBattle, protectedWords, retryAt } from './battle.ts';
 import { narrationOf } from './narration.ts';
-import { lettersOf } from './pins.ts';
+import { isUnanswered, lettersOf } from './pins.ts';
 import { roundNote } from './round-note.ts';
 import { expectsLetters, type OfficerStep, type Progress } from './steps.ts';
 
@@ -100,8 +100,7 @@ function heldUpNote(agenda: Agenda, { letter }: Focus): string {
   if (!view.header.cunning || !showsSteps || view.ended || letter !== null) return '';
   if (expectsLetters(view)) return view.sent.length === 1 ? redArmyWords(view) : m.desk_red_holds();
   // Once a reply is in, an officer without a coach might take this line for advice to wait.
-  const isSilent = [...view.received.values()].every(({ after }) => after < view.sent.length);
-  return view.order !== undefined || (isSilent && retryCountdown(agenda) !== null) ? m.desk_red_holds() : '';
+  return view.order !== undefined || (isUnanswered(view) && retryCountdown(agenda) !== null) ? m.desk_red_holds() : '';
 }
 
 /** The game time to which a waiting officer's desk counts down. Null if it shows no countdown. */

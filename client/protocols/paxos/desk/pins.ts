@@ -113,3 +113,7 @@ export function sendingPin(request: Request, who: string, caption: string, onpre
   const label = m.desk_send_label({ action, letter: letterLabel(request), who });
   return { key: `send ${request.kind} ${request.n}`, look: 'blank', title: action, caption, label, onpress };
 }
+
+/** Whether no letter has come since the player last wrote. */
+export const isUnanswered = ({ received, sent }: PlayerView): boolean =>
+  [...received.values()].every(({ after }) => after < sent.length);

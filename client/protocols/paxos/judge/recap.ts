@@ -26,6 +26,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { plainRecap, type Beat, type Recap, type Recapping } from '../../../replay/viewer/story.ts';
 import { isOwnMove } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
+import { sentences } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 import { beatOf, mistakeWords, tellingOf, type Telling } from './point-words.ts';
 import { lossWords } from './story.ts';
@@ -40,9 +41,12 @@ export function recapOf(index: SessionIndex, verdict: Verdict, account: Account,
   const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq));
   const hasLoss = account.armies.some(({ value }) => value !== null && value !== account.attacked);
   const risk = seat !== null && mistake && !hasLoss ? riskOf(record, verdict, seat, mistake.seq) : null;
-  const correction = mistake && culprits.includes(mistake) ? correctionOf(record, mistake.seq) : null;
+  const correction = mistake ? correctionOf(record, mistake.seq) : null;
+  const hasRefusedNeedlessly = verdict.violations.some(
+    ({ by, rule, seq }) => rule === 'L1' && by === seat && isOwn(seq),
+  );
   const isBroken = account.outcome === 'broken';
-  const revealed = account.isScene ? [] : revealIn(game, [...culprits, ...account.mistakes]);
+  const revealed = account.isScene ? [] : revealIn(game, [...culprits, ...account.mistakes], seat);
   const move = seat === null || mistake ? null : ownMoveIn(record, verdict, seat, isOwn);
   return (story, reader) => {
     const telling = tellingOf(account, reader);
@@ -57,14 +61,18 @@ export function recapOf(index: SessionIndex, verdict: Verdict, account: Account,
       culprits.length > 0
         ? [account.isParted ? lossWords(account) : (story.charge ?? []), ...culpritWords(culprits, telling), first]
         : [...plain.slice(0, 1), ...harmless.map((one) => mistakeWords(one, telling)), ...plain.slice(1), why];
-    const own = mistake && {
-      isMistake: true,
-      move: correction ? rightMoveWords(mistake, correction, game) : mistakeWords(mistake, telling),
-      claim: isBroken && correction?.agrees ? m.own_would_hold() : risk && m.own_risk({ harm: harmWords(risk) }),
-      reason: mistake.rule === 'O7' || mistake.rule === 'O8' ? m.own_unproven_why() : ruleWords(mistake.rule, 'why'),
-    };
+    const own = mistake &&
+      correction && {
+        isMistake: true,
+        move: sentences([
+          !culprits.includes(mistake) && mistakeWords(mistake, telling),
+          rightMoveWords(mistake, correction, game),
+        ]),
+        claim: isBroken && correction.agrees ? m.own_would_hold() : risk && m.own_risk({ harm: harmWords(risk) }),
+        reason: mistake.rule === 'O7' || mistake.rule === 'O8' ? m.own_unproven_why() : ruleWords(mistake.rule, 'why'),
+      };
     return {
-      cause: [...new Set(cause.flat())],
+      cause: [...new Set(cause.flat()), ...(hasRefusedNeedlessly ? [m.own_needless_refusal()] : [])],
       own: own ?? (move ? moveWords(move, hasLoss) : plainRecap(story).own),
       beats: revealed.map((point) => revealBeat(point, game, telling)),
       red: redWords(index, account),

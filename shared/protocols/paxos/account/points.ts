@@ -132,20 +132,25 @@ export function momentsIn(
 const REVEALED_POINTS = 3;
 
 /** What a battle's players couldn't see: each choice, and the mistake that lost the battle or the moves that saved it. */
-export function revealIn(game: Game, mistakes: readonly Mistake[]): readonly Point[] {
+export function revealIn(game: Game, mistakes: readonly Mistake[], reader: Seat | null): readonly Point[] {
   const { verdict, ballots } = game;
   const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
   const decisive = [...choices.map((pair) => choice(game, pair)), ...mistakes.slice(0, 1).map(erred)];
   const [first] = choices;
   if (first === undefined || decisive.length > 1) return turningPoints(decisive, []);
   const yielded = ballots.find((one) => one.gaveUp !== null && one.proposal?.value === first.value);
-  const saves = [...proposal(yielded ?? ballotFor(game, first)), ...lateRefusal(game, first), ...minority(game)];
+  const saves = [
+    ...proposal(yielded ?? ballotFor(game, first)),
+    ...lateRefusal(game, first, reader),
+    ...minority(game),
+  ];
   return turningPoints(decisive, saves, REVEALED_POINTS);
 }
 
-/** The first refusal of a proposal for another time than the chosen one. */
-function lateRefusal({ trails }: Game, chosen: Pair): readonly Point[] {
-  for (const { letter, sent } of trails) {
+/** The first refusal of a proposal for another time than the chosen one, by the reader if they made one. */
+function lateRefusal({ trails }: Game, chosen: Pair, reader: Seat | null): readonly Point[] {
+  const own = trails.filter(({ letter }) => letter.from === reader);
+  for (const { letter, sent } of [...own, ...trails]) {
     if (letter.kind !== 'reject' || letter.promised <= letter.n) continue;
     const request = trails.find((one) => one.letter.id === letter.re)?.letter;
     if (request?.kind === 'accept' && request.value !== chosen.value)

@@ -4,7 +4,7 @@ import { acceptorsOf, proposersOf, quorumOf, type Seat } from '../../../engine/g
 import type { BattleTable } from '../../../engine/room/hosting.ts';
 import type { Ambush, GameHeader } from '../play/header.ts';
 
-/** How an opening differs from the first one. Each has a twist for the officers and one for the generals. */
+/** How an opening differs from the first one. */
 export interface Twists {
   /** The report of the chosen time arrives before the outdated one. */
   readonly rightReportFirst?: true;
@@ -18,8 +18,6 @@ export interface Twists {
   readonly lateAfterVote?: true;
   /** The decoy's prepare reaches one of the many after the winner's. */
   readonly latePrepare?: true;
-  /** People are among the few, who vote for one time and later have to vote for another. */
-  readonly peopleOutvoted?: true;
 }
 
 export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
@@ -27,7 +25,7 @@ export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
   'earlier-report': { rightReportFirst: true, lateAfterVote: true },
   'own-time': { personWins: true, latePrepare: true },
   'copied-promise': { copiedPromise: true, latePrepare: true, lateAfterVote: true },
-  'stale-promise': { stalePromise: true, peopleOutvoted: true },
+  'stale-promise': { stalePromise: true },
 };
 
 /** Null where the red army stands down, because someone else controls the valley or its rules don't suit this many armies. */
@@ -37,8 +35,10 @@ export function dealAmbush(table: BattleTable, dice: Dice): Pick<GameHeader, 'va
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
   const [first, ...others] = Object.keys(OPENINGS) as [Ambush['opening'], ...Ambush['opening'][]];
   const last = (previous as GameHeader | null)?.ambush?.opening;
-  const opening = isVaried ? dice.pick(others.filter((one) => one !== last)) : first;
-  const rank = (seat: Seat): number => Number(people.includes(seat) !== (OPENINGS[opening].peopleOutvoted === true));
+  // The first battle without a coach has reports to weigh.
+  const unfit = last === first ? 'own-time' : last;
+  const opening = isVaried ? dice.pick(others.filter((one) => one !== unfit)) : first;
+  const rank = (seat: Seat): number => Number(people.includes(seat));
   const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => rank(a) - rank(b));
   const officers = isVaried ? dice.shuffled(proposersOf(armies)) : proposersOf(armies);
   const fewCount = armies - quorumOf(armies);

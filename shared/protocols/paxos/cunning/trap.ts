@@ -25,7 +25,7 @@ interface Parts {
 /** In company, people who are officers get this long to open the battle before a bot does. */
 const FIRST_MOVE = 15_000;
 /** How long a person is left with too few promises, and the longest that they wait for a slow general's report. */
-const TEMPTATION = { least: 9000, most: 12_000 };
+const TEMPTATION = { least: 9000, most: 11_000 };
 const LAST_REPORT = 25_000;
 /** The longest that a person who has had their turn goes without a letter while the others have theirs. */
 const OTHERS_TURNS = 45_000;
@@ -160,6 +160,8 @@ function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: 
     part !== undefined && survey.canVote(part, to) && !survey.hasVoted(part, to);
   if (few.includes(to)) return owesVote(decoy);
   if (round === follower) return owesVote(winner);
+  // Until this general has promised, the decoy can still win, so proposing without it is a real mistake.
+  if (twistsOf(field).personWins && to === many[0] && winner && decoy && isTempted(field, winner, decoy)) return true;
   return decoy?.value === null && !getsLatePrepare && survey.canPromise(decoy, to) && !decoy.promises.has(to);
 }
 
@@ -213,10 +215,19 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   const askedAt = state.memory.arrivedAt.get(letter.re) ?? 0;
   if (!hasAllReports) return !(isPerson && survey.isChosen(winner) && field.hasCome(askedAt + LAST_REPORT * slowness));
   if (first === Infinity) return [...follower.promises.values()].some((one) => !reportsWinner(one, winner));
-  // An officer who has already given up a round over this wait would only give up again.
-  const isImpatient = survey.rounds.some(
-    (one) =>
-      one.officer === follower.officer && one.n > winner.n && one.n < follower.n && one.promises.size > few.length,
+  return isTempted(field, follower, winner);
+}
+
+/** Whether to leave a person one promise short for now. Someone who has given up a round over that would only do so again. */
+function isTempted(field: Field, round: Round, after: Round): boolean {
+  const { survey, state, slowness } = field;
+  const isGivenUp = ({ officer, n, promises }: Round): boolean =>
+    officer === round.officer &&
+    n > after.n &&
+    n < round.n &&
+    state.header.ambush.many.some((one) => promises.has(one));
+  const until = firstPromiseAt(field, round) + Math.min(TEMPTATION.most, TEMPTATION.least * slowness);
+  return (
+    field.isPerson(round.officer) && round.value === null && !survey.rounds.some(isGivenUp) && !field.hasCome(until)
   );
-  return isPerson && !isImpatient && !field.hasCome(first + Math.min(TEMPTATION.most, TEMPTATION.least * slowness));
 }

@@ -197,7 +197,7 @@ describe('the cause', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
     expect([headline, cause[0]]).toEqual([
       { words: 'Consensus reached: 06:00, despite a mistake', won: true, tone: 'flawed' },
-      'Every army attacked at 06:00, though an unsafe move could have split them.',
+      'Every army attacked at 06:00, though a safety rule was broken.',
     ]);
     expect(misses.clean).toBe(
       '1 mistake. Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',

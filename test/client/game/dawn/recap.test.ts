@@ -53,9 +53,20 @@ describe('a battle that is won', () => {
     expect(tell(WON, 'A2').own.claim).toBe('Had you accepted #1, army 1 could have marched alone at 06:00.');
   });
 
+  test('tells only the general who refused needlessly that they could have promised', () => {
+    const reply = { id: 'no', re: 'ask', kind: 'reject', from: 'A3', to: 'P3', n: 9, promised: 0 };
+    const needless = [
+      { type: 'sent', letter: { id: 'ask', kind: 'prepare', from: 'P3', to: 'A3', n: 9 } },
+      { type: 'delivered', letter: 'ask' },
+      { type: 'answered', by: 'A3', re: 'ask', notebook: { promised: 0, accepted: null }, reply },
+    ];
+    const game = crossingWith(needless, attackAt('07:00', '07:00', '07:00'));
+    expect(['A2', 'A3'].map((seat) => tell(game, seat).cause.join().includes('safe but slow'))).toEqual([false, true]);
+  });
+
   test('tells an officer why they could keep their own time', () => {
     expect(tell(WON, 'P2').cause.slice(1)).toEqual([
-      'A majority reported nothing, so no time could have been chosen, which left you free to propose 07:00.',
+      'A majority reported nothing, so no time had been chosen yet, which left you free to propose 07:00.',
       'Only general 1 accepted #1 06:00: too few to count.',
     ]);
   });

@@ -36,6 +36,18 @@ test.each([
   ]);
 });
 
+test('the host can bring the coach back with one press', async () => {
+  const settings = battleSettings(outline);
+  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
+  const model = { view, pending: [], arrange: vi.fn() };
+  render(AfterBattle, { model, view, played: { ...EXAM, uncoached: true } });
+  await press('Another battle, with warnings again');
+  expect(model.arrange.mock.calls.flat().slice(-2)).toEqual([
+    { type: 'settle', settings: { ...settings, keepLevel: true } },
+    { type: 'start', swap: true },
+  ]);
+});
+
 test('the march is set up but not started, so that everyone sees its first picture', async () => {
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: EXAM });
   const model = { view, pending: [], arrange: vi.fn() };

@@ -82,7 +82,7 @@ describe('an officer', () => {
     }
     expect(said(UNCOACHED, 'A1')).toEqual(said(UNCOACHED));
     expect(said({}, 'A1')).not.toEqual(said({}));
-    expect(said(UNCOACHED)[0].words).toContain('A2 has');
+    expect(said(UNCOACHED)[0].words).toContain('from A2');
   });
 
   test('is told no step in a replay, or in an exam that is no battle', () => {
