@@ -46,8 +46,11 @@
 
 {#snippet banner()}
   {@const orders = story.battle?.orders ?? []}
+  {@const isSplit = headline.tone === 'broken' && orders.some(({ fate }) => fate === 'repelled')}
   <ResultHeader {headline}>
-    {#if headline.tone === 'broken' && orders.some(({ fate }) => fate === 'repelled')}<ArmyFates {orders} />{/if}
+    {#if isSplit || (setting.battle && orders.length > 0 && orders.every(({ fate }) => fate === 'attacks'))}<ArmyFates
+        {orders}
+      />{/if}
   </ResultHeader>
 {/snippet}
 

@@ -45,8 +45,10 @@ describe('a first battle', () => {
     const battle = await playBattle({ seed: names, seats });
     for (const seat of seats)
       expect(deedsOf(battle, seat)).toMatchObject(
-        isAcceptor(seat) ? { refuses: true, reports: true } : { adopts: true },
+        isAcceptor(seat) ? { refuses: true, reports: true } : { proposes: true },
       );
+    for (const seat of seats.filter((one) => !isAcceptor(one)))
+      expect(new Set(deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? [])).size).toBe(2);
     expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
     expect(battle.events.filter(({ type }) => type === 'captured')).toEqual([]);
   });
@@ -60,10 +62,13 @@ describe('a first battle', () => {
   const mistakes = [['P1'], ['A1'], ['P2', 'P1', 'A1', 'A3'], ['A3', 'P1', 'P2', 'A1']].flatMap((seats) =>
     beliefsOf(seats[0]).flatMap((belief) => [3, 5].map((armies) => [belief, seats, armies])),
   );
-  it.each(mistakes)('parts the armies after %s by the first of %j, with %i armies', async (belief, seats, armies) => {
-    const battle = await playBattle({ seed: belief, seats, mistaken: { [seats[0]]: belief }, settings: { armies } });
+  it.each(mistakes)('parts the armies after %s among %j, with %i armies', async (belief, seats, armies) => {
+    // Keeping one's own time is harmless for whichever rival wins, so both officers share the misconception.
+    const culprits = isAcceptor(seats[0]) ? [seats[0]] : seats.filter((seat) => !isAcceptor(seat));
+    const mistaken = Object.fromEntries(culprits.map((seat) => [seat, belief]));
+    const battle = await playBattle({ seed: belief, seats, mistaken, settings: { armies } });
     expect(isParted(battle)).toBe(true);
-    expect(judgeRecord(battle).blame[0].by).toBe(seats[0]);
+    expect(culprits).toContain(judgeRecord(battle).blame[0].by);
   });
 
   it('leaves an army alone if its officer announces a time without proof', async () => {
@@ -101,6 +106,11 @@ describe('a first battle', () => {
   it.each(['A1', 'A2', 'A3'])('lets an officer hear the chosen time from the person at %s', async (general) => {
     const letters = deliveredTo(await playBattle({ seed: general, seats: ['P1', general] }), 'P1');
     expect(letters.find(({ accepted }) => accepted && accepted.value !== '06:00').from).toBe(general);
+  });
+
+  it.each(['a', 'b', 'c'])('lets both friends propose even if a general errs early, seed %s', async (seed) => {
+    const battle = await playBattle({ seed, seats: ['P1', 'P2', 'A1', 'A3'], mistaken: { A3: 'accepts-all' } });
+    expect(['P1', 'P2'].map((seat) => deedsOf(battle, seat).proposes)).toEqual([true, true]);
   });
 
   it('waits for a person who plays alone and reads slowly', async () => {
@@ -177,6 +187,13 @@ describe('later battles', () => {
     expect(toldIn(table).map(([level]) => level)).toEqual(['exam', 'coached']);
   });
 
+  it.each(['P1', 'P2', 'P3'])('begin with other times for %s, who has three to choose from', async (seat) => {
+    const battle = await (await afterBattles(2, { seed: seat, seats: [seat] })).finish();
+    const reported = deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? []);
+    expect(new Set([...reported, battle.header.wishes[seat]]).size).toBe(3);
+    expect(Object.values(battle.header.wishes)).not.toEqual(['06:00', '07:00', '08:00']);
+  });
+
   it('never repeat the last opening', async () => {
     const table = await afterBattles(2, coached);
     const openings = [];
@@ -242,7 +259,7 @@ describe('later battles', () => {
     'make two friends rivals in %s',
     async (opening) => {
       const battle = await withOpening(opening, { seed: opening, seats: ['P1', 'P2', 'A1', 'A3'] });
-      expect(['06:00', '07:00']).toContain(judgeRecord(battle).battle.value);
+      expect([battle.header.wishes.P1, battle.header.wishes.P2]).toContain(judgeRecord(battle).battle.value);
       for (const seat of ['P1', 'P2']) expect(deedsOf(battle, seat).proposes).toBe(true);
     },
   );

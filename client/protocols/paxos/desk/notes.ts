@@ -59,9 +59,12 @@ function openingNotes({ view, here, showsSteps }: Agenda, { letter, isEarly }: F
 
 const redArmyWords = ({ header }: PlayerView): string => (header.varied ? m.desk_red_varies() : m.desk_red_reads());
 
-function protectedNote({ view, cast, showsSteps }: Agenda, { letter }: Focus): string {
+function protectedNote({ view, cast, showsSteps }: Agenda, { letter, progress }: Focus): string {
   const isCoaching = showsSteps && isBattle(view.header) && view.header.level !== 'exam';
-  return isCoaching && view.order === undefined ? protectedWords(view, cast, letter !== null) : '';
+  const why = isCoaching && view.order === undefined ? protectedWords(view, cast, letter !== null) : '';
+  if (letter === null || why === '') return why;
+  // Beside the next letter, it must not read as approval of what the player has written there.
+  return progress?.current === 'write' ? m.right_last_reply({ why }) : '';
 }
 
 function instruction({ view, due, isReplay, isLesson, isLed }: Agenda, { letter, progress, open }: Focus): string {

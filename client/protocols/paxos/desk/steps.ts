@@ -156,7 +156,7 @@ function unaidedWords(view: PlayerView, { kind, n }: Request, { label }: Cast): 
       ? ['promise', m.desk_unaided_propose, m.desk_unaided_promised]
       : ['accepted', m.desk_unaided_announce, m.desk_unaided_accepted];
   const reply = lettersOf(view).findLast((one) => 're' in one && one.kind === agreement && one.n === n);
-  return reply === undefined ? waiting() : news({ who: label(reply.from) });
+  return reply === undefined ? waiting() : news({ who: label(reply.from), n });
 }
 
 function afterRefusal({ header, proposer }: PlayerView, isRetryDue: boolean): Due {

@@ -29,6 +29,8 @@ const TEMPTATION = { least: 9000, most: 11_000 };
 const LAST_REPORT = 25_000;
 /** The longest that a person who has had their turn goes without a letter while the others have theirs. */
 const OTHERS_TURNS = 45_000;
+/** A little longer than a desk advises an outbid officer to wait. */
+const RETRY = 18_000;
 
 const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.opening];
 
@@ -53,21 +55,21 @@ function preferring(field: Field, people: boolean, officers: readonly Proposer[]
   return preferred.length > 0 ? preferred : officers;
 }
 
-/** The winner sits through a time-out and adopts nothing, so in the first opening that part goes to a bot if possible. */
+/** Friends are each other's rivals, so that both are busy from the start. A lone person's part depends on the opening. */
 function castOpening(field: Field): Parts | null {
   const { survey, state, activeOfficers } = field;
-  const { few, many, opening } = state.header.ambush;
-  const personWins = twistsOf(field).personWins === true;
-  const hasRivals = activeOfficers.filter((officer) => field.isPerson(officer)).length > 1;
-  const openers = preferring(field, !personWins || hasRivals, activeOfficers);
-  const decoy = decoysIn(field).find(({ officer }) => !personWins || openers.includes(officer));
+  const { few, many } = state.header.ambush;
+  const isLone = activeOfficers.filter((officer) => field.isPerson(officer)).length === 1;
+  const lonePart = isLone ? twistsOf(field).lonePart : undefined;
+  const openers = preferring(field, lonePart === undefined, activeOfficers);
+  const decoy = decoysIn(field).find(({ officer }) => lonePart === undefined || openers.includes(officer));
   if (decoy === undefined) {
     const isLate = state.memory.people.size > 1 && survey.rounds.length === 0 && field.hasCome(FIRST_MOVE);
     return { decoy, winner: undefined, cue: field.botFor(isLate ? activeOfficers : openers) };
   }
   const others = activeOfficers.filter((officer) => officer !== decoy.officer);
   if (others.length === 0) return null;
-  const rivals = preferring(field, opening !== 'later-report', others);
+  const rivals = preferring(field, !isLone || lonePart === 'winner', others);
   const canWin = (round: Round): boolean =>
     field.canPropose(round) &&
     many.every((one) => survey.canVote(round, one) && (round.value !== null || survey.canPromise(round, one)));
@@ -91,10 +93,11 @@ function castFollower(field: Field, winner: Round): Parts | null {
   const isBored = (officer: Proposer): boolean =>
     field.isPerson(officer) && field.hasCome((state.memory.heardAt.get(officer) ?? 0) + OTHERS_TURNS * field.slowness);
   if (done.some(isBored)) return null;
-  // Nobody waits for the winner's own officer to run out of patience.
-  const left = activeOfficers.filter(
-    (one) => !done.includes(one) && !(one === winner.officer && field.isCurrent(winner)),
-  );
+  // The winner's own officer gets a turn only if they ask again soon after they are outbid.
+  const isOutbid = field.dueSince(winner.officer) !== null;
+  const mayRetry = isOutbid && !field.hasCome((state.memory.heardAt.get(winner.officer) ?? 0) + RETRY * field.slowness);
+  const sitsOut = field.isCurrent(winner) && !(mayRetry && field.isPerson(winner.officer));
+  const left = activeOfficers.filter((one) => !done.includes(one) && !(one === winner.officer && sitsOut));
   const people = left.filter((officer) => field.isPerson(officer));
   const isWinnerAlone = state.memory.people.size === 1 && field.isPerson(winner.officer);
   if (left.length === 0 || (people.length === 0 && (done.length > 0 || isWinnerAlone))) return null;
@@ -153,15 +156,14 @@ function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: 
   const round = survey.roundOf(letter);
   const getsLatePrepare = twistsOf(field).latePrepare === true && to === many.at(-1);
   if (round === decoy) return getsLatePrepare && survey.promisedBy(to) <= n;
-  // A round that the winner is about to outbid can do no harm among the few, and its officer gets an early reply.
-  const isHarmless = few.includes(to) && n > survey.promisedBy(to) && n < (winner?.n ?? 0) && !field.isPerson(to);
-  if (round !== winner && round !== follower && !isHarmless) return field.holdsUntilLate(letter);
+  if (round !== winner && round !== follower) return field.holdsUntilLate(letter);
   const owesVote = (part?: Round): boolean =>
     part !== undefined && survey.canVote(part, to) && !survey.hasVoted(part, to);
   if (few.includes(to)) return owesVote(decoy);
   if (round === follower) return owesVote(winner);
   // Until this general has promised, the decoy can still win, so proposing without it is a real mistake.
-  if (twistsOf(field).personWins && to === many[0] && winner && decoy && isTempted(field, winner, decoy)) return true;
+  if (twistsOf(field).lonePart === 'winner' && to === many[0] && winner && decoy && isTempted(field, winner, decoy))
+    return true;
   return decoy?.value === null && !getsLatePrepare && survey.canPromise(decoy, to) && !decoy.promises.has(to);
 }
 
@@ -184,7 +186,7 @@ function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: 
   const { survey, state } = field;
   const round = survey.roundOf(letter);
   if (round === undefined) return false;
-  if (round === winner) return letter.accepted !== null;
+  if (round === winner) return letter.accepted !== null || (decoy?.value === null && !field.isPerson(decoy.officer));
   if (round === follower && winner !== undefined) return holdsReport(field, round, winner, letter);
   const isStale = round === decoy && twistsOf(field).stalePromise && letter.from === state.header.ambush.many[0];
   return isStale === true && (follower?.officer !== letter.to || firstPromiseAt(field, follower) === Infinity);

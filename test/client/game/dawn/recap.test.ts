@@ -100,7 +100,7 @@ describe('a battle that goes wrong', () => {
       const { cause, battle, headline } = tell(record, seat);
       expect(cause).toEqual([
         'army 1 attacked alone at 06:00, and was lost.',
-        'It came from one mistake that is easy to make: general 2 accepted #1 after promising a higher number.',
+        'It came from a mistake that is easy to make: general 2 accepted #1 after promising a higher number.',
         expect.stringMatching(/^0.:00 was chosen first, when .* accepted #/),
       ]);
       expect([headline.tone, battle.orders[0].fate]).toEqual(['broken', 'repelled']);

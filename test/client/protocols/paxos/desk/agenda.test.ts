@@ -129,6 +129,16 @@ describe('a general', () => {
     expect(notes(game.reply('A2'))).toContain(m.desk_kept_out({ promised: 2, value: '06:00' }));
   });
 
+  test('reads beside the next letter that praise is for the last one, and none once they have written', () => {
+    const game = lateProposal(battle('A2')).reply('A2').by('P1', prepare(4)).wait();
+    const why = m.desk_kept_out({ promised: 2, value: '06:00' });
+    const praiseAt = (current) =>
+      notesFor(agenda(game), { letter: letterOf(game), progress: { current }, praise: '' }).filter((one) =>
+        one.includes(why),
+      );
+    expect([praiseAt('write'), praiseAt('reply')]).toEqual([[m.right_last_reply({ why })], []]);
+  });
+
   test('is told what a report protected, but not after hiding it or without a coach', () => {
     const asked = (told = {}) => chosen(battle('A2', told)).by('P2', prepare(2)).wait();
     expect(notes(asked().reply('A2'))).toContain(m.desk_kept_report({ who: 'P2', value: '06:00' }));
