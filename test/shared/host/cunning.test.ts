@@ -113,6 +113,22 @@ describe('a first battle', () => {
     expect(['P1', 'P2'].map((seat) => deedsOf(battle, seat).proposes)).toEqual([true, true]);
   });
 
+  it('keeps letters coming to an officer who announces a guess and then asks again', async () => {
+    const table = await afterBattles(0, { seed: 'second thoughts', seats: ['P1'] });
+    const [officer] = table.friends;
+    while (officer.play.proposer.accepts.size === 0) await table.wait(1);
+    officer.idle = true;
+    await table.wait(12);
+    officer.act({ type: 'announce', to: seatsOf(3).slice(1), value: '06:00' });
+    await table.wait(8);
+    const before = officer.play.received.size;
+    officer.act({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 40 });
+    await table.wait(10);
+    expect(officer.play.received.size).toBeGreaterThan(before);
+    officer.idle = false;
+    expect(isParted(await table.finish())).toBe(false);
+  });
+
   it('waits for a person who plays alone and reads slowly', async () => {
     const battle = await playBattle({ seed: 'slow', seats: ['A1'], slowness: 7, mistaken: { A1: 'reports-nothing' } });
     expect(isParted(battle)).toBe(true);

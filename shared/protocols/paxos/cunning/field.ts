@@ -49,9 +49,11 @@ export class Field {
     const order = referee.orders.get(army);
     if (order !== undefined) return order.value;
     const { known, told } = knowledgeOf(referee, proposerOf(army));
-    const heard =
-      firstKnownAt(known) ?? firstKnownAt(told) ?? firstKnownAt(knowledgeOf(referee, acceptorOf(army)).told);
-    return this.survey.announced.get(army) ?? heard?.value;
+    const heard = firstKnownAt(known) ?? firstKnownAt(told);
+    if (this.survey.doubting.has(army)) return heard?.value;
+    return (
+      this.survey.announced.get(army) ?? (heard ?? firstKnownAt(knowledgeOf(referee, acceptorOf(army)).told))?.value
+    );
   }
 
   /** Since when the seat has had a move to make. Null if it has none. */

@@ -33,6 +33,8 @@ export class Survey {
   readonly open: Request[] = [];
   /** For each army, the first time that one of its players announced. */
   readonly announced = new Map<number, string>();
+  /** The armies whose officer has sent a request since their last announcement, and so has second thoughts. */
+  readonly doubting = new Set<number>();
   /** The generals who have refused a proposal. */
   readonly refusers = new Set<Acceptor>();
   readonly #state: GameState;
@@ -50,7 +52,9 @@ export class Survey {
       if (carried.has(letter.id)) this.underWay.push(letter);
       if (letter.kind === 'announce' && !this.announced.has(armyOf(letter.from)))
         this.announced.set(armyOf(letter.from), letter.value);
+      if (letter.kind === 'announce') this.doubting.delete(armyOf(letter.from));
       if (!isRequest(letter)) continue;
+      if (this.announced.has(armyOf(letter.from))) this.doubting.add(armyOf(letter.from));
       const round = this.#enter(letter);
       const { id, kind, to } = letter;
       const reply = replies.get(id);
