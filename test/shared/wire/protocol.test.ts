@@ -1,16 +1,18 @@
-/** docs/reference/protocol.md keeps up with the code: whoever writes a program by it finds every request, field and refusal. */
+/** The wire protocol's pages keep up with the code: whoever writes a program by them finds every request, field and refusal. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { BaseSchema, BaseIssue } from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { SHARES } from '../../../shared/wire/shares.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const REQUESTS = requestSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../../..');
-const lines = readFileSync(path.join(root, 'docs/reference/protocol.md'), 'utf8').split('\n');
+const PAGES = ['protocol', 'protocol-modes', 'protocol-classes', 'protocol-http', 'protocol-older-versions'];
+const lines = PAGES.flatMap((page) => readFileSync(path.join(root, `docs/reference/${page}.md`), 'utf8').split('\n'));
 
 type Row = Readonly<Record<string, string>>;
 
@@ -44,6 +46,11 @@ test.each(requests)('%s: it names every field, with "?" where it may be left out
     expect(mark, field).toBeDefined();
     expect(mark?.startsWith('?'), field).toBe(type === 'exact_optional');
   }
+});
+
+test('its examples connect with the current WIRE_VERSION', () => {
+  const versions = lines.join('\n').match(/(?<=auth: \{ version: )\d+/g);
+  expect([...new Set(versions)]).toEqual([String(WIRE_VERSION)]);
 });
 
 test('it lists the plain requests for links', () => {
