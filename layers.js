@@ -4,11 +4,11 @@
  */
 export const LAYERS = {
   '.': 'docs messages < shared < examples < client server < tools < bench < test',
-  shared: 'files < engine < learning < class < wire < host simulation protocols',
+  shared: 'files < engine < learning < class < wire < host simulation protocols < compat',
   'shared/engine': 'game < judge diagram < replay room',
   'shared/learning': 'lab puzzles questions < course < lessons',
   'shared/protocols': '*',
-  client: 'platform < ui < replay < game < learning < class < protocols < pages',
+  client: 'platform < ui < replay < game < learning < class < protocols < compat < pages',
   'client/platform': 'browser < i18n net',
   'client/ui': 'styles words < parts < board diagram',
   'client/replay': 'judge < library < viewer < debrief',
@@ -34,3 +34,22 @@ export const ENTRY_POINTS = [
 
 /** These may import the registry of labs, `shared/protocols/labs.ts`, but no protocol. */
 export const LAB_USERS = ['server/commands/', 'server/programs/', 'server/system/package-tar.ts'];
+
+/** `compat` depends on today's code. Only these depend on `compat`, whatever their layer. */
+export const COMPAT_USERS = [
+  // They plug it in.
+  ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/alone/alone-host.worker.ts'],
+  ...['index.ts', 'march/index.ts', 'march/table.ts'].map((file) => `client/protocols/paxos/${file}`),
+  // They show a version-1 lesson, or a night of the march's first edition.
+  ...[
+    'desk/Desk.svelte',
+    'desk/agenda.ts',
+    'judge/LessonDebrief.svelte',
+    'class/seat-views.ts',
+    'march/seat/Seat.svelte',
+  ]
+    .concat(['lessons/edit/LessonEditor.svelte', 'lessons/edit/lesson-intake.svelte.ts'])
+    .map((file) => `client/protocols/paxos/${file}`),
+  // They export the single grade and the progress sheets.
+  ...['gradebook/column-details.ts', 'term/MarksTab.svelte'].map((file) => `client/class/dashboard/${file}`),
+];

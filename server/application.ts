@@ -6,7 +6,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids, Log } from '../shared/host/base/deps.ts';
-import { createHost } from '../shared/host/host.ts';
+import { createHost, type HostParts } from '../shared/host/host.ts';
 import { DamagedStream, type Store } from '../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
@@ -21,18 +21,19 @@ import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
 import { randomIds } from './system/random-ids.ts';
 import { pacingReads } from './store/paced-reads.ts';
-import { HANDLERS } from './socket/handlers/all.ts';
+import { createApi } from './socket/handlers/all.ts';
 import type { SharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import { isPlayable, type BaseProtocols } from '../shared/full-protocol.ts';
-import { requestSchemas } from '../shared/wire/schemas.ts';
 import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
 
 export interface ApplicationOptions {
   readonly protocols: BaseProtocols;
+  /** Without it, the server knows only today's clients, and the data that today's release writes. */
+  readonly compat?: { readonly host: HostParts; readonly createApi: typeof createApi } | undefined;
   /** The folder of the built client. */
   readonly page: string;
   readonly config: Omit<Config, 'port' | 'data' | 'database' | 'logLevel'>;
@@ -74,14 +75,14 @@ const CLOSE_TIMEOUT_MS = 1000;
 
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
-  const { protocols, shared = false, wireVersion = WIRE_VERSION } = options;
+  const { protocols, compat, shared = false, wireVersion = WIRE_VERSION } = options;
   const { host: address, base, limits, origins, classPassword } = config;
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // A server that takes over from another has to read hundreds of rooms at once.
   const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
   const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);
-  const host = createHost({
+  const hostDeps = {
     protocols,
     store,
     clock,
@@ -94,7 +95,8 @@ export function createApplication(options: ApplicationOptions): Application {
     metrics,
     lan: lanOf(address, clock),
     diskShare: () => disk.share,
-  });
+  };
+  const host = createHost(hostDeps, compat?.host);
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);
@@ -134,8 +136,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const sockets = createSockets(http, {
     protocols,
     elsewhere,
-    handlers: HANDLERS,
-    schemas: requestSchemas(protocols),
+    ...(compat?.createApi ?? createApi)(protocols),
     designs: new DesignChecks(options.judgeDesign),
     rooms,
     classes,

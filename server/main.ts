@@ -14,6 +14,7 @@ import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
+import { COMPAT } from './compat/api.ts';
 
 const ROOT = packageRoot();
 
@@ -48,6 +49,7 @@ const { port, host, base } = config;
 const log = newLog(config.logLevel);
 const { http, close } = createApplication({
   protocols: ALL_PROTOCOLS,
+  compat: COMPAT,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   store: await openStore(config, log),

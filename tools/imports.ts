@@ -1,7 +1,7 @@
 /** Checks every import against layers.js, and looks for circles. Types, `import()` and components count as imports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
-import { ENTRY_POINTS, LAB_USERS, LAYERS } from '../layers.js';
+import { COMPAT_USERS, ENTRY_POINTS, LAB_USERS, LAYERS } from '../layers.js';
 import { ROOT } from './command.ts';
 
 export type Import = readonly [from: string, to: string];
@@ -24,8 +24,12 @@ export function importsIn(...trees: readonly string[]): readonly Import[] {
     .flatMap((file) => importsOf(file, readFileSync(`${ROOT}/${file}`, 'utf8')));
 }
 
-/** It plugs into many layers. test/tools/compat-edges.test.ts lists who may import it. */
-export const isCompat = (file: string): boolean => /^(shared|client)\/compat\//.test(file);
+const isCompat = (file: string): boolean => /^(shared|client|server)\/compat\//.test(file);
+
+function intoCompat([from, to]: Import): string | undefined {
+  const isToday = /^(client|server|shared)\//.test(from) && !isCompat(from);
+  return isToday && isCompat(to) ? "Today's code doesn't import compat. An entry point plugs it in." : undefined;
+}
 
 /** A file that lies directly in a layered folder, such as `client/protocol.ts`, joins its layers and belongs to none. */
 function againstLayers([from, to]: Import): string | undefined {
@@ -33,7 +37,7 @@ function againstLayers([from, to]: Import): string | undefined {
   const depth = own.findIndex((name, i) => name !== other[i]);
   const names = [own[depth], other[depth]];
   const order = (LAYERS as Record<string, string>)[own.slice(0, depth).join('/') || '.'];
-  if (order === undefined || names.some((name) => [undefined, '.', 'compat'].includes(name))) return undefined;
+  if (order === undefined || names.some((name) => [undefined, '.'].includes(name))) return undefined;
   const [above = -1, below = -1] = names.map((name = '') =>
     order.split(' < ').findIndex((layer) => layer === '*' || layer.split(' ').includes(name)),
   );
@@ -75,7 +79,9 @@ export function faultsIn(imports: readonly Import[]): readonly string[] {
     why === undefined ? [] : [`${from} imports ${to}. ${why}`];
   const betweenFolders = imports.filter((files) => files.every(hasOwnFolder));
   return [
-    ...imports.flatMap((one) => say(one, intoProtocol(one) ?? againstLayers(one))),
+    ...imports
+      .filter(([from, to]) => !(isCompat(to) && COMPAT_USERS.includes(from)))
+      .flatMap((one) => say(one, intoProtocol(one) ?? intoCompat(one) ?? againstLayers(one))),
     ...circlesIn(imports, (file) => file).flatMap((one) => say(one, 'That is part of a circle of files.')),
     ...circlesIn(betweenFolders, (file) => path.dirname(file)).flatMap((one) =>
       say(one, 'That is part of a circle of folders.'),

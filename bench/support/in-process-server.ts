@@ -11,7 +11,6 @@ import { uploadPicture } from '../../server/http/pictures.ts';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
-import { HANDLERS } from '../../server/socket/handlers/all.ts';
 import { Session, type SessionDeps } from '../../server/socket/session.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
@@ -22,10 +21,11 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
-import { requestSchemas, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
+import { type RequestName, type Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { COMPAT } from '../../server/compat/api.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
@@ -148,18 +148,20 @@ export class InProcessServer {
     const { store, clock, wallTime } = this;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
     const both = { protocols: PROTOCOLS, clock, limits: LIMITS, log, metrics: newMetrics() };
-    const host = createHost({
-      ...{ ...both, store, wallTime },
-      ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
-      chance: () => this.#dice.below(1000) / 1000,
-      judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
-      lan: () => [],
-    });
+    const host = createHost(
+      {
+        ...{ ...both, store, wallTime },
+        ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
+        chance: () => this.#dice.below(1000) / 1000,
+        judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
+        lan: () => [],
+      },
+      COMPAT.host,
+    );
     const deps: SessionDeps = {
       designs: new DesignChecks(judgeDesignsInThread()),
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
-      handlers: HANDLERS,
-      schemas: requestSchemas(PROTOCOLS),
+      ...COMPAT.createApi(PROTOCOLS),
       classPassword: null,
       rateLimits: newRateLimits(LIMITS, clock),
       disk: new DiskBudget(LIMITS.diskBytes, undefined, log),

@@ -11,7 +11,7 @@ import { teacherWith } from '../../shared/class/state/students.ts';
 import type { Sitting } from '../../shared/class/model/sections.ts';
 
 /** The least role that is needed. The other fields say what must be within the sections of a limited assistant. */
-interface Need {
+export interface Need {
   readonly role: TeamRole;
   /** Pseudonyms or record ids. */
   readonly students?: readonly string[];
@@ -26,7 +26,7 @@ interface Need {
  */
 type Access = Need | 'anyone' | 'student' | 'room';
 
-interface Sender {
+export interface Sender {
   readonly classroom: Classroom;
   readonly subscriber: ClassViewer;
 }
@@ -36,9 +36,9 @@ type Table<Payloads> = { readonly [Name in keyof Payloads]: Row<Payloads[Name]> 
 type ByType<Command extends { readonly type: string }> = { [Type in Command['type']]: Command & { type: Type } };
 
 const OWN: Need = { role: 'owner' };
-const MANAGE: Need = { role: 'co-instructor' };
+export const MANAGE: Need = { role: 'co-instructor' };
 const READ: Need = { role: 'assistant' };
-const RUN: Need = { role: 'assistant', meeting: true };
+export const RUN: Need = { role: 'assistant', meeting: true };
 
 const TEACH: Table<ByType<Requests['teach']['command']>> = {
   go: RUN,
@@ -91,16 +91,6 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   'drop-lesson': MANAGE,
   keep: MANAGE,
   'end-rehearsal': MANAGE,
-
-  // Only older clients send these.
-  step: RUN,
-  'next-round': RUN,
-  freeze: RUN,
-  show: RUN,
-  thaw: RUN,
-  plan: MANAGE,
-  collect: MANAGE,
-  'drop-sheets': MANAGE,
 };
 
 const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
@@ -181,7 +171,6 @@ const REQUESTS: Table<Requests> = {
   nameStudent: MANAGE,
   links: MANAGE,
   deleteSession: MANAGE,
-  sheets: MANAGE,
   draft: MANAGE,
   material: MANAGE,
 
@@ -215,7 +204,10 @@ export function checkAccess<Name extends RequestName>(
   sender: Sender | null,
 ): Refused | null {
   const need = lookUp(REQUESTS, name, payload, sender);
-  if (typeof need === 'string') return null;
+  return typeof need === 'string' ? null : checkNeed(need, sender);
+}
+
+export function checkNeed(need: Need, sender: Sender | null): Refused | null {
   if (sender === null) return refused('not-entered');
   const { team } = sender.classroom;
   const teacher = team.find(sender.subscriber.teacher);

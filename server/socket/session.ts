@@ -22,7 +22,7 @@ import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
 import type { Named } from '../../shared/engine/game/protocol-id.ts';
 import { givesUp, isTooOld } from './known-protocols.ts';
-import { checkAccess } from './access.ts';
+import type { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
 const COSTS: Readonly<Record<string, number>> = {
@@ -55,9 +55,14 @@ export type Handlers = {
   readonly [Name in RequestName]: (session: Session, payload: Requests[Name]) => Result<Name> | Promise<Result<Name>>;
 };
 
-export interface SessionDeps extends SocketDeps {
-  readonly handlers: Handlers;
+/** The requests that a server knows. Each is validated, then checked for access, and then handled. */
+export interface Api {
   readonly schemas: RequestSchemas;
+  readonly checkAccess: typeof checkAccess;
+  readonly handlers: Handlers;
+}
+
+export interface SessionDeps extends SocketDeps, Api {
   readonly designs: DesignChecks;
 }
 
@@ -249,7 +254,7 @@ export class Session implements RoomReader {
   }
 
   #handle<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
-    const result = checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
+    const result = this.deps.checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
     const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
     serving?.catch((error: unknown) => {
       this.#fail(name, payload, respond, error);

@@ -10,7 +10,10 @@ import type { PlayerView } from '../engine/game/view.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { Question } from '../learning/questions/question.ts';
-import type { Aided } from '../engine/room/events.ts';
+import type { Aided, Reply } from '../engine/room/events.ts';
+import type { Role } from '../learning/lessons/goals.ts';
+import type { Mark } from '../learning/lessons/result.ts';
+import type { Evidence } from './model/evidence.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
 export interface Test {
@@ -41,6 +44,13 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
   readonly isUnknowable?: (rule: RuleId) => boolean;
   /** Whether the seat had anything to do. A player who could only wait is not marked for the game. */
   readonly hadTask: (record: SessionRecord, seat: Seat) => boolean;
+  /** Marks the replies to a lesson's fixed `questions`, which are in the room's log. A scene's answers are in the record. */
+  readonly repliesIn?: (
+    record: SessionRecord,
+    role: Role,
+    lesson: Lesson,
+    replies: readonly Reply[],
+  ) => { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] };
 }
 
 /** A decision in a finished game. */

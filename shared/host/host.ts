@@ -3,17 +3,18 @@
  * the same everywhere. All differences between these environments are passed in as arguments.
  */
 import { isTeachable } from '../class/protocol.ts';
-import { legacyGradesOf } from '../compat/grades/stored-grades.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
-import type { Classroom } from './class/classroom.ts';
+import { Classroom } from './class/classroom.ts';
 import type { HostDeps } from './base/deps.ts';
 import { deleteOld } from './retention.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
 import { classStream } from './base/stream-names.ts';
+import { evolveClass } from '../class/state/evolve.ts';
+import type { ClassReader } from './class/deps.ts';
 
 export interface Host extends RoomHost {
   readonly classes: Classes;
@@ -33,13 +34,32 @@ export interface Host extends RoomHost {
   readonly stop: () => Promise<void>;
 }
 
-export function createHost({
-  protocols,
-  ...rest
-}: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols }): Host {
+/** What a host makes its rooms and classes from. An entry point passes those of `compat` to serve earlier releases too. */
+export interface HostParts {
+  readonly Room: typeof Room;
+  readonly Classroom: typeof Classroom;
+  readonly reader: ClassReader;
+}
+
+const PARTS: HostParts = {
+  Room,
+  Classroom,
+  reader: {
+    evolve: evolveClass,
+    register: (_state, stored) => stored,
+    legacyGrades: () => Promise.resolve({}),
+    homeworkGrade: () => null,
+  },
+};
+
+export function createHost(
+  { protocols, ...rest }: Omit<HostDeps, 'protocols'> & { readonly protocols: BaseProtocols },
+  parts = PARTS,
+): Host {
+  const { reader } = parts;
   const deps = { ...rest, protocols: protocols.filter(isPlayable) };
   const { store, clock, wallTime, limits, log } = deps;
-  const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, {
+  const { rooms, forks, verdicts, roomDeps } = createRoomHost(deps, parts.Room, {
     hasCode: async (code) => (await classes.find(code)) !== null,
     tellClass: (room) => {
       classes.follow(room).catch((error: unknown) => {
@@ -48,7 +68,10 @@ export function createHost({
     },
   });
   const { commit } = roomDeps;
-  const classes: Classes = new Classes({ ...roomDeps, rooms, protocols: protocols.filter(isTeachable) });
+  const classes: Classes = new Classes(
+    { ...roomDeps, rooms, reader, protocols: protocols.filter(isTeachable) },
+    parts.Classroom,
+  );
   return {
     rooms,
     classes,
@@ -71,6 +94,7 @@ export function createHost({
     },
     deleteOld: () =>
       deleteOld({
+        reader,
         protocols,
         store,
         clock,
@@ -79,7 +103,7 @@ export function createHost({
         isOver: (session) => verdicts.isOver(session),
         inUse: () => new Set([...rooms.streams(), ...classes.streams()]),
         expire: (code, sessions) => classes.expire(code, sessions),
-        legacyGrades: (state) => legacyGradesOf(roomDeps, state),
+        legacyGrades: (state) => reader.legacyGrades(roomDeps, state),
       }),
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {

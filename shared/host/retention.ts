@@ -3,7 +3,6 @@
  * An instructor may choose how long the games of a class are kept.
  */
 import type { LegacyGrades } from '../class/model/marks.ts';
-import type { Outlined } from '../engine/game/outline.ts';
 import { classStream, roomStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/model/commands.ts';
 import type { ClassEvent } from '../class/model/events.ts';
@@ -12,18 +11,14 @@ import { hasUnstoredGrades } from '../class/state/games.ts';
 import { scopesOf } from '../class/shelves.ts';
 import type { ClassState } from '../class/model/state.ts';
 import type { RoomEvent } from '../engine/room/events.ts';
-import type { Clock } from './base/clock.ts';
 import { inSteps } from './base/time-slicing.ts';
-import { readClass } from './class/snapshots.ts';
+import { readClass, type ReadingDeps } from './class/snapshots.ts';
 import { DAY_MS, daysForSchedule, lastDateOf, retentionOf, type DayLimits } from './class/retention-policy.ts';
 
-import type { Append, Store } from './base/store.ts';
+import type { Append } from './base/store.ts';
 import { removeClass } from './class/class-removal.ts';
 
-export interface RetentionOptions {
-  readonly protocols: Outlined;
-  readonly store: Store;
-  readonly clock: Pick<Clock, 'soon'>;
+export interface RetentionOptions extends ReadingDeps {
   readonly limits: DayLimits;
   /** Milliseconds since 1970. */
   readonly now: number;
@@ -107,7 +102,7 @@ async function isDue(
 
 /** The readable classes, and whether all classes were readable. */
 async function classesIn(
-  { protocols, store, clock }: RetentionOptions,
+  options: RetentionOptions,
   streams: ReadonlySet<string>,
 ): Promise<{ readonly classes: readonly ClassSummary[]; readonly complete: boolean }> {
   const classes: ClassSummary[] = [];
@@ -115,7 +110,7 @@ async function classesIn(
   for (const stream of streams) {
     if (!stream.startsWith('class/')) continue;
     try {
-      const stored = await readClass({ protocols, store, clock }, stream.slice('class/'.length));
+      const stored = await readClass(options, stream.slice('class/'.length));
       if (stored === null) continue;
       const { state, length } = stored;
       const { code, keepDays, played } = state;
@@ -177,8 +172,9 @@ function ownersOf(classes: readonly ClassSummary[]): ReadonlyMap<string, ClassSu
 async function logDeletedGames(
   { code, played, length, isLegacy }: ClassSummary,
   gone: ReadonlySet<string>,
-  { protocols, store, clock, expire, legacyGrades }: RetentionOptions,
+  options: RetentionOptions,
 ): Promise<void> {
+  const { store, expire, legacyGrades } = options;
   const sessions: string[] = [];
   for (const { session, gone: isLogged } of played) {
     // Also records games that were deleted earlier without a log entry.
@@ -187,7 +183,7 @@ async function logDeletedGames(
   }
   if (sessions.length === 0 || (await expire(code, sessions))) return;
   const events = sessions.map((session): ClassEvent => ({ type: 'erased', session, due: true }));
-  const legacy = isLegacy ? await readClass({ protocols, store, clock }, code) : null;
+  const legacy = isLegacy ? await readClass(options, code) : null;
   if (legacy !== null) events.unshift({ type: 'legacy-graded', grades: await legacyGrades(legacy.state) });
   const lines = events.map((event) => JSON.stringify(event));
   const append: Append = { stream: classStream(code), after: length, lines, commands: [], quiet: true };

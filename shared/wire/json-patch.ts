@@ -1,4 +1,4 @@
-/** The difference between two JSON values. docs/reference/protocol.md describes the format. */
+/** The difference between two JSON values. docs/reference/protocol-classes.md describes the format. */
 
 /** A scalar replaces the value, an object patches some of its fields, and `[]` removes a field. */
 export type Patch =

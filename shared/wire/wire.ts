@@ -14,7 +14,6 @@ import type { Material } from '../class/model/material.ts';
 import type { Extent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
 import type { AttemptChanges } from '../class/model/puzzle-attempts.ts';
-import type { SheetView } from '../compat/sheets/sheets.ts';
 import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
@@ -186,7 +185,6 @@ interface Data {
   readonly worksheet: { readonly worksheet: WorksheetView };
   readonly discussion: { readonly notes: DiscussionNotes | null };
   readonly shortlist: { readonly moments: readonly ShortlistEntry[] };
-  readonly sheets: { readonly sheets: readonly SheetView[] };
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };
   readonly deleteSession: object;

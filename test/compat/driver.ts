@@ -179,7 +179,7 @@ export class Driver {
   }
 }
 
-/** Applies a patch as docs/reference/protocol.md describes it for wire version 4, without any of today's code. */
+/** Applies a patch as docs/reference/protocol-classes.md describes it for wire version 4, without any of today's code. */
 function patched(old: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null) return patch;
   if (!Array.isArray(patch)) {

@@ -11,6 +11,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { TEST_LIMITS } from './patience.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { COMPAT } from '../../server/compat/api.ts';
 
 export interface LiveServer {
   readonly origin: string;
@@ -21,6 +22,8 @@ export interface LiveServer {
 export interface LiveOptions {
   /** Give a `judge` too, because the default one knows only the registry. */
   readonly protocols?: ApplicationOptions['protocols'];
+  /** False: the server runs without the code for earlier releases. */
+  readonly compat?: false;
   readonly store?: Store;
   readonly clock?: Clock;
   /** Milliseconds since 1970. */
@@ -67,6 +70,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     host = '127.0.0.1',
   } = options;
   const application = createApplication({
+    compat: options.compat === false ? undefined : COMPAT,
     protocols: options.protocols ?? ALL_PROTOCOLS,
     page,
     config: {

@@ -1,6 +1,6 @@
 /** A random night of the march, whose players choose freely, or also slip. */
 import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { nextAmbush } from '../../shared/compat/march/hosting.ts';
+import { nextAmbush } from '../../shared/compat/march/hosted.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
 import { nextMove, USUAL } from '../../shared/protocols/paxos/march/bots.ts';

@@ -7,15 +7,22 @@
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { sheetsCsv } from './sheets-csv.ts';
+  import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
+  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import type { Offline } from '../../platform/net/response.ts';
 
   /** Offers the progress sheets that the class collected under an earlier release, if there are any. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  type Sheets = { readonly ok: true; readonly sheets: readonly SheetView[] };
 
   const protocols = offeredProtocols();
   const stored = $derived((view as DeskView & OldDeskView).sheets);
 
   async function sheets() {
-    const reply = await withRetry(() => model.request('sheets', {}));
+    // Today's table of requests doesn't have this one.
+    const request = model.request as (name: string, payload: object) => Promise<unknown>;
+    const reply = await withRetry(() => request('sheets', {}) as Promise<Sheets | Refused | Offline>);
     return reply.ok ? sheetsCsv(protocols, reply.sheets) : reply;
   }
 </script>

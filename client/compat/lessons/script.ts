@@ -12,9 +12,12 @@ import type { LessonContext } from '../../protocols/paxos/lessons/lesson-context
 import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../protocols/paxos/lessons/next-step.ts';
 import { cueActionWords } from './script-words.ts';
 
+/** Null for a part that is only a secret order. */
+const scriptIn = (part: PartView | null): ScriptView | null => (part && 'cues' in part ? (part as ScriptView) : null);
+
 /** Replaces the desk's usual next step wherever the script has something to say. `letter` is on a general's desk. */
 export function scriptedStep(here: LessonContext, view: PlayerView, letter: Request | null, usual: NextStep): NextStep {
-  const part = here.part as ScriptView | null;
+  const part = scriptIn(here.part);
   if (part === null || view.down || here.isDirected(view)) return usual;
   const cue = part.cues[part.done];
   const asked = actOf(part, view);
@@ -38,7 +41,7 @@ export function scriptedStep(here: LessonContext, view: PlayerView, letter: Requ
 
 /** The act that the part asks for now; null while it asks for none. */
 export function actOf(given: PartView | null, view: PlayerView): PlayerCommand | null {
-  const part = given as ScriptView | null;
+  const part = scriptIn(given);
   const cue = part?.due === true ? (part.cues[part.done] ?? null) : null;
   if (cue === null) return null;
   const action = cue.do;
@@ -67,6 +70,6 @@ function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
 
 /** True if an officer may only follow the part: cues remain, or the part says to rest afterwards. */
 export function isBound(given: PartView | null): boolean {
-  const part = given as ScriptView | null;
+  const part = scriptIn(given);
   return part !== null && (part.done < part.cues.length || part.rests);
 }

@@ -25,7 +25,7 @@ const PAUSE_S = 1;
 const TEMPORARY: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
 /** Without a `command`, these only read, or report something that the next report replaces. */
-const REPEATABLE: ReadonlySet<RequestName> = new Set([
+const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   ...(['record', 'ending', 'debrief', 'session', 'deeds', 'discussion', 'shortlist', 'puzzleAttempts'] as const),
   ...(['marks', 'evidence', 'attemptEvidence', 'gradebook', 'ownTerm', 'results', 'markHistory', 'sheets'] as const),
   ...(['records', 'links', 'meeting', 'lesson', 'draft', 'material', 'stuck'] as const),

@@ -1,5 +1,5 @@
 /** All that Paxos supplies to the page. */
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { paxos } from '../../../shared/compat/paxos/index.ts';
 import { definePage } from '../../protocol.ts';
 import { faultWords } from '../../learning/puzzles/fault-words.ts';
 import state from './boards/state.ts';

@@ -1,5 +1,5 @@
 /** The table of handlers for all requests of the wire protocol. */
-import type { Handlers } from '../session.ts';
+import type { Api, Handlers } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { ADMISSION } from './admission.ts';
 import { CLASS } from './class.ts';
@@ -7,9 +7,11 @@ import { DEBRIEF } from './debrief.ts';
 import { INSTRUCTOR_ONLY } from './instructor.ts';
 import { JOIN } from './join.ts';
 import { MARKS } from './marks.ts';
-import { OLDER_CLIENTS } from './older-clients.ts';
 import { RECORDS } from './records.ts';
 import { ROOM } from '../../../shared/host/requests/room-requests.ts';
+import type { BaseProtocols } from '../../../shared/full-protocol.ts';
+import { requestSchemas } from '../../../shared/wire/schemas.ts';
+import { checkAccess } from '../access.ts';
 
 export const HANDLERS: Handlers = {
   ...JOIN,
@@ -21,5 +23,8 @@ export const HANDLERS: Handlers = {
   ...MARKS,
   ...RECORDS,
   ...DEBRIEF,
-  ...OLDER_CLIENTS,
 };
+
+export function createApi(protocols: BaseProtocols): Api {
+  return { schemas: requestSchemas(protocols), checkAccess, handlers: HANDLERS };
+}

@@ -8,7 +8,7 @@ import type { ClassEvent, ClassSettings } from '../model/events.ts';
 import { MOST_LESSONS } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import type { SwapMeeting } from '../model/meetings.ts';
-import { withIds, type Step, type StoredStep } from '../model/plan.ts';
+import { withIds, withNextPuzzles, type Step, type StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { decideQuiz, quizAtStep } from '../questions/quiz.ts';
@@ -21,41 +21,41 @@ import { decideDiscussion, decideVote } from './discussion.ts';
 import { assign, decideDraft, setAssignment } from './homework.ts';
 import { correctKey, countActivity, decideMarking } from './marks.ts';
 import { addMaterial } from './material.ts';
-import { changeFor, setSteps, showSlide, takeStep, roomsForStep } from './plan.ts';
-import { deleting, leaving, moveByHand, roomsToSeat, seat, swap } from './seats.ts';
+import { changeFor, setSteps, showSlide, takeStep, repeatedPlan } from './plan.ts';
+import { deleting, leaving, moveByHand, seat, swap } from './seats.ts';
 import { outlineInPlay } from '../steps/missions.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { holdMeeting, nextMeeting } from './meetings.ts';
 import { decideSections } from './sections.ts';
 import { decideMeetingList, dropLesson, isStale, reviseMeeting } from './meeting-list.ts';
 import { findMeeting, isCurrentMeeting, meetingSummaries } from '../state/meeting-list.ts';
+import type { Policy } from '../model/policy.ts';
+import { rotated } from '../state/seating.ts';
+import { withShownPlans } from '../state/shown-plan.ts';
 
-/** The number of new rooms that a command needs. The caller must supply that many room codes. */
-export function newRoomsFor(
-  protocols: ClassProtocols,
-  state: ClassState,
-  command: ClassCommand,
-  context: DecisionContext,
-): number {
-  const protocol = meetingProtocol(protocols, state);
-  if (command.type === 'go') return roomsForStep(protocol, state, changeFor(protocols, state, command, context));
-  return command.type === 'seat' ? roomsToSeat(protocol.outline, state, command.all) : 0;
-}
+export const POLICY: Policy = {
+  countedBy: 'instructor',
+  marches: true,
+  rotation: rotated,
+  takesPreparedMeeting: true,
+  nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)),
+};
 
 export function decideClass(
   protocols: ClassProtocols,
   state: ClassState,
   command: ClassCommand,
   context: DecisionContext,
+  policy = POLICY,
 ): ClassDecision {
   const protocol = meetingProtocol(protocols, state);
   switch (command.type) {
     case 'settle':
       return settle(protocols, state, command.settings, context);
     case 'next-meeting':
-      return nextMeeting(protocols, state, command, context);
+      return nextMeeting(protocols, state, command, context, policy);
     case 'hold-meeting':
-      return holdMeeting(protocols, state, command, context);
+      return holdMeeting(protocols, state, command, context, policy);
     case 'name-class':
     case 'set-topic':
     case 'add-meeting':
@@ -63,7 +63,7 @@ export function decideClass(
     case 'remove-meeting':
       return decideMeetingList(protocols, state, command);
     case 'swap-meeting':
-      return swapMeeting(protocols, state, command, context);
+      return swapMeeting(protocols, withShownPlans(state), command, context);
     case 'add-section':
     case 'rename-section':
     case 'move-to-section':
@@ -107,7 +107,7 @@ export function decideClass(
     case 'drop-lesson':
       return dropLesson(state, command.lesson);
     case 'assign':
-      return assign(protocols, state, command, context);
+      return assign(protocols, state, command, policy);
     case 'save-draft':
     case 'drop-draft':
       return decideDraft(protocols, state, command);
@@ -132,11 +132,12 @@ export function decideClass(
     case 'show-shot':
       return decideDiscussion(state, command, context);
     case 'set-steps':
-      return setPlan(protocols, state, command, context);
+      // The steps that were edited are those that the page was shown.
+      return setPlan(protocols, withShownPlans(state), command, context);
     case 'go': {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
-      const change = changeFor(protocols, state, command, context);
-      return change === null ? done() : done(...takeStep(protocol, state, change, context));
+      const change = changeFor(protocols, state, command, context, policy);
+      return change === null ? done() : done(...takeStep(protocol, state, change, context, policy));
     }
     case 'slide':
       return showSlide(state, command);
@@ -175,10 +176,11 @@ export function decideStudent(
 function putOut(
   state: ClassState,
   { type, student }: Extract<ClassCommand, { type: 'remove' | 'dismiss' }>,
-  { people = [] }: DecisionContext,
+  { peopleOf }: DecisionContext,
 ): ClassDecision {
   if (!isStudent(state, student)) return refuse('unknown-student');
-  return done(...(type === 'dismiss' ? leaving(state, student, false) : deleting(state, [student, ...people])));
+  if (type === 'dismiss') return done(...leaving(state, student, false));
+  return done(...deleting(state, [student, ...(peopleOf?.(student) ?? [])]));
 }
 
 /** Anybody may have opened a worksheet under a classmate's name until now. */

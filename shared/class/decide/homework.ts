@@ -8,7 +8,7 @@ import { allConcepts } from '../../learning/questions/concepts.ts';
 import { solvableItems } from '../course-work.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassCommand } from '../model/commands.ts';
-import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
   contentsOf,
   MOST_ASSIGNMENTS,
@@ -24,6 +24,7 @@ import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { draftIn, homeworkCount } from '../state/drafts.ts';
 import { decideMarking } from './marks.ts';
+import type { Policy } from '../model/policy.ts';
 
 export function decideDraft(protocols: ClassProtocols, state: ClassState, command: DraftCommand): ClassDecision {
   if (command.type === 'drop-draft')
@@ -53,7 +54,7 @@ export function assign(
   protocols: ClassProtocols,
   state: ClassState,
   command: Extract<ClassCommand, { type: 'assign' }>,
-  { countsByAnswers }: DecisionContext,
+  { countedBy }: Policy,
 ): ClassDecision {
   const { title, until, records, leftOut = false, draft } = command;
   const homework = admit(protocols, state, withCopy(command, draftIn(state, draft)), draft);
@@ -68,7 +69,7 @@ export function assign(
       title,
       until,
       ...(records && { records }),
-      ...(!countsByAnswers && { required: true }),
+      ...(countedBy === 'instructor' && { required: true }),
     },
     ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
   );

@@ -5,7 +5,7 @@ import { currentMarks } from '../marks/scope-marks.ts';
 import type { NextMeeting } from '../model/commands.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { withNextPuzzles } from '../model/plan.ts';
+import type { Policy } from '../model/policy.ts';
 import type { HoldMeeting, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
@@ -14,7 +14,7 @@ import { hasSittingBegun } from '../state/games.ts';
 import { findMeeting, meetingsIn } from '../state/meeting-list.ts';
 import { lastMeeting, sittingOf } from '../state/sittings.ts';
 import { adoptTickets } from './marks.ts';
-import { leaveStep, repeatedPlan } from './plan.ts';
+import { leaveStep } from './plan.ts';
 import { confirmation, decideSections, isUnknown } from './sections.ts';
 
 export function nextMeeting(
@@ -22,9 +22,10 @@ export function nextMeeting(
   state: ClassState,
   { from }: NextMeeting,
   context: DecisionContext,
+  policy: Policy,
 ): ClassDecision {
   if (from !== sittingOf(state).meeting) return done();
-  return done(...endSitting(protocols, state, { meeting: from + 1, section: null }, context));
+  return done(...endSitting(protocols, state, { meeting: from + 1, section: null }, context, policy));
 }
 
 export function holdMeeting(
@@ -32,6 +33,7 @@ export function holdMeeting(
   state: ClassState,
   { from, meeting, section }: HoldMeeting,
   context: DecisionContext,
+  policy: Policy,
 ): ClassDecision {
   const current = sittingOf(state);
   if (from !== state.meeting)
@@ -40,7 +42,7 @@ export function holdMeeting(
   if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
   return meeting === current.meeting && !hasSittingBegun(state)
     ? decideSections(state, { type: 'label-sitting', sitting: from, section }, context)
-    : done(...endSitting(protocols, state, { meeting, section }, context), ...confirmation(section, context));
+    : done(...endSitting(protocols, state, { meeting, section }, context, policy), ...confirmation(section, context));
 }
 
 /** A meeting that has a number gets its plan and its protocol back. A new one is the first that was prepared, if any was. */
@@ -48,16 +50,16 @@ function endSitting(
   protocols: ClassProtocols,
   state: ClassState,
   next: Sitting,
-  { now, repeatsPuzzles }: DecisionContext,
+  { now }: DecisionContext,
+  { takesPreparedMeeting, nextPlan }: Policy,
 ): readonly ClassEvent[] {
   const protocol = meetingProtocol(protocols, state);
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, afterEvents(protocol, state, closing));
   const earlier = findMeeting(meetingsIn(state), next.meeting);
-  const prepared = earlier ? undefined : state.upcoming?.[0];
+  const prepared = earlier || !takesPreparedMeeting ? undefined : state.upcoming?.[0];
   const planned = earlier ?? prepared;
-  const repeated = repeatedPlan(state.plan.steps);
-  const steps = planned?.steps ?? (repeatsPuzzles ? repeated : withNextPuzzles(protocol.outline, repeated));
+  const steps = planned?.steps ?? nextPlan(protocol.outline, state.plan.steps);
   const isPlain = state.sittings === undefined && next.section === null && next.meeting === state.meeting + 1;
   const { outline } = planned === undefined ? protocol : protocolIn(protocols, planned);
   const settled = { type: 'settled', settings: { ...state.settings, room: defaultSettings(outline) } } as const;

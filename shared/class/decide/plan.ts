@@ -1,6 +1,6 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
 import { campaignOutline, type Outline } from '../../engine/game/outline.ts';
-import type { Go, ShowSlide, ClassCommand } from '../model/commands.ts';
+import type { Go, ShowSlide } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
@@ -25,6 +25,7 @@ import { rulesOf } from '../steps/table.ts';
 import { adoptTickets, beginCounting } from './marks.ts';
 import { growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
+import type { Policy } from '../model/policy.ts';
 
 /** A change of step, before the waiting students are seated. */
 export interface StepChange {
@@ -62,62 +63,47 @@ export function effectOf(plan: Plan, { from, to }: Go, isPlaying: boolean) {
   return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
 }
 
-/** Null if the move does nothing. Missions are the protocol's campaign, on the same roads in every room. */
+/** Null if the move does nothing. */
 export function changeFor(
   protocols: ClassProtocols,
   state: ClassState,
   go: Go,
-  context: DecisionContext,
-): StepChange | null {
-  const protocol = meetingProtocol(protocols, state);
-  const change = bareChangeFor(protocol, state, go, context);
-  if (change === null) return null;
-  const { outline } = protocol;
-  const startsMissions =
-    state.plan.steps[go.to]?.kind === 'missions' && effectOf(state.plan, go, context.playing.size > 0) === 'start';
-  const fit = (now: ClassState) => (startsMissions ? fitArmies(outline, campaignOutline(protocols, outline), now) : []);
-  return {
-    ...change,
-    prepare: (before) => inTurn(protocol, before, change.prepare, fit),
-    stepped: { ...change.stepped, roads: roadsOf(state), ...(go.preview && { preview: true }) },
-  };
-}
-
-/** The change without what a march needs. */
-export function bareChangeFor(
-  protocol: ClassProtocol,
-  state: ClassState,
-  go: Go,
   { playing }: DecisionContext,
+  policy: Policy,
 ): StepChange | null {
   const { plan, rooms } = state;
   const effect = effectOf(plan, go, playing.size > 0);
   const step = plan.steps[go.to];
   if (effect === null || step === undefined) return null;
-  const games = effect === 'start' ? rulesOf(step).games : undefined;
+  const protocol = meetingProtocol(protocols, state);
+  const { outline } = protocol;
+  const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
   const pauses = effect === 'pause' && rooms.length > 0;
+  const marches = policy.marches && step.kind === 'missions';
   return {
     prepare: (before) =>
-      games
+      games && effect === 'start'
         ? inTurn(
             protocol,
             before,
-            (now) => games.prepare(protocol, now, step),
-            (now) => newRound(protocol.outline, now, false),
+            (now) => games.prepare(protocol, now, step, policy),
+            (now) => newRound(outline, now),
+            (now) => (marches ? fitArmies(outline, campaignOutline(protocols, outline), now) : []),
           )
         : [],
     // Students may have come, or lost their seats, while the games were paused.
-    seats: (now) =>
-      (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(protocol.outline, now) === true,
+    seats: (now) => (effect === 'start' || effect === 'resume') && games?.seats(outline, now) === true,
     startsGames: effect === 'start',
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
       campaign: true,
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
-      ...(hasGames(step) && (effect === 'pause' || effect === 'end') && { idle: true }),
-      ...(isAtStart && !pauses && isUntouched(protocol.outline, state) && { afresh: true }),
+      ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
+      ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
+      // Every room marches on the same roads.
+      ...(policy.marches && { roads: roadsOf(state), ...(go.preview && { preview: true }) }),
     },
   };
 }
@@ -137,11 +123,6 @@ export function callsLastOrders(kind: StoredStep['kind'] | undefined): boolean {
   return kind === 'discuss' || kind === 'ticket' || kind === 'end';
 }
 
-export function endsGames({ plan }: ClassState, command: ClassCommand, isPlaying: boolean): boolean {
-  const effect = command.type === 'go' ? effectOf(plan, command, isPlaying) : null;
-  return effect === 'start' || effect === 'end';
-}
-
 /** The number of new rooms that it takes to seat the waiting students at this change. */
 export function roomsForStep(protocol: ClassProtocol, state: ClassState, change: StepChange | null): number {
   if (change === null) return 0;
@@ -154,12 +135,13 @@ export function takeStep(
   state: ClassState,
   change: StepChange,
   context: DecisionContext,
+  { countedBy }: Policy,
 ): readonly ClassEvent[] {
   return inTurn(
     protocol,
     state,
     adoptTickets,
-    (now) => (context.countsByAnswers ? [] : beginCounting(now)),
+    (now) => (countedBy === 'instructor' ? beginCounting(now) : []),
     // Starting afresh forgets the questions, on which nobody has voted.
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
     change.prepare,

@@ -13,7 +13,6 @@ import {
   leftOver,
   newRooms,
   placesIn,
-  rotated,
   seatCompany,
   seatsIn,
   spread,
@@ -21,6 +20,7 @@ import {
   type SeatingRules,
 } from '../state/seating.ts';
 import { FEWEST_IN_NEW_ROOM, isOnMissions, latecomerPlace } from '../steps/missions.ts';
+import type { Rotation } from '../model/policy.ts';
 
 /** A student who arrives during the games takes a bot's seat. Only the instructor opens another room. */
 export function arrive(
@@ -205,27 +205,18 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 }
 
 /** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function newRound(
-  outline: Outline,
-  state: ClassState,
-  rotate: boolean,
-  rotation = rotated,
-): readonly ClassEvent[] {
+export function newRound(outline: Outline, state: ClassState, rotation: Rotation | null = null): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
-  return isPlayed ? nextRound(outline, state, rotate, rotation) : [];
+  return isPlayed ? nextRound(outline, state, rotation) : [];
 }
 
-export function nextRound(
-  outline: Outline,
-  state: ClassState,
-  rotate: boolean,
-  rotation: typeof rotated,
-): readonly ClassEvent[] {
+/** Without a `rotation`, everybody keeps their seat. */
+export function nextRound(outline: Outline, state: ClassState, rotation: Rotation | null): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
-    if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotate)];
-    return rotate ? [...rotation(outline, settings.armies, places)].filter(([, place]) => place.seat !== null) : [];
+    if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotation !== null)];
+    return rotation ? [...rotation(outline, settings.armies, places)].filter(([, place]) => place.seat !== null) : [];
   });
   return [
     { type: 'round', round: state.round + 1 },

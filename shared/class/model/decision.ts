@@ -3,6 +3,7 @@ import type { Opening } from './discussion.ts';
 import type { ClassEvent } from './events.ts';
 import type { ClassState } from './state.ts';
 import type { SectionLookup } from './sections.ts';
+import type { Student } from './people.ts';
 
 export type ClassDecision =
   | { readonly ok: true; readonly events: readonly ClassEvent[] }
@@ -13,24 +14,20 @@ export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code 
 /** The events of a decision that may be skipped if it is refused. */
 export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
 
-/** The context of a decision: the current state of the class's rooms. */
+/** What the host has gathered for a decision, beyond the class's own state. */
 export interface DecisionContext {
-  /** The codes of rooms that were opened for this command, `newRoomsFor` of them. */
+  /** The codes of rooms that were opened for this command, as many as its `Instruction` asked for. */
   readonly fresh: readonly string[];
   /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;
   /** The subject of the next discussion, for a command that opens one. */
   readonly subject?: Opening;
-  /** For `remove`: the student's pseudonyms in homework. */
-  readonly people?: readonly string[];
+  /** For `remove`: the pseudonyms of the homework that goes with this student. */
+  readonly peopleOf?: (student: Student) => readonly string[];
   /** For `correct-key`: the class with that meeting's shelved answers. */
   readonly recalled?: ClassState;
   /** For the commands that name a section. */
   readonly sections?: SectionLookup;
-  /** The sender can't say what counts, so its meetings and homework count once a student takes part. */
-  readonly countsByAnswers?: true;
-  /** The sender expects the next meeting's plan to name the same puzzles. */
-  readonly repeatsPuzzles?: true;
   /** Milliseconds since 1970. */
   readonly now: number;
 }

@@ -25,12 +25,12 @@ export const play: StepRules<PlayStep> = {
     }),
   plays: (step) => step,
   games: {
-    prepare: (protocol, state, step) =>
+    prepare: (protocol, state, step, { rotation }) =>
       inTurn(
         protocol,
         state,
         (now) => undraft(protocol.outline, now),
-        (now) => newRound(protocol.outline, now, true),
+        (now) => newRound(protocol.outline, now, rotation),
         (now) => settleFor(protocol, now, step),
       ),
     seats: () => true,

@@ -10,6 +10,7 @@ import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { ClassProtocol } from '../protocol.ts';
+import type { Policy } from '../model/policy.ts';
 
 export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
@@ -22,7 +23,7 @@ export interface StepRules<Step> {
   /** Present if the rooms play during the step. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
-    prepare(protocol: ClassProtocol, state: ClassState, step: Step): readonly ClassEvent[];
+    prepare(protocol: ClassProtocol, state: ClassState, step: Step, policy: Policy): readonly ClassEvent[];
     /** Whether the waiting students are then seated. */
     seats(outline: Outline, state: ClassState): boolean;
   };

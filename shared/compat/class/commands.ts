@@ -1,7 +1,6 @@
 /** The class commands that only older clients send, with their schemas. */
 import * as v from 'valibot';
-import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
-import type { Student } from '../../class/model/people.ts';
+import type { ClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import { PLAN_LIMITS } from '../../class/model/plan.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
@@ -13,32 +12,13 @@ import type { Guess } from '../poll/model.ts';
 import { OLD_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
 import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';
 
-/** The server marks the commands of clients before version 4, because some of them did less then. */
-export type AnyClassCommand = (ClassCommand | RoundsCommand | SheetCommand) & {
-  readonly earlier?: true;
-  /** Marks a `go` from a client before version 5. */
-  readonly oldRotation?: true;
-  /** Marks a `go` from a client before version 7. */
-  readonly oldCampaign?: true;
-  /** Marks a `go` or an `assign` from a client before version 8. */
-  readonly oldCounting?: true;
-  /** Marks a `next-meeting`, `hold-meeting` or `drop-lesson` from a client before version 8. */
-  readonly oldMeetings?: true;
-};
-export type AnyStudentCommand = StudentCommand | { readonly type: 'guess'; readonly guess: Guess } | HandIn;
-/** `reveal`: the games of the last poll are over. `upgrade`: today's pages take over a plan of rounds. */
-export type AnyInternalCommand =
-  | InternalClassCommand
-  | { readonly type: 'reveal' }
-  | { readonly type: 'upgrade' }
-  | SeatOlder;
+export type RetiredCommand = Exclude<RoundsCommand, { readonly type: 'hold-wall' }> | SheetCommand;
+export type AnyClassCommand = ClassCommand | RoundsCommand | SheetCommand;
+export type RetiredStudentCommand = { readonly type: 'guess'; readonly guess: Guess } | HandIn;
+export type AnyStudentCommand = StudentCommand | RetiredStudentCommand;
 
-/** Seats a student where their older client can play. `fresh`: a room that was opened for this. */
-export interface SeatOlder {
-  readonly type: 'seat-older';
-  readonly student: Student;
-  readonly fresh: string | null;
-}
+const RETIRED = new Set(['step', 'plan', 'next-round', 'freeze', 'show', 'thaw', 'collect', 'drop-sheets']);
+export const isRetiredCommand = (command: AnyClassCommand): command is RetiredCommand => RETIRED.has(command.type);
 
 const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
   kind: v.picklist(OLD_KINDS),

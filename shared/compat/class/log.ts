@@ -7,6 +7,7 @@ import { evolveEarlierWork } from '../grades/earlier-work.ts';
 import type { ClassWithPolls, PollEvent } from '../poll/model.ts';
 import { evolvePolls, withoutGuessesOf } from '../poll/evolve.ts';
 import { evolveSheets, NO_SHEETS, withoutSheetsOf, type ClassWithSheets, type SheetEvent } from '../sheets/sheets.ts';
+import type { ClassDecision } from '../../class/model/decision.ts';
 
 export type StoredClass = ClassWithPolls & ClassWithSheets;
 export type StoredEvent = ClassEvent | PollEvent | SheetEvent;
@@ -17,6 +18,10 @@ export type StoredDecision =
 
 export const done = (...events: StoredEvent[]): StoredDecision => ({ ok: true, events });
 export const refuse = (code: WireRefusal): StoredDecision => ({ ok: false, code });
+
+/** Today's host stores any event that it is given, and reads it back through `evolveStored`. */
+export const forHost = (decision: StoredDecision): ClassDecision => decision as ClassDecision;
+export const forLog = (events: readonly StoredEvent[]): readonly ClassEvent[] => events as readonly ClassEvent[];
 
 export function evolveStored(protocols: Outlined, state: StoredClass, event: StoredEvent): StoredClass {
   const { asks, sheets } = state;

@@ -2,10 +2,11 @@
 import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { assignmentIn, attemptsAt, questionCount } from '../../class/state/assignments.ts';
-import { activityByGame, type ActivityDeps } from '../../host/class/student-activity.ts';
+import { activityByGame } from '../../host/class/student-activity.ts';
 import { isBetter, type Result } from '../../learning/lessons/result.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { assignmentGrade, classGrade } from './grade.ts';
+import type { ActivityDeps } from '../../host/class/deps.ts';
 
 /** The grades that an earlier release showed for this class, from that release's games. Empty if none is finished. */
 export async function legacyGradesOf(deps: ActivityDeps, state: ClassWithPolls): Promise<LegacyGrades> {

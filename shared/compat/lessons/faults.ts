@@ -1,7 +1,7 @@
 /** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
 import type { CueAction, SeatScript, Stage } from './script.ts';
 import { armyOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { RULES } from '../../protocols/paxos/rules.ts';
+import { isRuleOf } from '../../protocols/paxos/room/settings-schema.ts';
 import type { LessonFault } from '../../learning/lessons/fault.ts';
 import { momentFaults, seatFaults, wayFaults } from '../../protocols/paxos/lessons/files/letter-faults.ts';
 import { againstGuided, isBlockedWhenGuided } from '../../protocols/paxos/lessons/files/guided-faults.ts';
@@ -90,11 +90,6 @@ function scriptFaults(
 
 function isTemperOf(seat: Seat, temper: NonNullable<SeatScript['temper']>): boolean {
   return (temper === 'notebook') === isAcceptor(seat);
-}
-
-function isRuleOf(seat: Seat, rule: NonNullable<SeatScript['breaks']>): boolean {
-  const by = RULES.find(({ id }) => id === rule)?.by;
-  return by === 'anyone' || (by === 'general') === isAcceptor(seat);
 }
 
 function isActionOf(seat: Seat, { type }: CueAction): boolean {

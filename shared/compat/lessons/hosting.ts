@@ -16,8 +16,14 @@ export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
     ...hosting,
     forGame(state) {
       const hosted = hosting.forGame(state);
-      const parts = newParts((state.header.stage ?? {}) as Stage);
+      const { scene, stage = {} } = state.header;
+      const parts = newParts(stage as Stage);
       if (parts.size === 0) return hosted;
+      // A scene's director plays its bots. If it has only secret orders, they merely get the fields of a script.
+      if (scene !== undefined && [...parts.values()].every(({ cues }) => cues.length === 0)) {
+        const orders = new Map([...parts].map(([seat, part]) => [seat, viewOf(part, undefined)]));
+        return { ...hosted, parts: () => orders };
+      }
       let views = new Map<Seat, ScriptView>();
       return {
         ...hosted,

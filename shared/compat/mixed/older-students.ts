@@ -10,7 +10,7 @@ import type { ClassRooms } from '../../host/class/class-rooms.ts';
 import type { ClassDeps } from '../../host/class/deps.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { ABSENCE_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
-import { canPlayIn, isMarching, knownPlace } from './seating.ts';
+import { canPlayIn, decideSeatOlder, isMarching, knownPlace } from './seating.ts';
 
 interface Parts {
   readonly log: ClassLog;
@@ -79,6 +79,7 @@ export class OlderStudents {
     const { decided } = log;
     // Coming and going must not open rooms without end.
     const opens = knownPlace(protocols, decided, version) === null && decided.rooms.length <= decided.students.size;
-    log.runInternal({ type: 'seat-older', student, fresh: opens ? (await rooms.open()).code : null });
+    const fresh = opens ? (await rooms.open()).code : null;
+    log.append({ who: 'seat-older' }, () => decideSeatOlder(protocols, log.decided, student, fresh, presence));
   }
 }

@@ -13,7 +13,6 @@ import { afterEvents } from '../../class/state/evolve.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { decideNextMission, latecomerPlace, outlineInPlay } from '../../class/steps/missions.ts';
 import { CAMPAIGNS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
-import type { AnyClassCommand, SeatOlder } from '../class/commands.ts';
 import { done, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 
 /** The wire versions of a class's clients. */
@@ -23,8 +22,6 @@ export interface Versions {
   /** The oldest among the teachers who are connected. */
   readonly teachersVersion: () => number;
 }
-
-export const NO_VERSIONS: Versions = { versionOf: () => undefined, teachersVersion: () => MARCH_SINCE };
 
 export function isMarching(protocols: ClassProtocols, state: ClassState): boolean {
   return outlineInPlay(protocols, state).campaignOf !== undefined;
@@ -69,7 +66,7 @@ export function decideKnownMission(
 export function withOlderClients(
   protocols: ClassProtocols,
   state: ClassState,
-  { type }: AnyClassCommand,
+  type: string,
   decision: StoredDecision,
   { playing, versionOf }: Pick<Versions, 'versionOf'> & { readonly playing: ReadonlySet<string> },
 ): StoredDecision {
@@ -110,10 +107,12 @@ export function knownPlace(protocols: ClassProtocols, state: ClassState, version
   return latecomerPlace(outline, { ...state, rooms });
 }
 
+/** Seats a student where their older client can play. `fresh`: a room that was opened for this. */
 export function decideSeatOlder(
   protocols: ClassProtocols,
   state: ClassState,
-  { student, fresh }: SeatOlder,
+  student: Student,
+  fresh: string | null,
   { versionOf }: Versions,
 ): readonly ClassEvent[] {
   if (!isMarching(protocols, state) || !state.students.has(student)) return [];

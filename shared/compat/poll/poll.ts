@@ -5,7 +5,7 @@ import { done, refuse, type StoredDecision } from '../class/log.ts';
 import { gradeGuess } from './grade-guess.ts';
 import { type DecisionContext } from '../../class/model/decision.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { Ask, Guess, ClassWithPolls, PolledGames } from './model.ts';
+import type { Ask, Guess, ClassWithPolls, PolledGames, PollEvent } from './model.ts';
 
 /** The active question with its number, or null. */
 export function askThatIsOn({ asks = [] }: ClassWithPolls): (Ask & { readonly number: number }) | null {
@@ -78,7 +78,7 @@ export function decideGuess(state: ClassWithPolls, guess: Guess, by: Student): S
 }
 
 /** Shows the answers of a closed poll, once its games are over. */
-export function reveal({ asks = [] }: ClassWithPolls): StoredDecision {
+export function reveal({ asks = [] }: ClassWithPolls): readonly PollEvent[] {
   const ask = asks.at(-1);
-  return ask?.closed === true && !ask.shown ? done({ type: 'shown', ask: asks.length }) : done();
+  return ask?.closed === true && !ask.shown ? [{ type: 'shown', ask: asks.length }] : [];
 }

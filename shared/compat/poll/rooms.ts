@@ -7,7 +7,8 @@ import type { Room } from '../../host/room/room.ts';
 import type { GameState } from '../../protocols/paxos/play/state.ts';
 import { groundTruthOf } from './ground-truth.ts';
 import type { ClassWithPolls, GroundTruth, Moment, PolledGames } from './model.ts';
-import { askThatIsOn } from './poll.ts';
+import { askThatIsOn, reveal } from './poll.ts';
+import { forLog } from '../class/log.ts';
 
 const TRUTHS = memo<GroundTruth>();
 
@@ -26,11 +27,10 @@ export function polledGames(rooms: readonly Room[]): PolledGames {
   return { truths, moments };
 }
 
-/** Pauses the rooms of a poll that has just been decided, so that its recorded ground truth stays true. */
-export function pauseForPoll(rooms: readonly Room[], before: ClassWithPolls, after: ClassWithPolls): void {
-  const ask = askThatIsOn(after);
-  if (ask === null || ask.number === askThatIsOn(before)?.number) return;
-  for (const room of rooms) if (ask.rooms.includes(room.code)) room.classControl.freeze();
+/** Pauses the rooms of an open poll. Call it as soon as one is decided, so that its recorded ground truth stays true. */
+export function pauseForPoll(rooms: readonly Room[], state: ClassWithPolls): void {
+  const ask = askThatIsOn(state);
+  for (const room of rooms) if (ask?.closed === false && ask.rooms.includes(room.code)) room.classControl.freeze();
 }
 
 export class RoomsWithPolls extends ClassRooms {
@@ -65,7 +65,7 @@ export class RoomsWithPolls extends ClassRooms {
     if (ask?.closed === true && !ask.shown) {
       if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(LAST_ORDERS);
       const isRunning = (await this.all()).some(({ code, playing }) => playing && ask.rooms.includes(code));
-      if (!isRunning) this.#log.runInternal({ type: 'reveal' });
+      if (!isRunning) this.#log.append(null, () => forLog(reveal(this.#log.decided)));
     }
     await super.followStep(room, state);
   }

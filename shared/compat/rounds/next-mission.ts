@@ -1,22 +1,19 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
-import * as today from '../../engine/room/decide.ts';
-import type { Member, RoomEvent } from '../../engine/room/events.ts';
+import type { RoomDecision } from '../../engine/room/decide.ts';
+import type { RoomEvent } from '../../engine/room/events.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
 import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
 import { programSeats, type RoomState } from '../../engine/room/state.ts';
 
-/** Like today's `decideRoom`, except that `start` after a mission of the ladder begins the next one. */
-export function decideAnyRoom(
+/** Today's `decision`, except that `start` after a mission of the ladder begins the next one. */
+export function withLadder(
   { outline, hosting }: { readonly outline: Outline; readonly hosting: Hosting },
   room: RoomState,
   command: RoomCommand,
-  by: Member,
   session: string,
-  seq?: number,
-  isHostGone?: boolean,
-): today.RoomDecision {
-  const decision = today.decideRoom(outline, room, command, by, session, seq, isHostGone);
+  decision: RoomDecision,
+): RoomDecision {
   const isOnLadder = room.intermission !== null && room.class === null && !room.settings.campaign;
   // Bots take the empty seats of a mission.
   const mayStart = command.type === 'start' && (decision.ok || decision.code === 'seats-empty');

@@ -1,15 +1,5 @@
 /** How the commands of clients up to version 4 rotate a class's seats between single games. */
-import { bareChangeFor, effectOf, type StepChange } from '../../class/decide/plan.ts';
-import { newRound } from '../../class/decide/seats.ts';
-import type { Go } from '../../class/model/commands.ts';
-import type { DecisionContext } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
-import type { PlayStep } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
-import type { ClassProtocol } from '../../class/protocol.ts';
-import { inTurn } from '../../class/state/evolve.ts';
 import type { RoomPlaces } from '../../class/state/seating.ts';
-import { settleFor, undraft } from '../../class/steps/play.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import {
   acceptorOf,
@@ -21,29 +11,6 @@ import {
   type Seat,
 } from '../../engine/game/seats.ts';
 import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
-
-/** Null unless this `go` starts the games of a play step. */
-export function oldPlayChange(
-  protocol: ClassProtocol,
-  state: ClassState,
-  go: Go,
-  context: DecisionContext,
-): StepChange | null {
-  const step = state.plan.steps[go.to];
-  if (step?.kind !== 'play' || effectOf(state.plan, go, context.playing.size > 0) !== 'start') return null;
-  const change = bareChangeFor(protocol, state, go, context);
-  return change && { ...change, prepare: (now) => prepareOldPlay(protocol, now, step) };
-}
-
-export function prepareOldPlay(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
-  return inTurn(
-    protocol,
-    state,
-    (now) => undraft(protocol.outline, now),
-    (now) => newRound(protocol.outline, now, true, oldRotation),
-    (now) => settleFor(protocol, now, step),
-  );
-}
 
 /** A pair moves together, and in Paxos people get the officers' seats first. */
 export function oldRotation(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {

@@ -15,7 +15,7 @@ import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
 import type { OldGo } from './model.ts';
-import { prepareOldPlay } from './rotation.ts';
+import type { Policy } from '../../class/model/policy.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
 export function oldChangeFor(
@@ -23,10 +23,11 @@ export function oldChangeFor(
   state: ClassState,
   { from, to, campaign }: OldGo,
   { playing }: DecisionContext,
+  policy: Policy,
 ): StepChange | null {
   const step = state.plan.steps[to];
   if (from !== state.plan.at || step === undefined) return null;
-  const events = playing.size > 0 ? [] : prepare(protocol, state, step, to);
+  const events = playing.size > 0 ? [] : prepare(protocol, state, step, to, policy);
   return {
     prepare: () => events,
     seats: (now) => step.kind === 'sit' || (rulesOf(step).games?.seats(protocol.outline, now) ?? false),
@@ -40,10 +41,11 @@ export function takeOldStep(
   state: ClassWithPolls,
   command: OldGo,
   context: DecisionContext & PolledGames,
+  policy: Policy,
 ): StoredDecision {
   const { steps, at } = state.plan;
   const { from, to } = command;
-  const change = oldChangeFor(protocol, state, command, context);
+  const change = oldChangeFor(protocol, state, command, context, policy);
   if (change === null) return at === from ? refuse('unknown-step') : done();
   const ask = askThatIsOn(state);
   const thawed = ask && ({ type: 'thawed', ask: ask.number } as const);
@@ -54,15 +56,20 @@ export function takeOldStep(
   return done(
     ...(thawed ? [thawed] : []),
     ...(asked?.ok ? asked.events : []),
-    ...takeStep(protocol, state, { ...change, stepped: { ...change.stepped, step } }, context),
+    ...takeStep(protocol, state, { ...change, stepped: { ...change.stepped, step } }, context, policy),
     ...opening(context),
   );
 }
 
-function prepare(protocol: ClassProtocol, state: ClassState, step: StoredStep, at: number): readonly ClassEvent[] {
-  if (step.kind === 'missions') return newRound(protocol.outline, state, false);
-  if (step.kind === 'play') return prepareOldPlay(protocol, state, step);
-  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(protocol, state, step) ?? [];
+function prepare(
+  protocol: ClassProtocol,
+  state: ClassState,
+  step: StoredStep,
+  at: number,
+  policy: Policy,
+): readonly ClassEvent[] {
+  if (step.kind === 'missions') return newRound(protocol.outline, state);
+  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(protocol, state, step, policy) ?? [];
   const game = state.plan.steps.slice(at).find((one) => one.kind === 'play');
   return inTurn(
     protocol,

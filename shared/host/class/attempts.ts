@@ -5,7 +5,7 @@
 import { marksIn } from '../../class/marks/scope-marks.ts';
 import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
-import type { Attempt, Worksheet } from '../../class/model/homework.ts';
+import type { Assignment, Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
@@ -24,11 +24,7 @@ import {
 import { findGame } from '../../class/state/games.ts';
 import type { Introduction } from '../../class/students/identify.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
-import { scriptAt } from '../../compat/lessons/built-in.ts';
-import { withoutScript } from '../../compat/lessons/format.ts';
-import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
-import { SCENES_SINCE } from '../../wire/wire.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
@@ -69,6 +65,15 @@ export interface AttemptRequest {
   readonly version: number;
 }
 
+/** What an attempt plays. */
+export interface AttemptGame {
+  readonly lesson: Lesson;
+  /** The client doesn't have the lesson, so its texts go into the room's settings. */
+  readonly isSent: boolean;
+  /** Stands in for the assigned lesson, and is logged with the attempt. */
+  readonly script?: Lesson | undefined;
+}
+
 export class Attempts {
   readonly #log: ClassLog;
   readonly #names: ClassNames;
@@ -86,7 +91,7 @@ export class Attempts {
 
   /** A retry with the same token, after a lost response, returns the same attempt. */
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
-    const { assignment: number, caller, role, tokenHash: token, version } = request;
+    const { assignment: number, caller, role, tokenHash: token } = request;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(this.#log.state, token) === null) {
       const expected = this.#whoIs(caller, number);
@@ -103,19 +108,11 @@ export class Attempts {
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
       const reason = againstAttempt(this.#log.decided, wish);
-      const assignment = assignmentIn(this.#log.state, number);
-      const script = scriptAt(version, assignment);
-      const set = assignment !== null && 'lesson' in assignment ? assignment : null;
-      const lesson = script ?? set?.lesson ?? this.#builtIn(request);
-      if (reason !== null || lesson === null) return refused(reason ?? 'unknown-assignment');
+      const game = this.gameFor(request, assignmentIn(this.#log.state, number));
+      if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
-      // A client that has today's built-in lessons must be sent an earlier one like a custom lesson.
-      const protocol = playedIn(this.#deps.protocols, lesson);
-      const settings = settingsOf(
-        protocol,
-        examOf(withoutScript(lesson, role)),
-        set?.own === true || (version >= SCENES_SINCE && lesson.scene === undefined),
-      );
+      const { lesson, isSent, script } = game;
+      const settings = settingsOf(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
@@ -189,6 +186,13 @@ export class Attempts {
     if (sheet === null || record === null || name === null) return refused('bad-token');
     // After a merge, a student continues the worksheet that counts.
     return this.personIn(record, assignment) === sheet.person ? { sheet, record, name } : refused('bad-token');
+  }
+
+  /** The assigned lesson, or the one on a worksheet that the request names. */
+  protected gameFor(request: AttemptRequest, assignment: Assignment | null): AttemptGame | null {
+    const set = assignment !== null && 'lesson' in assignment ? assignment : null;
+    const lesson = set?.lesson ?? this.#builtIn(request);
+    return lesson && { lesson, isSent: set?.own === true };
   }
 
   #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {
@@ -327,7 +331,7 @@ export class Attempts {
     const answers =
       'scene' in lesson
         ? markScene(protocol, read.record, attempt.role)
-        : gradeReplies(read.record, attempt.role, lesson, replies).marks;
+        : (protocol.teaching.marking.repliesIn?.(read.record, attempt.role, lesson, replies).marks ?? []);
     const result = {
       ...resultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),

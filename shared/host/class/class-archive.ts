@@ -49,7 +49,7 @@ interface ArchivedLog {
 
 export class ClassArchive {
   readonly #log: ArchivedLog;
-  readonly #deps: Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'limits' | 'log'>;
+  readonly #deps: Pick<ClassDeps, 'protocols' | 'reader' | 'store' | 'clock' | 'limits' | 'log'>;
   /** The end of the durable log. */
   #end: Omit<Snapshot, 'state' | 'commands'>;
   #commands: string[];

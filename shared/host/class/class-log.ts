@@ -1,13 +1,9 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMiss, withMisses } from '../../class/marks/misses.ts';
 import type { Activity } from '../../class/model/evidence.ts';
-import type { InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
+import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { AnyClassCommand, AnyInternalCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
-import { decideAnyClassInternal } from '../../compat/class/decide.ts';
-import { evolveStored, type StoredDecision, type StoredEvent } from '../../compat/class/log.ts';
-import type { Versions } from '../../compat/mixed/seating.ts';
-import { refused, type Refused } from '../../wire/refusal.ts';
+import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { LogBudget, type Payer } from '../base/log-budget.ts';
 import type { Append } from '../base/store.ts';
@@ -17,20 +13,26 @@ import { ClassArchive } from './class-archive.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
+import type { ClassDecision } from '../../class/model/decision.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
 
 interface Listeners {
-  readonly presence: () => Versions & { readonly history: ConnectionHistory };
+  readonly history: () => ConnectionHistory;
+  /** Decides a command that the class issues itself. */
+  readonly decide: (command: InternalClassCommand) => Decision;
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;
   /** Another writer has appended to the log. */
   readonly outdated: () => void;
 }
 
-type Asked = AnyClassCommand | AnyInternalCommand | AnyStudentCommand;
+/** The host may also refuse a command, for a reason that lies outside the class's log. */
+export type Decision = ClassDecision | { readonly ok: false; readonly code: WireRefusal };
+
+type Asked = ClassCommand | InternalClassCommand | StudentCommand;
 
 /** These commands are free: each ends, once, something that was already paid for. They work even if the log is full. */
-const ENDS: ReadonlySet<Asked['type']> = new Set([
-  'thaw',
+const ENDS: ReadonlySet<string> = new Set<Asked['type']>([
   'close',
   'remove',
   'dismiss',
@@ -41,14 +43,12 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'next-mission',
   'score',
   'mark',
-  'reveal',
-  'upgrade',
   'erase',
   'legacy-graded',
-] as const);
+]);
 
 /** A full class must still let its people in, and let its instructor give marks and make space. These commands have only a rate limit. */
-const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
+const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
   'relink',
   'add-link',
   'passphrase-set',
@@ -62,7 +62,6 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'drop-assignment',
   'drop-draft',
   'drop-lesson',
-  'drop-sheets',
   'keep',
   'visited',
   'list',
@@ -75,13 +74,13 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'set-upload',
   'correct-key',
   'excused',
-] as const);
+]);
 
 /** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */
 const KEPT_FOR_TEACHING = { instructor: 1 / 4, play: 1 / 16 };
 
 /** Null if the command is free. */
-export function payerOf({ type }: Asked, payer: Payer): Payer | null {
+export function payerOf({ type }: { readonly type: string }, payer: Payer): Payer | null {
   return ENDS.has(type) ? null : { ...payer, isEssential: ESSENTIAL.has(type) };
 }
 
@@ -93,9 +92,10 @@ export class ClassLog implements StreamOwner {
   readonly #changed: Listeners['changed'];
   /** Each student's last vote that missed its round. Its activity may close only after another round. */
   readonly #lateVotes = new Map<string, Activity>();
-  readonly #presence: Listeners['presence'];
-  readonly #deps: Pick<ClassDeps, 'protocols' | 'limits' | 'wallTime'>;
-  readonly #stream: EventStream<ClassState, StoredEvent>;
+  readonly #history: Listeners['history'];
+  readonly #decide: Listeners['decide'];
+  readonly #deps: Pick<ClassDeps, 'wallTime'>;
+  readonly #stream: EventStream<ClassState, ClassEvent>;
   readonly #budget: LogBudget;
   #committing: readonly Append[] = [];
 
@@ -106,9 +106,10 @@ export class ClassLog implements StreamOwner {
     this.code = code;
     this.outdated = listeners.outdated;
     this.#changed = listeners.changed;
-    this.#presence = listeners.presence;
+    this.#history = listeners.history;
+    this.#decide = listeners.decide;
     this.#deps = deps;
-    const evolve = (now: ClassState, event: StoredEvent): ClassState => evolveStored(deps.protocols, now, event);
+    const evolve = (now: ClassState, event: ClassEvent): ClassState => deps.reader.evolve(deps.protocols, now, event);
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve, show: (now) => now });
     this.archive = new ClassArchive(this, deps, stored);
     this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });
@@ -162,22 +163,10 @@ export class ClassLog implements StreamOwner {
   }
 
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
-  runInternal(command: AnyInternalCommand, answer: Answer = () => undefined): void {
+  runInternal(command: InternalClassCommand, answer: Answer = () => undefined): void {
     // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
     const payer = payerOf(command, { who: command.type });
-    this.run(
-      null,
-      payer,
-      () =>
-        decideAnyClassInternal(
-          this.#deps.protocols,
-          this.decided,
-          command,
-          this.#deps.limits.students,
-          this.#presence(),
-        ),
-      answer,
-    );
+    this.run(null, payer, () => this.#decide(command), answer);
   }
 
   /** Resolves once the command is durable or refused. */
@@ -187,7 +176,7 @@ export class ClassLog implements StreamOwner {
     });
   }
 
-  run(id: string | null, payer: Payer | null, decide: () => StoredDecision, answer: Answer): void {
+  run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
       if (!decision.ok) return refused(decision.code);
@@ -199,22 +188,22 @@ export class ClassLog implements StreamOwner {
     this.writer.run(id, payer, carryOut, answer);
   }
 
+  /** Adds events that nobody waits for. */
+  append(payer: Payer | null, events: () => readonly ClassEvent[]): void {
+    const decide = (): Decision => ({ ok: true, events: events() });
+    this.run(null, payer, decide, () => undefined);
+  }
+
   /** Notes an answer that came too late to count, so that the evidence doesn't call its student idle. */
   noteLate(student: string, answer: StudentCommand): void {
     if (answer.type === 'vote') this.#lateVotes.set(student, `vote ${answer.discussion}`);
     const event = lateMiss(this.decided, student, answer);
-    if (event !== null)
-      this.run(
-        null,
-        { who: student },
-        () => ({ ok: true, events: [event] }),
-        () => undefined,
-      );
+    if (event !== null) this.append({ who: student }, () => [event]);
   }
 
   /** Many commands can close an activity, and none of their decisions knows who was connected. */
-  #add(before: ClassState, event: StoredEvent): void {
-    const { history } = this.#presence();
+  #add(before: ClassState, event: ClassEvent): void {
+    const history = this.#history();
     if (event.type === 'arrived') history.arrived(event.student);
     const missOf = (student: string, since: number, activity: Activity) => {
       const miss = history.missOf(student, this.#deps.wallTime() - since);

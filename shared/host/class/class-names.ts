@@ -21,7 +21,6 @@ import type { ClassState } from '../../class/model/state.ts';
 import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
 import { isNamesake, numbered } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
-import { withFirstSections } from '../../compat/class/first-sections.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
@@ -91,7 +90,7 @@ export class ClassNames {
     this.#presence = presence;
     this.#deps = deps;
     this.#rows = roster;
-    this.#register = withFirstSections(state, registerIn(roster, pseudonymsIn(state), this.of));
+    this.#register = deps.reader.register(state, registerIn(roster, pseudonymsIn(state), this.of));
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);

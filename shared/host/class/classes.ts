@@ -11,7 +11,7 @@ import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import { readNames } from './class-names.ts';
-import { Classroom, type ClassPast } from './classroom.ts';
+import type { Classroom, ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, subjectsAmong } from '../../engine/game/outline.ts';
@@ -24,12 +24,14 @@ type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'c
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
+  readonly #Kind: typeof Classroom;
   /** Keyed by the hash of the token that creates the class. */
   readonly #opened: IdempotentRequests<{ readonly code: string }>;
 
-  constructor(deps: ClassDeps) {
+  constructor(deps: ClassDeps, Kind: typeof Classroom) {
     super((code) => this.#load(code));
     this.#deps = deps;
+    this.#Kind = Kind;
     this.#opened = new IdempotentRequests(deps.clock);
     deps.commit.onStall(() => {
       for (const { presence } of this) presence.changed();
@@ -136,7 +138,7 @@ export class Classes extends Registry<Classroom> {
   }
 
   #build(code: string, past: ClassPast): Classroom {
-    return new Classroom(code, this.#deps, past, (classroom) => {
+    return new this.#Kind(code, this.#deps, past, (classroom) => {
       this.#deps.metrics.outdated.inc();
       this.drop(classroom, 'moved');
     });

@@ -5,15 +5,8 @@
  */
 import type { ShownPlan } from '../../class/model/plan.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
-import type { AnyClassCommand, AnyStudentCommand } from '../../compat/class/commands.ts';
-import { decideAnyStudent } from '../../compat/class/decide.ts';
-import { OlderStudents } from '../../compat/mixed/older-students.ts';
-import { RoomsWithPolls } from '../../compat/poll/rooms.ts';
-import { upgradedPlan, upgradedSteps } from '../../compat/rounds/stored-plans.ts';
-import { viewForVersion } from '../../compat/wire/own-questions.ts';
-import { withOldFields, withoutAbsence } from '../../compat/wire/views.ts';
 import { sessionStream } from '../base/stream-names.ts';
-import type { CheckedCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
+import type { CheckedCommand, ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -32,7 +25,7 @@ import { Attempts } from './attempts.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
-import type { ClassRooms } from './class-rooms.ts';
+import { ClassRooms } from './class-rooms.ts';
 import { limitWarnings } from './limit-warnings.ts';
 import { PuzzleProgress } from './puzzle-progress.ts';
 import { keepingAt } from './retention-policy.ts';
@@ -42,10 +35,10 @@ import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermKeeper } from './term-keeper.ts';
 import { deskView, studentView } from './class-views.ts';
-import { ClassLog, payerOf } from './class-log.ts';
+import { ClassLog, payerOf, type Decision } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
-import { Teaching } from './teaching.ts';
+import { INSTRUCTOR_PAYS, Teaching } from './teaching.ts';
 import { Team } from './team.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
@@ -53,6 +46,10 @@ import { ClassPictures } from './class-pictures.ts';
 import { Uploads } from './uploads.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { ShownMeeting } from '../../wire/meeting-view.ts';
+import { decideStudent } from '../../class/decide/class.ts';
+import { instructionFor } from '../../class/decide/instruction.ts';
+import { decideClassInternal } from '../../class/decide/internal.ts';
+import { shownPlan, shownSteps } from '../../class/state/shown-plan.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -70,109 +67,112 @@ export class Classroom implements Running {
   readonly team: Team;
   readonly pictures: ClassPictures;
   readonly term: TermKeeper;
-  readonly older: OlderStudents;
   readonly claims: AdmissionRequests<Student>;
-  readonly #deps: ClassDeps;
-  readonly #log: ClassLog;
-  readonly #rooms: ClassRooms;
-  readonly #teaching: Teaching;
-  readonly held = (): readonly HeldStream[] => [this.#log.held];
-  readonly outdated = (): void => this.#log.outdated();
-  readonly size = (): number => this.#log.writer.size;
-  readonly settled = (): Promise<void> => this.#log.writer.settled();
+  protected readonly deps: ClassDeps;
+  protected readonly log: ClassLog;
+  protected readonly rooms: ClassRooms;
+  protected readonly teaching: Teaching;
+  readonly held = (): readonly HeldStream[] => [this.log.held];
+  readonly outdated = (): void => this.log.outdated();
+  readonly size = (): number => this.log.writer.size;
+  readonly settled = (): Promise<void> => this.log.writer.settled();
   /** Loads the rooms to find the unreadable ones, and wakes the others. */
   readonly readRooms = async (): Promise<void> => {
-    for (const room of await this.#rooms.all()) room.wake();
+    for (const room of await this.rooms.all()) room.wake();
   };
 
-  /** `drop` evicts a class from memory after another writer has appended to its log. */
-  constructor(code: string, deps: ClassDeps, past: ClassPast, drop: (classroom: Classroom) => void) {
+  /** `drop` evicts a class from memory after another writer has appended to its log. A subclass may bring its own `kinds`. */
+  constructor(
+    code: string,
+    deps: ClassDeps,
+    past: ClassPast,
+    drop: (classroom: Classroom) => void,
+    kinds = { ClassRooms, Attempts },
+  ) {
     const log = new ClassLog(code, deps, past, {
       changed: (before) => this.#changedFrom(before),
       outdated: () => drop(this),
-      presence: () => this.presence,
+      history: () => this.presence.history,
+      decide: (command) => this.decideInternal(command),
     });
     const presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
     this.code = code;
     this.protocols = deps.protocols;
     this.presence = presence;
-    this.#deps = deps;
-    this.#log = log;
+    this.deps = deps;
+    this.log = log;
     this.names = new ClassNames(log, presence, deps, past);
-    this.#rooms = new RoomsWithPolls(log, this.names, presence, deps);
-    this.attempts = new Attempts(log, this.names, this.#rooms, deps);
+    this.rooms = new kinds.ClassRooms(log, this.names, presence, deps);
+    this.attempts = new kinds.Attempts(log, this.names, this.rooms, deps);
     this.puzzle = new PuzzleProgress(deps);
-    this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
+    this.enrolment = new Enrolment(log, this.names, this.rooms, deps);
     this.uploads = new Uploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
-    const parts = { log, rooms: this.#rooms, presence, names: this.names };
-    this.older = new OlderStudents(parts, deps);
-    this.#teaching = new Teaching({ ...parts, term: this.term, marker: this.marker, older: this.older }, deps);
+    const { rooms, names, term, marker } = this;
+    this.teaching = new Teaching({ log, rooms, presence, names, term, marker }, deps);
     this.claims = new AdmissionRequests(deps.clock, () => presence.changed());
   }
 
   /** The durable state. */
   get state(): ClassState {
-    return this.#log.state;
+    return this.log.state;
   }
 
   /** The decided state, which may not be durable yet. */
   get decided(): ClassState {
-    return this.#log.decided;
+    return this.log.decided;
   }
 
   get archive(): ClassArchive {
-    return this.#log.archive;
+    return this.log.archive;
   }
 
   /** The class was evicted from memory. */
   get gone(): boolean {
-    return this.#log.writer.closed;
+    return this.log.writer.closed;
   }
 
   /** The rooms whose last load failed. */
   get unreadable(): ReadonlySet<string> {
-    return this.#rooms.unreadable;
+    return this.rooms.unreadable;
   }
 
   get keeping(): Keeping {
-    return keepingAt(this.state, this.#deps.wallTime(), this.#deps.limits);
+    return keepingAt(this.state, this.deps.wallTime(), this.deps.limits);
   }
 
   get warnings(): readonly LimitWarning[] {
-    return limitWarnings(this.#deps, this.state, this.archive.size);
+    return limitWarnings(this.deps, this.state, this.archive.size);
   }
 
   /** Milliseconds since 1970. */
   now(): number {
-    return this.#deps.wallTime();
+    return this.deps.wallTime();
   }
 
   get lan(): readonly string[] {
-    return this.#deps.lan();
+    return this.deps.lan();
   }
 
   /** The class accepts no commands at the moment. */
   get stalled(): boolean {
-    return this.#log.writer.stalled;
+    return this.log.writer.stalled;
   }
 
   get plan(): ShownPlan {
-    return upgradedPlan(this.state.plan);
+    return shownPlan(this.state.plan);
   }
 
   /** Every meeting with its plan: past, current and prepared. */
   get meetings(): readonly ShownMeeting[] {
-    return meetingsIn(this.state).map((one) => ({ ...one, steps: upgradedSteps(one.steps) }));
+    return meetingsIn(this.state).map((one) => ({ ...one, steps: shownSteps(one.steps) }));
   }
 
-  viewFor({ who, teacher, atServer, version }: ClassViewer): ClassView | null {
-    const view = who === INSTRUCTOR ? this.#deskView(this.team.find(teacher), atServer) : studentView(this, who);
-    const known = view && this.older.withoutMarch(withoutAbsence(view, version), version);
-    return known && viewForVersion(withOldFields(known, this.state), version);
+  viewFor({ who, teacher, atServer }: ClassViewer): ClassView | null {
+    return who === INSTRUCTOR ? this.#deskView(this.team.find(teacher), atServer) : studentView(this, who);
   }
 
   #deskView(teacher: Teacher | null, atServer: boolean): DeskView | null {
@@ -192,7 +192,7 @@ export class Classroom implements Running {
 
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
   runInternal(command: InternalClassCommand, answer: Answer): void {
-    this.#log.runInternal(command, answer);
+    this.log.runInternal(command, answer);
   }
 
   /** Answers an admission request: admits the person as the claimed student, or rejects them. */
@@ -206,22 +206,21 @@ export class Classroom implements Running {
     }
   }
 
-  teach(id: string, command: AnyClassCommand, answer: Answer, step?: string): Promise<void> {
+  teach(id: string, command: ClassCommand, answer: Answer, step?: string): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
-    return this.#teaching.run(id, command, answer, step);
+    const instruction = instructionFor(this.protocols, command);
+    return this.teaching.run({ id, instruction, payer: payerOf(command, INSTRUCTOR_PAYS), step }, answer);
   }
 
   shortlist(): ReturnType<Teaching['shortlist']> {
-    return this.#teaching.shortlist();
+    return this.teaching.shortlist();
   }
 
-  study(student: Student, id: string, command: AnyStudentCommand, answer: Answer): void {
+  study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
-    const aliases = this.names.recordOf(student)?.pseudonyms;
-    const decide = () => decideAnyStudent(this.protocols, this.decided, command, student, this.now(), aliases);
-    this.#log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
-      // None of the retired student commands is refused in this way.
-      if (refusal !== null && CLOSED.has(refusal.code)) this.#log.noteLate(student, command as StudentCommand);
+    const decide = () => this.decideStudent(student, command);
+    this.log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
+      if (refusal !== null && CLOSED.has(refusal.code)) this.log.noteLate(student, command);
       answer(refusal);
     });
   }
@@ -235,7 +234,7 @@ export class Classroom implements Running {
       extension,
       section: this.names.sectionOf(sheet.person),
     };
-    this.#log.run(
+    this.log.run(
       null,
       { who: sheet.person },
       () => decideWorksheet(this.protocols, this.decided, sheet, command, context),
@@ -250,7 +249,7 @@ export class Classroom implements Running {
       answer(refused('unknown-session'));
       return;
     }
-    const room = await this.#rooms.find(played.room);
+    const room = await this.rooms.find(played.room);
     if (room?.playing === true && room.state.session === session) {
       answer(refused('game-on'));
       return;
@@ -265,13 +264,13 @@ export class Classroom implements Running {
     for (const presenter of [this.presence.presenter, room?.presence.presenter]) {
       if (presenter?.cursor?.session === session) presenter.stop();
     }
-    await this.#deps.store.remove(sessionStream(session));
+    await this.deps.store.remove(sessionStream(session));
     this.runInternal({ type: 'erase', session, due: false }, answer);
   }
 
   /** What each student did in these games. */
   activity(sessions: readonly string[]): ReturnType<typeof activityByGame> {
-    return activityByGame(this.#deps, this.state, sessions);
+    return activityByGame(this.deps, this.state, sessions);
   }
 
   /** Called when a room of this class was loaded, or a game began or ended in it. */
@@ -280,9 +279,9 @@ export class Classroom implements Running {
     // Uses the lesson in the game's header, because the class may have set another lesson since.
     const id = room.game?.header.lesson;
     const lesson = id === undefined ? {} : { lesson: id };
-    const at = this.#deps.wallTime();
+    const at = this.deps.wallTime();
     if (session !== null) this.runInternal({ type: 'play', room: room.code, session, at, ...lesson }, () => undefined);
-    await this.#rooms.settle(room.code);
+    await this.rooms.settle(room.code);
     await this.attempts.score(room);
     await this.marker.catchUp(
       (game) => game.room === room.code && !(room.playing && game.session === room.state.session),
@@ -295,12 +294,21 @@ export class Classroom implements Running {
 
   /** Closes the class for eviction. The next request loads the class again. */
   close(reason: 'moved' | null): void {
-    this.#log.writer.close();
+    this.log.writer.close();
     this.presence.close();
     this.claims.close();
     if (reason === null) return;
     this.presence.dismiss(reason, () => true);
     this.team.renewPasses();
+  }
+
+  protected decideStudent(student: Student, command: StudentCommand): Decision {
+    const aliases = this.names.recordOf(student)?.pseudonyms;
+    return decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
+  }
+
+  protected decideInternal(command: InternalClassCommand): Decision {
+    return decideClassInternal(this.protocols, this.decided, command, this.deps.limits.students);
   }
 
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
@@ -316,15 +324,15 @@ export class Classroom implements Running {
       if (now === undefined) this.presence.dismiss('removed', ({ who }) => who === student);
     }
     this.#forgetGone(before).catch((error: unknown) => {
-      this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
+      this.deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
     if (state.attempts !== before.attempts) this.attempts.revoke(before);
     this.team.follow(before);
     if (state.link !== before.link) this.attempts.rekey(state.link);
-    this.#rooms
+    this.rooms
       .settleAll(before)
       .catch((error: unknown) => {
-        this.#deps.log.error({ error, class: this.code }, 'failed to sync rooms with their class');
+        this.deps.log.error({ error, class: this.code }, 'failed to sync rooms with their class');
       })
       // Views are sent after the rooms are reconciled, so a student can enter the room shown.
       .finally(() => {

@@ -8,7 +8,6 @@ import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import { isGradedByTicket } from '../../class/state/meetings.ts';
-import { gradeReplies } from '../../compat/lessons/grade-replies.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import type { Played } from '../../class/model/state.ts';
@@ -144,7 +143,8 @@ export class GameMarker {
     const { person: who, role } = attempt;
     const protocol = playedIn(this.#deps.protocols, lesson);
     const [own = NOBODY] = evidenceIn(protocol, record, room.aids, lesson.decisions ?? []).values();
-    const evidence = [...own.evidence, ...gradeReplies(record, role, lesson, room.replies).evidence];
+    const replies = protocol.teaching.marking.repliesIn?.(record, role, lesson, room.replies);
+    const evidence = [...own.evidence, ...(replies?.evidence ?? [])];
     const acted = hasActed(protocol, role, record);
     const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
     return [

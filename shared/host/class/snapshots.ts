@@ -7,7 +7,6 @@ import type { Person } from '../../class/model/people.ts';
 import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
 import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
-import { evolveStored, type StoredEvent } from '../../compat/class/log.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
@@ -16,6 +15,8 @@ import { classStream, shelfStream, snapshotStream } from '../base/stream-names.t
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { pack, unpack } from './packed-text.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassReader } from './deps.ts';
 
 /** Raise the number whenever the same log would give another state, other shelves or another digest. */
 const VERSION = `6 ${Object.keys(NO_CLASS).join(' ')}`;
@@ -30,7 +31,8 @@ interface Head {
   readonly sizes: readonly number[];
 }
 
-interface Reader {
+export interface ReadingDeps {
+  readonly reader: Pick<ClassReader, 'evolve'>;
   readonly protocols: Outlined;
   readonly store: Store;
   readonly clock: Pick<Clock, 'soon'>;
@@ -66,20 +68,20 @@ export const NO_LOG: StoredLog = {
 
 /** A class, from the lines of its log that follow `state`. */
 export async function classIn(
-  { protocols, clock }: Omit<Reader, 'store'>,
+  { reader, protocols, clock }: Omit<ReadingDeps, 'store'>,
   lines: readonly string[],
   state = NO_CLASS,
 ): Promise<ClassState> {
   let now = state;
   await inSteps(lines, clock, (line) => {
-    now = evolveStored(protocols, now, JSON.parse(line) as StoredEvent);
+    now = reader.evolve(protocols, now, JSON.parse(line) as ClassEvent);
   });
   return now;
 }
 
 /** Null if there is no such class. */
-export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
-  const { protocols, store } = reader;
+export async function readClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
+  const { protocols, store } = deps;
   const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code));
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
@@ -91,22 +93,22 @@ export async function readClass(reader: Reader, code: string): Promise<StoredLog
     const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
     const commands = stretches.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
     const from = { ...snapshot, covered: { length, size, bulk } };
-    if (seam === last) return continued(reader, from, { after: length, lines, commands });
+    if (seam === last) return continued(deps, from, { after: length, lines, commands });
   }
-  return replayClass(reader, code);
+  return replayClass(deps, code);
 }
 
 /** Ignores the snapshot, so all work is in the state. */
-export async function replayClass(reader: Reader, code: string): Promise<StoredLog | null> {
-  const stretches = await reader.store.read(classStream(code));
+export async function replayClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
+  const stretches = await deps.store.read(classStream(code));
   if (stretches.length === 0) return null;
   const [lines, commands] = [stretches.flatMap((one) => one.lines), stretches.flatMap((one) => one.commands)];
-  return continued(reader, NO_LOG, { after: 0, lines, commands });
+  return continued(deps, NO_LOG, { after: 0, lines, commands });
 }
 
-async function continued(reader: Reader, from: StoredLog, tail: Stretch): Promise<StoredLog> {
+async function continued(deps: ReadingDeps, from: StoredLog, tail: Stretch): Promise<StoredLog> {
   return {
-    state: await classIn(reader, tail.lines, from.state),
+    state: await classIn(deps, tail.lines, from.state),
     length: from.length + tail.lines.length,
     size: from.size + sizeOf([tail]),
     last: tail.lines.at(-1) ?? from.last,

@@ -1,12 +1,9 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
 import type { ClassState, Played } from '../../class/model/state.ts';
-import type { Outlined } from '../../engine/game/outline.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import type { ClassDeps } from './deps.ts';
-
-export type ActivityDeps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'> & { readonly protocols: Outlined };
+import type { ActivityDeps } from './deps.ts';
 
 /** Keyed by session. The value is null for an unreadable game. Unfinished and deleted games are left out. */
 export async function activityByGame(

@@ -1,33 +1,46 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import { meetingProtocol } from '../../class/protocol.ts';
-import { isDiscussStep } from '../../class/state/discussion.ts';
-import type { Opening } from '../../class/model/discussion.ts';
+import type { Instruction } from '../../class/decide/instruction.ts';
 import { gamesStep } from '../../class/decide/plan.ts';
+import type { DecisionContext } from '../../class/model/decision.ts';
+import type { Opening } from '../../class/model/discussion.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
 import { isPaused, stepId } from '../../class/model/plan.ts';
-import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import type { AnyClassCommand } from '../../compat/class/commands.ts';
-import { decideAnyClass, endsGames, newRoomsFor, wantsSubject } from '../../compat/class/decide.ts';
-import type { StoredDecision, StoredEvent } from '../../compat/class/log.ts';
-import type { OlderStudents } from '../../compat/mixed/older-students.ts';
-import { withOlderClients } from '../../compat/mixed/seating.ts';
-import { pauseForPoll, polledGames } from '../../compat/poll/rooms.ts';
-import { needsUpgrade, upgradedPlan } from '../../compat/rounds/stored-plans.ts';
-import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Room } from '../room/room.ts';
-import type { Answer } from '../base/stream-writer.ts';
-import type { ClassNames } from './class-names.ts';
-import { ClassPresence } from './class-presence.ts';
-import { ClassRooms, settingsFor } from './class-rooms.ts';
-import type { ClassDeps } from './deps.ts';
-import { GameMarker } from './game-marker.ts';
-import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
-import { TermKeeper } from './term-keeper.ts';
-import { payerOf, type ClassLog } from './class-log.ts';
+import { meetingProtocol } from '../../class/protocol.ts';
+import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
+import { isDiscussStep } from '../../class/state/discussion.ts';
+import { shownPlan } from '../../class/state/shown-plan.ts';
 import { sectionLookup } from '../../class/students/sections.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import type { Payer } from '../base/log-budget.ts';
+import type { Answer } from '../base/stream-writer.ts';
+import type { Room } from '../room/room.ts';
+import type { ClassLog, Decision } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassPresence } from './class-presence.ts';
+import { settingsFor, type ClassRooms } from './class-rooms.ts';
+import type { ClassDeps } from './deps.ts';
+import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
+import type { GameMarker } from './game-marker.ts';
+import type { TermKeeper } from './term-keeper.ts';
 
 /** An instructor acts for a whole class. */
-const PAYER = { who: 'instructor', times: 8 };
+export const INSTRUCTOR_PAYS: Payer = { who: 'instructor', times: 8 };
+
+export interface TeachRequest {
+  readonly id: string;
+  readonly instruction: Instruction;
+  /** Null if the command is free. */
+  readonly payer: Payer | null;
+  /** The id of the only step at which the command applies. */
+  readonly step: string | undefined;
+}
+
+/** What has to be awaited before a command can be decided. */
+interface Gathered extends Pick<DecisionContext, 'subject' | 'recalled'> {
+  readonly rooms: readonly Room[];
+  readonly endsSitting: boolean;
+}
 
 interface Parts {
   readonly log: ClassLog;
@@ -36,7 +49,6 @@ interface Parts {
   readonly term: TermKeeper;
   readonly marker: GameMarker;
   readonly names: ClassNames;
-  readonly older: OlderStudents;
 }
 
 export class Teaching {
@@ -46,120 +58,109 @@ export class Teaching {
   readonly #term: TermKeeper;
   readonly #marker: GameMarker;
   readonly #names: ClassNames;
-  readonly #older: OlderStudents;
   readonly #deps: ClassDeps;
 
-  constructor({ log, rooms, presence, term, marker, names, older }: Parts, deps: ClassDeps) {
+  constructor({ log, rooms, presence, term, marker, names }: Parts, deps: ClassDeps) {
     this.#log = log;
     this.#rooms = rooms;
     this.#presence = presence;
     this.#term = term;
     this.#marker = marker;
     this.#names = names;
-    this.#older = older;
     this.#deps = deps;
   }
 
-  /** With `step`, the command is refused if it arrives while the class is at any other. */
-  async run(id: string, command: AnyClassCommand, answer: Answer, step?: string): Promise<void> {
-    const { protocols } = this.#deps;
-    const own = `instructor:${id}`;
-    const payer = payerOf(command, PAYER);
-    if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
-    if (step !== undefined && step !== stepId(upgradedPlan(this.#log.decided.plan))) {
-      answer(refused('too-late'));
-      return;
-    }
-    if (needsUpgrade(this.#log.decided, command)) this.#log.runInternal({ type: 'upgrade' });
-    const endsMeeting = this.#endsSitting(command);
-    const unstored = endsMeeting ? await this.#windUp() : null;
-    if (unstored !== null) {
-      answer(unstored);
-      return;
-    }
-    const rooms = await this.#rooms.all();
-    const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(command, rooms) } : {};
-    const recalled = command.type === 'correct-key' && (await this.#log.archive.recallAll(command));
-    // Other commands may have run during the await.
-    if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
-    this.#term.callRoll();
-    this.#older.callRoll();
-    if (
-      endsMeeting ||
-      endsGames(
-        this.#log.decided,
-        command,
-        rooms.some(({ playing }) => playing),
-      )
-    ) {
-      for (const room of rooms) room.classControl.end();
-    }
-    // Decides once in advance, so that a refused command creates no room.
-    const context = this.#context(rooms, []);
-    const first = decideAnyClass(protocols, this.#log.decided, command, context);
-    if (!first.ok) {
-      answer(refused(first.code));
-      return;
-    }
+  /**
+   * Runs a command in three stages, whose order matters.
+   *
+   * 1. Gather whatever needs the store or the judge. Other commands run meanwhile, and one may be a resend of this one.
+   *    So the id is checked again afterwards, and every later stage reads `log.decided` afresh.
+   * 2. Decide. The roll is called and games are ended first, because the decision seats those who are present, and
+   *    reseats only the rooms that aren't playing. The log can name only rooms that exist, so new ones are opened before
+   *    the decision, and a trial run makes sure that a refused command opens none. Unless a room has to be opened,
+   *    nothing is awaited here, so two commands that arrive together are decided one after the other.
+   * 3. Apply the decision to the rooms, with no `await` since it was made. Both then go into one commit, and a crash
+   *    can't separate them. Only what the new state doesn't say is done here. Seats and the start of games follow from
+   *    that state once it is durable (`ClassRooms.settle`).
+   */
+  async run(request: TeachRequest, answer: Answer): Promise<void> {
+    const { instruction, payer, step } = request;
+    const log = this.#log;
+    const id = `instructor:${request.id}`;
+    if (log.writer.answerAtOnce(id, payer, answer)) return;
+    if (step !== undefined && step !== stepId(shownPlan(log.decided.plan))) return answer(refused('too-late'));
+
+    const gathered = await this.#gather(instruction);
+    if ('code' in gathered) return answer(gathered);
+    if (log.writer.answerAtOnce(id, payer, answer)) return;
+
     const fresh: Room[] = [];
-    this.#log.writer.pay(
-      payer,
-      this.#rooms.sizeOfSettings(newRoomsFor(protocols, this.#log.decided, command, context)),
-    );
+    const context = (): DecisionContext => this.#context(gathered, fresh);
+    this.#term.callRoll();
+    if (gathered.endsSitting || instruction.endsGames(log.decided, context())) endGames(gathered.rooms);
+    const trial = instruction.decide(log.decided, context());
+    if (!trial.ok) return answer(refused(trial.code));
+    const newRooms = (): number => instruction.newRooms(log.decided, context());
+    log.writer.pay(payer, this.#rooms.sizeOfSettings(newRooms()));
     // Somebody may arrive while a room is opened.
-    while (fresh.length < newRoomsFor(protocols, this.#log.decided, command, context))
-      fresh.push(await this.#rooms.open());
-    const before = this.#log.decided;
-    const { gathered } = this.#log;
-    const decide = (): StoredDecision => {
-      const latest = this.#context(rooms, fresh);
-      const decision = decideAnyClass(protocols, this.#log.decided, command, {
-        ...latest,
-        ...subject,
-        ...(recalled && { recalled }),
-        ...(command.type === 'remove' && { people: this.#peopleOf(command.student) }),
-      });
-      const adjusted = withOlderClients(protocols, this.#log.decided, command, decision, latest);
-      return withoutBarred(command, adjusted, this.#log.decided, rooms);
-    };
-    // The budget check passed above, and the rooms exist. So the command is only charged here, not checked again.
-    this.#log.run(own, null, decide, answer);
-    this.#log.writer.pay(payer, this.#log.gathered - gathered);
-    const hasMovedOn = endsMeeting || stepId(this.#log.decided.plan) !== stepId(before.plan);
-    if (hasMovedOn || 'subject' in subject) this.#presence.presenter.stop();
-    // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
-    const { settings, plan } = this.#log.decided;
-    // The class can't return to games whose step has been removed.
-    if (command.type === 'set-steps' && ![null, gamesStep(plan)].includes(gamesStep(before.plan))) {
-      for (const room of rooms) room.classControl.end();
-    }
-    if (settings !== before.settings && !endsMeeting) {
-      this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
-      const { outline } = meetingProtocol(protocols, this.#log.decided);
-      for (const room of [...rooms, ...fresh])
-        room.classControl.settle(settingsFor(outline, this.#log.decided, room.code));
-    }
-    pauseForPoll(rooms, before, this.#log.decided);
-    this.#term.readmit(before);
-    this.#older.callRoll();
-    if (command.type === 'go' || command.type === 'seat') await this.#older.seat();
+    while (fresh.length < newRooms()) fresh.push(await this.#rooms.open());
+    const { decided: before, gathered: size } = log;
+    const decide = () => withoutBarred(instruction, instruction.decide(before, context()), before, gathered.rooms);
+    // The budget was checked above, and the rooms exist by now, so the command is charged without another check.
+    log.run(id, null, decide, answer);
+    log.writer.pay(payer, log.gathered - size);
+
+    this.#apply(request, before, gathered, fresh);
   }
 
-  #context(rooms: readonly Room[], fresh: readonly Room[]) {
+  async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
+    await this.#markGames(await this.#rooms.all());
+    const state = { ...this.#log.decided, plan: shownPlan(this.#log.decided.plan) };
+    return isDiscussStep(state)
+      ? { ok: true, moments: await shortlistOf(this.#deps, state) }
+      : refused('no-discussion');
+  }
+
+  /** A sitting's marks are final, so its games are ended and marked before it ends. If that can't be stored, it goes on. */
+  async #gather({ recalls, ...instruction }: Instruction): Promise<Gathered | Refused> {
+    const endsSitting = instruction.endsSitting(this.#log.decided, this.#context({ rooms: [] }, []));
+    const unstored = endsSitting ? await this.#windUp() : null;
+    if (unstored !== null) return unstored;
+    const rooms = await this.#rooms.all();
+    const source = instruction.subject(this.#log.decided);
     return {
-      ...polledGames(rooms),
+      rooms,
+      endsSitting,
+      ...(source && { subject: await this.#subject(source, rooms) }),
+      ...(recalls && { recalled: await this.#log.archive.recallAll(recalls) }),
+    };
+  }
+
+  #context({ rooms, subject, recalled }: Omit<Gathered, 'endsSitting'>, fresh: readonly Room[]): DecisionContext {
+    return {
+      ...(subject && { subject }),
+      ...(recalled && { recalled }),
       fresh: fresh.map(({ code }) => code),
       playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
       sections: sectionLookup(this.#log.decided, this.#names.register),
-      versionOf: this.#presence.versionOf,
+      peopleOf: (student) => this.#peopleOf(student),
       now: this.#deps.wallTime(),
     };
   }
 
-  #endsSitting(command: AnyClassCommand): boolean {
-    if (command.type !== 'next-meeting' && command.type !== 'hold-meeting') return false;
-    const decision = decideAnyClass(this.#deps.protocols, this.#log.decided, command, this.#context([], []));
-    return decision.ok && decision.events.some(({ type }) => type === 'meeting-ended');
+  #apply({ instruction, payer }: TeachRequest, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
+    const { rooms, endsSitting, subject } = gathered;
+    const after = this.#log.decided;
+    if (endsSitting || subject || stepId(after.plan) !== stepId(before.plan)) this.#presence.presenter.stop();
+    // The class can't return to games whose step has been removed.
+    if (instruction.type === 'set-steps' && ![null, gamesStep(after.plan)].includes(gamesStep(before.plan)))
+      endGames(rooms);
+    if (after.settings !== before.settings && !endsSitting) {
+      this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
+      const { outline } = meetingProtocol(this.#deps.protocols, after);
+      for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(outline, after, room.code));
+    }
+    this.#term.readmit(before);
   }
 
   /** The homework stays if the student is also in the class under another name. */
@@ -168,19 +169,11 @@ export class Teaching {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
-    await this.#markGames(await this.#rooms.all());
-    const state = { ...this.#log.decided, plan: upgradedPlan(this.#log.decided.plan) };
-    return isDiscussStep(state)
-      ? { ok: true, moments: await shortlistOf(this.#deps, state) }
-      : refused('no-discussion');
-  }
-
-  async #subject({ type }: AnyClassCommand, rooms: readonly Room[]): Promise<Opening> {
-    // An older client's question covers every phone at once, so nobody could give last orders.
-    if (type !== 'open-moment' && !isPaused(this.#log.decided.plan)) for (const room of rooms) room.classControl.end();
+  async #subject(source: 'best' | 'highlighted', rooms: readonly Room[]): Promise<Opening> {
+    // Without the shortlist before it, a question covers every phone at once, so nobody could give last orders.
+    if (source === 'best' && !isPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
-    return (type === 'open-moment' ? chosenSubject : bestSubject)(this.#deps, this.#log.decided);
+    return (source === 'best' ? bestSubject : chosenSubject)(this.#deps, this.#log.decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */
@@ -191,15 +184,15 @@ export class Teaching {
 
   /** Ends the meeting's games, and stores what they showed. */
   async #windUp(): Promise<Refused | null> {
-    await endGames(await this.#rooms.all());
+    const rooms = await this.#rooms.all();
+    endGames(rooms);
+    await Promise.all(rooms.map((room) => room.settled()));
     return this.#term.storeMarks();
   }
 }
 
-/** Resolves once the games' ends are durable. */
-async function endGames(rooms: readonly Room[]): Promise<void> {
+function endGames(rooms: readonly Room[]): void {
   for (const room of rooms) room.classControl.end();
-  await Promise.all(rooms.map((room) => room.settled()));
 }
 
 /**
@@ -207,13 +200,13 @@ async function endGames(rooms: readonly Room[]): Promise<void> {
  * only the blocked ones keep waiting.
  */
 function withoutBarred(
-  command: AnyClassCommand,
-  decision: StoredDecision,
+  instruction: Instruction,
+  decision: Decision,
   { students }: ClassState,
   rooms: readonly Room[],
-): StoredDecision {
+): Decision {
   if (!decision.ok) return decision;
-  const barred = (event: StoredEvent): boolean => {
+  const barred = (event: ClassEvent): boolean => {
     if (event.type !== 'placed' || event.place === null) return false;
     const { place } = event;
     const token = students.get(event.student)?.token;
@@ -223,6 +216,6 @@ function withoutBarred(
   };
   if (!decision.events.some(barred)) return decision;
   const rest = decision.events.filter((event) => !barred(event));
-  const some = rest.some(({ type }) => type === 'stepped' || (type === 'placed' && command.type === 'seat'));
+  const some = rest.some(({ type }) => type === 'stepped' || (type === 'placed' && instruction.type === 'seat'));
   return some ? { ok: true, events: rest } : { ok: false, code: 'seen-too-much' };
 }

@@ -5,7 +5,6 @@ import type { Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { hasUnstoredGrades } from '../../class/state/games.ts';
 import type { TermRecord } from '../../class/model/events.ts';
-import { homeworkGrade, legacyGradesOf } from '../../compat/grades/stored-grades.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -79,11 +78,12 @@ export class TermKeeper {
 
   async legacyGrades(): Promise<LegacyGrades> {
     const { state } = this.#log;
-    return state.term.legacyGrades ?? legacyGradesOf(this.#deps, state);
+    return state.term.legacyGrades ?? this.#deps.reader.legacyGrades(this.#deps, state);
   }
 
   async earlierGrades(): Promise<EarlierGrades> {
-    const homework: EarlierGrades['homework'] = (assignment, who) => homeworkGrade(this.#log.state, assignment, who);
+    const homework: EarlierGrades['homework'] = (assignment, who) =>
+      this.#deps.reader.homeworkGrade(this.#log.state, assignment, who);
     return { firstMeeting: await this.legacyGrades(), homework };
   }
 

@@ -1,6 +1,4 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
-import { decideHunch, updatesViews, withHunches, type AnyRoomCommand } from '../../compat/campaign/hunches.ts';
-import { decideAnyRoom } from '../../compat/rounds/next-mission.ts';
 import { isEngineCommand } from '../../engine/game/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
@@ -25,6 +23,8 @@ import { UncommittedRoom, type RoomPast } from './uncommitted-room.ts';
 import { RoomPresence } from './room-presence.ts';
 import { viewFor, type RoomViewer } from './room-view.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
+import type { RoomCommand } from '../../engine/room/commands.ts';
+import { decideRoom, type RoomDecision } from '../../engine/room/decide.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
 export interface OfClass {
@@ -146,7 +146,7 @@ export class Room implements Running {
   }
 
   /** Handles a member's room command. */
-  arrange(member: Member, id: string, command: AnyRoomCommand, answer: Answer, seen?: Seen): void {
+  arrange(member: Member, id: string, command: RoomCommand, answer: Answer, seen?: Seen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
@@ -155,12 +155,7 @@ export class Room implements Running {
       if (stale !== null) return stale;
       const session = this.#deps.ids.session();
       const before = this.#pending.state;
-      const { game } = this.#pending;
-      const isHostGone = this.presence.hasGone(before.host);
-      const decision =
-        command.type === 'hunch'
-          ? decideHunch(before, game?.state, member, command.yes)
-          : decideAnyRoom(this.#pending.protocol, before, command, member, session, game?.seq, isHostGone);
+      const decision = this.decide(this.#pending, member, command, session);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
@@ -171,6 +166,16 @@ export class Room implements Running {
     // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
+  }
+
+  /** `session` is the id for a game that the command begins. */
+  protected decide(pending: UncommittedRoom, member: Member, command: RoomCommand, session: string): RoomDecision {
+    const { protocol, state, game } = pending;
+    return decideRoom(protocol.outline, state, command, member, session, game?.seq, this.presence.hasGone(state.host));
+  }
+
+  protected changesViews(before: RoomState, after: RoomState): boolean {
+    return before !== after;
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
@@ -277,7 +282,7 @@ export class Room implements Running {
       this.presence.sendEvents();
       this.turnedAway.follow(before.state, state);
       if (state.members !== before.state.members) this.members.prune();
-      if (updatesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
+      if (this.changesViews(before.state, state) || begun || wasRunning !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();
       this.#scheduleArrival();
@@ -298,7 +303,7 @@ export class Room implements Running {
     const claims = this.members.requestsFor(viewer.member);
     const isFirstEdition = this.#pending.protocol.hosting.needsFirstEdition?.(this.#pending.clients) === true;
     const viewed = { state, game, names, presence, missions, claims, stalled, turnedAway, isFirstEdition };
-    return withHunches(viewFor(this.#deps, viewed, viewer), state);
+    return viewFor(this.#deps, viewed, viewer);
   }
 
   /** The member whose token has this hash. */

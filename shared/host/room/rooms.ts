@@ -8,20 +8,22 @@ import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import { Game } from './game.ts';
 import { NO_PAST } from './uncommitted-room.ts';
-import { Room, type OfClass, type RegistryDeps } from './room.ts';
+import type { Room, OfClass, RegistryDeps } from './room.ts';
 
 export class Rooms extends Registry<Room> {
   readonly #deps: RegistryDeps;
+  readonly #Kind: typeof Room;
   /** Games that cannot be resumed. Each is logged once. */
   readonly #unresumable = new Set<string>();
 
-  constructor(deps: Omit<RegistryDeps, 'drop'>) {
+  constructor(deps: Omit<RegistryDeps, 'drop'>, Kind: typeof Room) {
     super(
       (code) => this.#load(code),
       (count) => {
         deps.metrics.rooms.set(count);
       },
     );
+    this.#Kind = Kind;
     this.#deps = {
       ...deps,
       drop: (room) => {
@@ -39,7 +41,7 @@ export class Rooms extends Registry<Room> {
     const [first] = this.#deps.protocols;
     if (first === undefined) throw new RangeError('a host needs a protocol');
     const code = await this.#deps.freeCode();
-    const room = this.add(new Room(code, this.#deps, NO_PAST));
+    const room = this.add(new this.#Kind(code, this.#deps, NO_PAST));
     room.open(settings ?? defaultSettings(first.outline), ofClass);
     return room;
   }
@@ -99,7 +101,7 @@ export class Rooms extends Registry<Room> {
       });
     }
     const names = await store.names(roomStream(code));
-    const room = new Room(code, this.#deps, { state, length: lines.length, size, commands, names, game });
+    const room = new this.#Kind(code, this.#deps, { state, length: lines.length, size, commands, names, game });
     if (state.class !== null) tellClass(room);
     return room;
   }

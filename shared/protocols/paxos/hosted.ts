@@ -4,13 +4,6 @@ import { withCunning } from './cunning/red-army.ts';
 import { forking } from './room/forks.ts';
 import { hosting } from './room/hosting.ts';
 import { settingsSchema } from './room/settings-schema.ts';
-import { withNights } from '../../compat/campaign/hosting.ts';
-import { protocol } from '../../compat/campaign/protocol.ts';
-import { withScripts } from '../../compat/lessons/hosting.ts';
-import { missionSettings } from '../../compat/rounds/ladder.ts';
+import { protocol } from './protocol.ts';
 
-export const hosted = defineFullProtocol(withCunning(protocol), {
-  hosting: { ...withScripts(withNights(hosting)), missionSettings },
-  settingsSchema,
-  forking,
-});
+export const hosted = defineFullProtocol(withCunning(protocol), { hosting, settingsSchema, forking });

@@ -1,9 +1,8 @@
 /** Basic Paxos, with all its parts. */
-import { withTurns } from '../../compat/campaign/teaching.ts';
 import { defineFullProtocol } from '../../full-protocol.ts';
 import { teaching } from './class/teaching.ts';
 import { hosted } from './hosted.ts';
-import { lessonFiles } from './lessons/files/check.ts';
+import { lessonIn } from './lessons/files/check.ts';
 import { lessons } from './lessons/lessons.ts';
 import { puzzles } from './puzzles/model.ts';
 import { workshop } from './puzzles/workshop.ts';
@@ -12,8 +11,8 @@ import { questions } from './questions/generate.ts';
 export const paxos = defineFullProtocol(hosted, {
   ...hosted,
   lessons,
-  lessonFiles,
-  teaching: withTurns(teaching),
+  lessonFiles: { lessonIn },
+  teaching,
   questions,
   puzzles,
   workshop,

@@ -1,6 +1,6 @@
 import { PLANS, type Agenda, type Step } from '../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
-import { upgradedSteps } from '../../../shared/compat/rounds/stored-plans.ts';
+import { shownSteps } from '../../../shared/class/state/shown-plan.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 
 /** Of a class that has just been opened. */
@@ -17,7 +17,7 @@ export function agenda(rest: Partial<Omit<Agenda, 'steps'>> = {}, steps: readonl
     games: 'none',
     previous: null,
   } as const;
-  return { ...start, finished: [], gamesAt: null, steps: upgradedSteps(steps), ...rest };
+  return { ...start, finished: [], gamesAt: null, steps: shownSteps(steps), ...rest };
 }
 
 /** The prepared plan at its missions. */

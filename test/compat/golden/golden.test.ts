@@ -14,7 +14,6 @@ import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts'
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { fold } from '../../../shared/protocols/paxos/play/game.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { parseLesson } from '../../../shared/protocols/paxos/lessons/files/check.ts';
 import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import type { RoomEvent } from '../../../shared/engine/room/events.ts';
@@ -23,6 +22,7 @@ import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';
+import { parseLesson } from '../../../shared/compat/lessons/files.ts';
 
 const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided'];
 const EARLY_CLASSES = ['class', 'term'];

@@ -8,11 +8,11 @@ afterEach(() => {
 });
 
 test('a mistake that one request finds is answered, and the server serves on', async () => {
-  const server = await startServer();
-  const player = new LivePlayer(server.origin, 'Ann');
   vi.spyOn(HANDLERS, 'follow').mockImplementation(() => {
     throw new Error('nobody has thought of this');
   });
+  const server = await startServer();
+  const player = new LivePlayer(server.origin, 'Ann');
   expect(await player.request('follow', { stance: 'follows' })).toMatchObject({ ok: false, code: 'store-down' });
   expect(await player.request('open', { name: 'Ann' })).toMatchObject({ ok: true });
   player.close();

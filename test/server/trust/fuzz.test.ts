@@ -6,10 +6,10 @@ import { RawSocket, type RawAnswer } from '../../support/raw-socket.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, type LiveTable } from '../../support/live-table.ts';
 import { shareOf } from '../../support/seeds.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { allSchemas } from '../../../server/compat/api.ts';
 
-const REQUESTS = requestSchemas(PROTOCOLS);
+const REQUESTS = allSchemas(PROTOCOLS);
 
 const SEED = 20_241_124;
 const NAMES = Object.keys(REQUESTS);

@@ -11,10 +11,10 @@ import { PATIENCE_MS } from '../../support/patience.ts';
 import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { allSchemas } from '../../../server/compat/api.ts';
 
-const REQUESTS = requestSchemas(PROTOCOLS);
+const REQUESTS = allSchemas(PROTOCOLS);
 
 const STUDENTS = 40;
 const MEGABYTE = 1024 * 1024;

@@ -10,14 +10,15 @@ import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-o
 import { MOVES } from '../../../shared/protocols/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import { ENGINE_COMMANDS, requestSchemas, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { ENGINE_COMMANDS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../../support/live-table.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { allSchemas } from '../../../server/compat/api.ts';
 
-const REQUESTS = requestSchemas(PROTOCOLS);
+const REQUESTS = allSchemas(PROTOCOLS);
 
 /** The i-th time that it is asked for; whatever makes it possible once more comes with it. */
 type Again = (i: number) => Promise<unknown>;

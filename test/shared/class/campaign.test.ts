@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { placesIn } from '../../../shared/class/state/seating.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
-import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';

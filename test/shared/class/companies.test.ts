@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { placesIn, seatCompany, settingsIn } from '../../../shared/class/state/seating.ts';
 import { PLANS } from '../../../shared/class/model/plan.ts';
-import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';

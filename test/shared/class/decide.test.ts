@@ -9,13 +9,14 @@ import {
   decideAnyStudent,
   newRoomsFor,
   decideAnyClassInternal,
-} from '../../../shared/compat/class/decide.ts';
+} from '../../support/class-decisions.ts';
 import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS, type ClassState } from '../../../shared/class/model/state.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { reveal } from '../../../shared/compat/poll/poll.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const arrived = (...numbers: number[]): readonly ClassEvent[] =>
@@ -273,10 +274,8 @@ describe('freeze and ask', () => {
     refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
     expect(events(decideAnyClass(PROTOCOLS, state, { type: 'show' }, around([], 'R1')))).toEqual([]);
     // By itself, once it can be.
-    expect(events(decideAnyClassInternal(PROTOCOLS, state, { type: 'reveal' }, 9))).toEqual([
-      { type: 'shown', ask: 1 },
-    ]);
-    expect(events(decideAnyClassInternal(PROTOCOLS, asked, { type: 'reveal' }, 9))).toEqual([]);
+    expect(reveal(state)).toEqual([{ type: 'shown', ask: 1 }]);
+    expect(reveal(asked)).toEqual([]);
     expect(events(decideAnyClass(PROTOCOLS, asked, { type: 'show' }, around()))).toEqual([{ type: 'shown', ask: 1 }]);
   });
 

@@ -4,7 +4,7 @@ import { blueprint, coveringBlueprint } from '../../../shared/class/questions/bl
 import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import { meetingsOf, marksFor } from '../../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
-import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../support/class-decisions.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { outlineInPlay } from '../../../shared/class/steps/missions.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
@@ -10,7 +10,7 @@ import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const steps = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));
-const OLD = { oldCampaign: true };
+const OLD = { version: 6 };
 
 let state;
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { meetingProtocol } from '../../../shared/class/protocol.ts';
 import { placesIn, seatsIn } from '../../../shared/class/state/seating.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';

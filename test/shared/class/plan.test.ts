@@ -4,7 +4,7 @@ import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
 import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../../shared/class/model/plan.ts';
-import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../../shared/compat/class/decide.ts';
+import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../support/class-decisions.ts';
 import { sceneOf } from '../../../shared/compat/wire/views.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';

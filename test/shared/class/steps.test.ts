@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { gamesOf } from '../../../shared/class/decide/plan.ts';
-import { decideClass, newRoomsFor } from '../../../shared/class/decide/class.ts';
+import { decideClass } from '../../../shared/class/decide/class.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
 import { PLANS, FIRST_STEPS } from '../../../shared/class/model/plan.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
@@ -11,13 +11,15 @@ import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/model/state.ts';
 import { evolveClass } from '../../../shared/class/state/evolve.ts';
 import { planSteps, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgrade, upgradedPlan } from '../../../shared/compat/rounds/stored-plans.ts';
+import { upgrade } from '../../../shared/compat/rounds/stored-plans.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { shownPlan } from '../../../shared/class/state/shown-plan.ts';
+import { newRoomsFor } from '../../support/class-decisions.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
 const REQUIRED_FIELDS = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };
@@ -168,7 +170,7 @@ describe('editing the plan', () => {
   });
 
   test('refuses an edit that was made to another plan than the present one', () => {
-    const seen = upgradedPlan(paused.plan).steps;
+    const seen = shownPlan(paused.plan).steps;
     const command = { type: 'set-steps', steps: seen.slice(0, -1), replaces: digestOf(seen) };
     expect(decided(after(paused, command), command)).toEqual({ ok: false, code: 'unknown-step' });
   });
@@ -224,7 +226,7 @@ describe('a stored plan of rounds', () => {
     const upgraded = FIRST_STEPS.map((_, index) => {
       const state = at(FIRST_STEPS, index);
       const { plan } = upgrade(state).reduce(withEvent, state);
-      expect(plan).toEqual(upgradedPlan(state.plan));
+      expect(plan).toEqual(shownPlan(state.plan));
       return plan.at;
     });
     expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
@@ -232,7 +234,7 @@ describe('a stored plan of rounds', () => {
 
   test('becomes a plan that can be saved again, however odd it was', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
-    const { steps } = upgradedPlan(at(odd, 1).plan);
+    const { steps } = shownPlan(at(odd, 1).plan);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
     expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
   });

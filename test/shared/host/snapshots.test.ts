@@ -27,6 +27,7 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { syntheticTerm, type TermShape } from '../../support/synthetic-term.ts';
 import { isLong } from '../../support/seeds.ts';
+import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const SHAPE: TermShape = {
   ...{ code: 'C', hash: String, students: 5, weeks: 6, games: 2, questions: 4 },
@@ -38,13 +39,13 @@ const textOf = (value: unknown): string =>
 
 /** The limit is so small that a snapshot is due every few commands. */
 async function opened(store: Store): Promise<ClassLog> {
-  const both = { protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
+  const both = { reader: MIXED_HOST.reader, protocols: PROTOCOLS, store, clock: systemClock, metrics: NO_METRICS };
   const commit = new GroupCommit({ ...both, onError: () => undefined });
   const log = { warn: () => undefined, error: () => undefined };
   const deps = { ...both, commit, log, limits: { ...LIMITS, classLog: 80_000 } } as unknown as ClassDeps;
   const stored = (await readClass(deps, 'C')) ?? NO_LOG;
   return new ClassLog('C', deps, stored, {
-    presence: () => new ClassPresence(deps.clock, () => null),
+    history: () => new ClassPresence(deps.clock, () => null).history,
     changed: () => undefined,
     outdated: () => undefined,
   });
@@ -196,6 +197,7 @@ describe('a snapshot', () => {
     const stored = () => Promise.all(caches.map(async (stream) => (await store.names(stream)).size > 0));
     expect(new Set(await stored())).toEqual(new Set([true]));
     await deleteOld({
+      reader: MIXED_HOST.reader,
       protocols: PROTOCOLS,
       ...{ store, clock: systemClock, limits: LIMITS, now: 1e12, inUse: () => new Set() },
       isOver: () => Promise.resolve(true),

@@ -4,11 +4,11 @@ import path from 'node:path';
 import type { BaseSchema, BaseIssue } from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { SHARES } from '../../../shared/wire/shares.ts';
-import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { allSchemas } from '../../../server/compat/api.ts';
 
-const REQUESTS = requestSchemas(PROTOCOLS);
+const REQUESTS = allSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../../..');
 const PAGES = ['protocol', 'protocol-modes', 'protocol-classes', 'protocol-http', 'protocol-older-versions'];

@@ -10,13 +10,14 @@ import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-o
 import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { FIRST_FAULT, requestSchemas, type RequestName } from '../../../shared/wire/schemas.ts';
+import { FIRST_FAULT, type RequestName } from '../../../shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../../support/hostile.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { allSchemas } from '../../../server/compat/api.ts';
 
-const REQUESTS = requestSchemas(PROTOCOLS);
+const REQUESTS = allSchemas(PROTOCOLS);
 
 /** The wire's schema and then, for a move, the check that a room of Paxos makes. */
 function accepts(name: RequestName, request: unknown): boolean {

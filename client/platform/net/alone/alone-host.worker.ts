@@ -1,9 +1,9 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import '../../browser/older-browsers.ts';
 import { sha256 } from '../../../../shared/engine/game/chance.ts';
-import { NO_METRICS } from '../../../../shared/host/base/deps.ts';
+import { NO_METRICS, type HostDeps } from '../../../../shared/host/base/deps.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
-import { hosted as paxos } from '../../../../shared/protocols/paxos/hosted.ts';
+import { hosted as paxos } from '../../../../shared/compat/paxos/hosted.ts';
 import { hosted as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/hosted.ts';
 import { newToken } from '../new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
@@ -13,7 +13,8 @@ import type { WorkerConnect, WorkerUnsaved } from '../alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
-import { hosted as march } from '../../../../shared/protocols/paxos/march/hosted.ts';
+import { hosted as march } from '../../../../shared/compat/march/hosted.ts';
+import { MixedRoom } from '../../../../shared/compat/room.ts';
 
 const PROTOCOLS = [paxos, twoPhaseCommit, march];
 
@@ -44,7 +45,7 @@ async function deleteOld(store: Store, { rooms }: RoomHost): Promise<void> {
 
 async function start(): Promise<AloneDeps> {
   const store = await fallbackStore(browserStore(Date.now), Date.now, tellUnsaved);
-  const host = createRoomHost({
+  const deps: HostDeps = {
     protocols: PROTOCOLS,
     store,
     clock: {
@@ -63,7 +64,8 @@ async function start(): Promise<AloneDeps> {
     log: { error: (facts, sentence) => console.error(sentence, facts), warn: nothing },
     metrics: NO_METRICS,
     lan: () => [],
-  });
+  };
+  const host = createRoomHost(deps, MixedRoom);
   setInterval(() => host.rooms.sweep(LIMITS.idleMinutes), SWEEP_MS);
   setTimeout(() => void deleteOld(store, host).catch(nothing), DELETE_OLD_MS);
   return { host, tokenHash };

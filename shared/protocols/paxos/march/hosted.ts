@@ -1,7 +1,5 @@
 /** What a host needs to run a march. The worker for solo games loads only this much. */
 import * as v from 'valibot';
-import { withFirstEdition } from '../../../compat/march/hosting.ts';
-import { protocol } from '../../../compat/march/protocol.ts';
 import { defineFullProtocol } from '../../../full-protocol.ts';
 import { number, seat } from '../../../engine/game/schemas.ts';
 import { isAcceptor } from '../../../engine/game/seats.ts';
@@ -12,7 +10,7 @@ import { isMoot, nextMove, USUAL } from './bots.ts';
 import { SIGNALS } from './events.ts';
 import { LEEWAY, MOST_FORTS } from './header.ts';
 import { dealNight } from './nights.ts';
-import type { Types } from './protocol.ts';
+import { protocol, type Types } from './protocol.ts';
 import { isTooLate } from './view.ts';
 
 const [prepare, accept, answer, , claim] = MOVES;
@@ -22,7 +20,7 @@ const horse = v.exactOptional(v.literal(true));
 const pages = <Page>(page: v.GenericSchema<unknown, Page>) =>
   v.pipe(v.array(page), v.minLength(1), v.maxLength(MOST_FORTS));
 
-const hosting: HostingDefinition<Types> = {
+export const hosting: HostingDefinition<Types> = {
   move: v.variant('type', [
     v.strictObject({ ...prepare.entries, fort }),
     v.strictObject({ ...accept.entries, fort }),
@@ -57,4 +55,4 @@ const hosting: HostingDefinition<Types> = {
   },
 };
 
-export const hosted = defineFullProtocol(protocol, { hosting: withFirstEdition(hosting) });
+export const hosted = defineFullProtocol(protocol, { hosting });

@@ -1,28 +1,20 @@
 /** Validates the settings of a room that plays Paxos. */
 import * as v from 'valibot';
-import { isSoundStage } from '../../../compat/lessons/faults.ts';
-import { SCRIPT_LESSON_IN_ROOM, STAGE } from '../../../compat/lessons/schema.ts';
-import type { Stage } from '../../../compat/lessons/script.ts';
 import { isTooBig } from '../lessons/files/check.ts';
 import { sceneFaults } from '../lessons/files/scene-faults.ts';
-import { LESSONS_IN_ROOM, SCENE } from '../lessons/files/schema.ts';
+import { LESSONS_IN_ROOM, rule, SCENE } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
 import { isSoundBattle } from '../../../engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from '../../../engine/room/settings-schema.ts';
+import { seat } from '../../../engine/game/schemas.ts';
+import { armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
+import type { SeatOrders, Stage } from '../play/stage.ts';
+import { RULES, type RuleId } from '../rules.ts';
 
-const plot = { lesson: v.union([...LESSONS_IN_ROOM, SCRIPT_LESSON_IN_ROOM]), scene: SCENE };
-
-/** A client may name Paxos, but logs never do. */
-const settingsShape: v.GenericSchema<unknown, RoomSettings> = v.pipe(
-  v.strictObject({
-    ...settingSchemas<RoomSettings>(outline, valley, plot),
-    stage: v.exactOptional(STAGE),
-    protocol: v.exactOptional(v.literal(outline.id)),
-  }),
-  v.transform(({ protocol: _, ...settings }) => withFirstNight(settings)),
-);
+/** A seat's secret order. */
+const ORDERS = v.record(v.pipe(v.string(), seat), v.strictObject({ breaks: v.exactOptional(rule) }));
 
 /** A campaign or a battle deals its own plot. */
 const isOneGame = ({ campaign, battle, lesson, scene, stage, letters }: RoomSettings): boolean =>
@@ -33,12 +25,34 @@ export function isSoundInRoom({ armies, letters, lesson, scene, stage = {} }: Ro
   if (isTooBig({ lesson, scene, stage })) return false;
   const valid = (): boolean => true;
   const faults = scene === undefined ? [] : sceneFaults(scene, { armies, letters: letters ?? 'paxos' }, valid, valid);
-  return faults.length === 0 && isSoundStage(stage as Stage, armies);
+  const fits = ([one, { breaks }]: [string, SeatOrders]): boolean =>
+    armyOf(one as Seat) <= armies && (breaks === undefined || isRuleOf(one as Seat, breaks));
+  return faults.length === 0 && Object.entries<SeatOrders>(stage).every(fits);
 }
 
-export const settingsSchema = v.pipe(
-  settingsShape,
-  v.check(isOneGame),
-  v.check((settings) => isSoundBattle(outline, settings)),
-  v.check(isSoundInRoom),
-);
+export function isRuleOf(one: Seat, broken: RuleId): boolean {
+  const by = RULES.find(({ id }) => id === broken)?.by;
+  return by === 'anyone' || (by === 'general') === isAcceptor(one);
+}
+
+/** `stage` validates what is asked of single seats. `lessons` are other forms that the room's lesson may have. */
+export function settingsSchemaWith(stage: v.GenericSchema, lessons: readonly v.GenericSchema[]) {
+  const plot = { lesson: v.union([...LESSONS_IN_ROOM, ...lessons]), scene: SCENE };
+  const shape = v.pipe(
+    v.strictObject({
+      ...settingSchemas<RoomSettings>(outline, valley, plot),
+      stage: v.exactOptional(stage as v.GenericSchema<unknown, Stage>),
+      protocol: v.exactOptional(v.literal(outline.id)),
+    }),
+    // A client may name Paxos, but logs never do.
+    v.transform(({ protocol: _, ...settings }): RoomSettings => withFirstNight(settings)),
+  );
+  return v.pipe(
+    shape,
+    v.check(isOneGame),
+    v.check((settings) => isSoundBattle(outline, settings)),
+    v.check(isSoundInRoom),
+  );
+}
+
+export const settingsSchema = settingsSchemaWith(ORDERS, []);

@@ -4,7 +4,6 @@ import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
 import { forPlayers } from '../../../../shared/learning/lessons/for-players.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { PartView } from '../../../../shared/engine/room/hosting.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
@@ -18,6 +17,7 @@ import LessonQuestion from '../../../../client/compat/lessons/LessonQuestion.sve
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import released from '../../../shared/learning/lessons/version-1/one-after-another.json' with { type: 'json' };
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { parseLesson } from '../../../../shared/compat/lessons/files.ts';
 
 beforeEach(() => {
   localStorage.clear();

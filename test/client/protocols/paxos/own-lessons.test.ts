@@ -6,7 +6,6 @@ import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/ed
 import { LessonIntake } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
 import { copyText, emptyText, nameOf } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
 import type { ScriptLesson } from '../../../../shared/compat/lessons/format.ts';
-import { checkLesson, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
@@ -14,6 +13,7 @@ import { render, cleanup, fireEvent, screen, within } from '../../support/render
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import LessonEditor from '../../../../client/protocols/paxos/lessons/edit/LessonEditor.svelte';
+import { checkLesson, parseLesson } from '../../../../shared/compat/lessons/files.ts';
 
 afterEach(cleanup);
 

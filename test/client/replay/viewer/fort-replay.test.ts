@@ -7,7 +7,7 @@ import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { nextAmbush } from '../../../../shared/compat/march/hosting.ts';
+import { nextAmbush } from '../../../../shared/compat/march/hosted.ts';
 import { Night } from '../../../support/march.ts';
 import { playedNight } from '../../../support/played-night.ts';
 

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { hashOf, newToken } from '../../../../server/system/random-ids.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { requestSchemas } from '../../../../shared/wire/schemas.ts';
 import { QUICK } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
+import { allSchemas } from '../../../../server/compat/api.ts';
 
 const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-section'];
 
@@ -167,7 +167,7 @@ function send(sender, label, fields) {
 }
 
 test('the cases cover every request, and every command of the teaching team', () => {
-  const schemas = requestSchemas(PROTOCOLS);
+  const schemas = allSchemas(PROTOCOLS);
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
   const commands = ['teach', 'records', 'uploads', 'team'].flatMap((name) => {
     const { command } = schemas[name].entries;

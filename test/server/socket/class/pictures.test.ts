@@ -19,6 +19,7 @@ import { PATIENCE_MS } from '../../../support/patience.ts';
 import { EXECUTABLE, png, SCRIPTED_SVG, testPicture } from '../../../support/pictures.ts';
 import { newDatabase } from '../../../support/postgres.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { MIXED_HOST } from '../../../../shared/compat/host.ts';
 
 const shown = (shade) => `![A dot](picture:${testPicture(shade).id})`;
 const slides = (shade) => ({ kind: 'slides', minutes: 1, rich: true, slides: [shown(shade)] });
@@ -128,7 +129,14 @@ test('pictures expire with their class, and not before', async () => {
   const store = memoryStore(Date.now);
   const { upload, has, code } = await serve({ store });
   await upload(png(1));
-  const later = { protocols: PROTOCOLS, store, clock: systemClock, limits: LIMITS, now: Date.now() + 999 * DAY_MS };
+  const later = {
+    reader: MIXED_HOST.reader,
+    protocols: PROTOCOLS,
+    store,
+    clock: systemClock,
+    limits: LIMITS,
+    now: Date.now() + 999 * DAY_MS,
+  };
   await deleteOld({ ...later, inUse: () => new Set([classStream(code)]) });
   expect(await has(1)).toEqual([true]);
   await deleteOld({ ...later, inUse: () => new Set() });

@@ -1,7 +1,7 @@
 /** Rooms and classes rotate their seats alike. */
 import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../../shared/class/model/state.ts';
-import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../../../shared/compat/class/decide.ts';
+import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../../support/class-decisions.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
@@ -71,6 +71,6 @@ test('partners take turns in single games, as in missions', () => {
 });
 
 test('an older client’s `go` still gives people the officers’ seats first, and moves a pair together', () => {
-  const old = (people) => inClass('paxos', people, 'play', { oldRotation: true })[1].join(' ');
+  const old = (people) => inClass('paxos', people, 'play', { version: 4 })[1].join(' ');
   expect([old(4), old(7)]).toEqual(['P2 P3 A3 P1', 'A1 A2 A3 P2 P3 P1 partner']);
 });

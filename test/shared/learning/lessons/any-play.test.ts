@@ -6,7 +6,6 @@ import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general
 import { hasClaimed, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { isAboutOwnGame } from '../../../../shared/learning/questions/concepts.ts';
 import { startOfPlay } from '../../../../shared/learning/lessons/decisions.ts';
@@ -26,6 +25,7 @@ import { playLesson, type PlayedLesson } from '../../../support/lesson-play.ts';
 import { act, viewOf } from '../../../support/play.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { isLong } from '../../../support/seeds.ts';
+import { parseLesson } from '../../../../shared/compat/lessons/files.ts';
 
 const protocolOf = (lesson: Lesson) => protocolIn(PROTOCOLS, lesson);
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
-import { checkLesson, LARGEST_LESSON, parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
+import { LARGEST_LESSON } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../shared/learning/lessons/fault.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
@@ -15,6 +15,7 @@ import { SCRIPT_FORMAT } from '../../../../shared/compat/lessons/format.ts';
 import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { checkLesson, parseLesson } from '../../../../shared/compat/lessons/files.ts';
 
 type Loose = Record<string, unknown>;
 

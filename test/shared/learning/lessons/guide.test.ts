@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
 import { DEFINITIONS } from '../../../../shared/learning/lessons/lesson.ts';
 import { ASKS } from '../../../../shared/compat/lessons/format.ts';
@@ -16,6 +15,7 @@ import { TURNS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { TEMPERS } from '../../../../shared/compat/lessons/script.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { parseLesson } from '../../../../shared/compat/lessons/files.ts';
 
 const root = path.join(import.meta.dirname, '../../../..');
 const guide = readFileSync(path.join(root, 'docs/instructors/lessons.md'), 'utf8');

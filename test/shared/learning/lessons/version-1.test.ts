@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { newParts, followEvent } from '../../../../shared/compat/lessons/script-progress.ts';
 import { officerBot } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
-import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
 import { hasCome, witnessOf } from '../../../../shared/compat/lessons/questions.ts';
 import { resultOf } from '../../../../shared/learning/lessons/result.ts';
@@ -14,6 +13,7 @@ import { playLesson, type PlayedLesson } from '../../../support/lesson-play.ts';
 import { scriptLesson } from '../../../support/script-lesson.ts';
 import { withoutScript } from '../../../../shared/compat/lessons/format.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
+import { checkLesson } from '../../../../shared/compat/lessons/files.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 

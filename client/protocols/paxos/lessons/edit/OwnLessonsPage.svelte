@@ -1,6 +1,5 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
   import { PAXOS_LESSONS } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
   import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -13,7 +12,7 @@
   import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { localized } from '../../../../ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
-  import { LessonIntake, type Brought } from './lesson-intake.svelte.ts';
+  import { LessonIntake, type Brought, parseLesson } from './lesson-intake.svelte.ts';
   import { copyText, emptyText, nameOf } from './new-lesson.ts';
   import NotLasting from './NotLasting.svelte';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';

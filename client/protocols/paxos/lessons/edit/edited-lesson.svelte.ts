@@ -6,13 +6,13 @@ import type { EditableSettings } from '../../../../game/room/settings/settings-e
 import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
 import { armies, span } from '../../../../../shared/engine/game/schemas.ts';
 import { MAX_ARMIES, proposersOf } from '../../../../../shared/engine/game/seats.ts';
-import { parseLesson } from '../../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
 import { rehearse } from '../../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
 import { time, valley } from '../../../../../shared/protocols/paxos/play/command-schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../../shared/protocols/paxos/room/settings.ts';
 import type { SceneLesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { lessonFaultWords } from '../../../../ui/words/by-id.ts';
+import { parseLesson } from './lesson-intake.svelte.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;

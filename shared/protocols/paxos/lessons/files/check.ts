@@ -2,16 +2,12 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { faultInJson } from '../../../../files/json-fault.ts';
-import type { LessonFiles } from '../../../../learning/lessons/part.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { SCENE_LESSON } from './schema.ts';
-import { sceneLessonFaults, senseFaults } from './sense.ts';
+import { sceneLessonFaults, senseFaults, type Shape } from './sense.ts';
 import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
 import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
-import { scriptLessonFaults } from '../../../../compat/lessons/faults.ts';
-import { SCRIPT_FORMAT } from '../../../../compat/lessons/format.ts';
-import { isVersion1, SCRIPT_LESSON } from '../../../../compat/lessons/schema.ts';
 
 export type CheckedLesson =
   | { readonly ok: true; readonly lesson: Lesson }
@@ -22,35 +18,44 @@ export const LARGEST_LESSON = 12 * 1024;
 /** JSON can write a character as a six-byte escape. A text with more than that, besides its spaces, isn't parsed. */
 const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
-const LESSON = v.lazy((file): v.GenericSchema<unknown, Lesson> => (isVersion1(file) ? SCRIPT_LESSON : SCENE_LESSON));
-const FORMATS = { want: LESSON_FORMAT, older: SCRIPT_FORMAT };
+/** A version of the lesson file: its schema, and the checks of its plot. */
+export interface LessonFormat {
+  readonly schema: v.GenericSchema<unknown, Lesson>;
+  readonly plotFaults: (lesson: Lesson, shape: Shape) => readonly LessonFault[];
+}
 
-export function parseLesson(text: string): CheckedLesson {
+/** An earlier version that is still read. `is` tells whether a file has it. */
+export type OlderFormat = LessonFormat & { readonly name: string; readonly is: (file: unknown) => boolean };
+
+const SCENES: LessonFormat = { schema: SCENE_LESSON, plotFaults: sceneLessonFaults };
+const formatOf = (file: unknown, older?: OlderFormat): LessonFormat => (older?.is(file) === true ? older : SCENES);
+
+export function parseLesson(text: string, older?: OlderFormat): CheckedLesson {
   const dense = text.replaceAll(/[ \t\n\r]+/g, '');
   if (dense.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(utf8ToBytes(dense).length)] };
   const wrong = faultInJson(text);
   if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
-  return checkLesson(JSON.parse(text));
+  return checkLesson(JSON.parse(text), older);
 }
 
-export function checkLesson(value: unknown): CheckedLesson {
-  const { output, issues, success } = v.safeParse(LESSON, value);
+export function checkLesson(value: unknown, older?: OlderFormat): CheckedLesson {
+  const { schema, plotFaults } = formatOf(value, older);
+  const formats = { want: LESSON_FORMAT, older: older?.name ?? LESSON_FORMAT };
+  const { output, issues, success } = v.safeParse(schema, value);
   const shape = [
-    ...(issues ?? []).flatMap((issue) => shapeFault(issue, FORMATS) ?? []),
+    ...(issues ?? []).flatMap((issue) => shapeFault(issue, formats) ?? []),
     ...(typeof value === 'object' ? unknownFields(value, output) : []),
   ];
-  const faults = [...shape, ...senseFaults(output, shape, isVersion1(value) ? scriptLessonFaults : sceneLessonFaults)];
+  const faults = [...shape, ...senseFaults(output, shape, plotFaults)];
   if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }
 
-export const lessonFiles: LessonFiles = {
-  lessonIn(value) {
-    // Listing every fault of a malformed value would cost more than finding the first.
-    const checked = v.is(LESSON, value) ? checkLesson(value) : null;
-    return checked?.ok === true ? checked.lesson : null;
-  },
-};
+export function lessonIn(value: unknown, older?: OlderFormat): Lesson | null {
+  // Listing every fault of a malformed value would cost more than finding the first.
+  const checked = v.is(formatOf(value, older).schema, value) ? checkLesson(value, older) : null;
+  return checked?.ok === true ? checked.lesson : null;
+}
 
 /** Takes a whole lesson, or the part that a room stores. */
 export function isTooBig(lesson: object): boolean {

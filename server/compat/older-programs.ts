@@ -1,13 +1,13 @@
 /** Wraps a room's handlers for programs that play only Paxos. If the room plays something else, both sides are told. */
-import { ROOM } from '../../../shared/host/requests/room-requests.ts';
-import type { Room } from '../../../shared/host/room/room.ts';
-import type { Member } from '../../../shared/engine/room/events.ts';
-import { sameName } from '../../../shared/engine/room/names.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { BATTLES_SINCE } from '../../../shared/wire/wire.ts';
-import { newToken } from '../../system/random-ids.ts';
-import type { Handlers, Session } from '../session.ts';
-import { JOIN } from './join.ts';
+import { ROOM } from '../../shared/host/requests/room-requests.ts';
+import type { Room } from '../../shared/host/room/room.ts';
+import type { Member } from '../../shared/engine/room/events.ts';
+import { sameName } from '../../shared/engine/room/names.ts';
+import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import { BATTLES_SINCE } from '../../shared/wire/wire.ts';
+import { newToken } from '../system/random-ids.ts';
+import type { Handlers, Session } from '../socket/session.ts';
+import { JOIN } from '../socket/handlers/join.ts';
 
 /** An older bot has no words for the refusal, but prints its parameters. */
 const ADVICE = 'This program cannot play what the room is set to. Ask the host to choose One battle, with Paxos.';

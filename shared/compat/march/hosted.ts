@@ -8,7 +8,9 @@ import type { Types as Today } from '../../protocols/paxos/march/protocol.ts';
 import type { HostingDefinition, NightTable } from '../../engine/room/hosting.ts';
 import { LONG_LETTERS_SINCE } from '../../wire/wire.ts';
 import { FIRST_EDITION } from './nights.ts';
-import { isFirstEdition, type Types } from './protocol.ts';
+import { isFirstEdition, protocol, type Types } from './protocol.ts';
+import { defineFullProtocol } from '../../full-protocol.ts';
+import { hosting } from '../../protocols/paxos/march/hosted.ts';
 
 const AMBUSH = v.strictObject({ type: v.literal('ambush'), fort: number });
 
@@ -25,28 +27,25 @@ export function nextAmbush({ pages, treason, ended }: Types['view'], now: number
   return target !== undefined && readyAt <= now && !ended ? { type: 'ambush', fort: target.fort } : null;
 }
 
-/** Use it with the `protocol` in this folder, whose states and views it reads. */
-export function withFirstEdition(
-  hosting: HostingDefinition<Today>,
-): HostingDefinition<Omit<Types, 'event'> & Pick<Today, 'event'>> {
-  return {
-    move: v.lazy((input) => ((input as Partial<Types['move']> | null)?.type === 'ambush' ? AMBUSH : hosting.move)),
-    needsFirstEdition,
-    dealNight: (table, dice) => dealNight(table, dice, needsFirstEdition(table) ? FIRST_EDITION : undefined),
-    forGame(state) {
-      const hosted = hosting.forGame(state);
-      if (!isFirstEdition(state.header)) return { ...hosted };
-      return {
-        ...hosted,
-        newBot(view, table) {
-          const loyal = hosted.newBot(view, table);
-          return { ...loyal, next: (now) => (view.isTurncoat ? nextAmbush(view, now) : loyal.next(now)) };
-        },
-        isMoveDue(seat, now) {
-          const view = { ...viewAt(state, seat), treason: state.treason };
-          return view.isTurncoat ? nextAmbush(view, now) !== null : hosted.isMoveDue?.(seat, now) === true;
-        },
-      };
-    },
-  };
-}
+const firstEdition: HostingDefinition<Omit<Types, 'event'> & Pick<Today, 'event'>> = {
+  move: v.lazy((input) => ((input as Partial<Types['move']> | null)?.type === 'ambush' ? AMBUSH : hosting.move)),
+  needsFirstEdition,
+  dealNight: (table, dice) => dealNight(table, dice, needsFirstEdition(table) ? FIRST_EDITION : undefined),
+  forGame(state) {
+    const game = hosting.forGame(state);
+    if (!isFirstEdition(state.header)) return { ...game };
+    return {
+      ...game,
+      newBot(view, table) {
+        const loyal = game.newBot(view, table);
+        return { ...loyal, next: (now) => (view.isTurncoat ? nextAmbush(view, now) : loyal.next(now)) };
+      },
+      isMoveDue(seat, now) {
+        const view = { ...viewAt(state, seat), treason: state.treason };
+        return view.isTurncoat ? nextAmbush(view, now) !== null : game.isMoveDue?.(seat, now) === true;
+      },
+    };
+  },
+};
+
+export const hosted = defineFullProtocol(protocol, { hosting: firstEdition });

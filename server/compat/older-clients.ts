@@ -1,63 +1,55 @@
 /** Wraps today's handlers where an older client must be served differently. */
-import { assignmentIn } from '../../../shared/class/state/assignments.ts';
-import { isStudent } from '../../../shared/class/state/students.ts';
-import { recordsIn } from '../../../shared/class/students/records.ts';
-import { earlierUpload } from '../../../shared/compat/class/first-sections.ts';
-import { attached, detached, setApart } from '../../../shared/compat/class/names.ts';
-import { scriptAt, scriptFor } from '../../../shared/compat/lessons/built-in.ts';
-import { questionResults } from '../../../shared/compat/poll/question-results.ts';
-import { sheetViews } from '../../../shared/compat/sheets/sheets.ts';
-import { needsUpgrade, workForVersion } from '../../../shared/compat/wire/own-questions.ts';
-import { lessonCard } from '../../../shared/host/class/assignment-views.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { Requests } from '../../../shared/wire/schemas.ts';
-import {
-  COUNTING_SINCE,
-  GROUPS_SINCE,
-  MARCH_SINCE,
-  MEETING_LIST_SINCE,
-  ONE_ROTATION_SINCE,
-  RECORDS_SINCE,
-  SCENES_SINCE,
-  WIRE_VERSION,
-} from '../../../shared/wire/wire.ts';
-import type { Handlers, Session } from '../session.ts';
-import { ASSIGNMENT } from './assignment.ts';
-import { CLASS } from './class.ts';
-import { DEBRIEF } from './debrief.ts';
-import { INSTRUCTOR_ONLY } from './instructor.ts';
-import { MARKS } from './marks.ts';
+import { assignmentIn } from '../../shared/class/state/assignments.ts';
+import { isStudent } from '../../shared/class/state/students.ts';
+import { recordsIn } from '../../shared/class/students/records.ts';
+import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
+import { attached, detached, setApart } from '../../shared/compat/class/names.ts';
+import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
+import { questionResults } from '../../shared/compat/poll/question-results.ts';
+import { needsUpgrade, workForVersion } from '../../shared/compat/wire/own-questions.ts';
+import { lessonCard } from '../../shared/host/class/assignment-views.ts';
+import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
+import { sameName, tidyName } from '../../shared/engine/room/names.ts';
+import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import type { Requests } from '../../shared/wire/schemas.ts';
+import { GROUPS_SINCE, RECORDS_SINCE, SCENES_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
+import type { Handlers, Session } from '../socket/session.ts';
+import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
+import { CLASS } from '../socket/handlers/class.ts';
+import { DEBRIEF } from '../socket/handlers/debrief.ts';
+import { checkedCommand } from '../socket/handlers/instructor.ts';
+import { MARKS } from '../socket/handlers/marks.ts';
 import { OLDER_PROGRAMS } from './older-programs.ts';
-import { asInstructor } from './preconditions.ts';
-import { RECORDS } from './records.ts';
+import { asInstructor } from '../socket/handlers/preconditions.ts';
+import { RECORDS } from '../socket/handlers/records.ts';
+import type { MixedClassroom } from '../../shared/compat/class/classroom.ts';
+import type { Classroom } from '../../shared/host/class/classroom.ts';
+import { carriedOut } from '../../shared/host/requests/result.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
 
-  teach: (session, request) => {
-    const { id, command: sent } = request;
-    const isOld = session.version < COUNTING_SINCE && (sent.type === 'go' || sent.type === 'assign');
-    const lacksList =
-      session.version < MEETING_LIST_SINCE && ['next-meeting', 'hold-meeting', 'drop-lesson'].includes(sent.type);
-    const command: typeof sent = {
-      ...sent,
-      ...(isOld && { oldCounting: true }),
-      ...(lacksList && { oldMeetings: true }),
-    };
-    if (command.type === 'go' && session.version < MARCH_SINCE) {
-      const rotation = session.version < ONE_ROTATION_SINCE && ({ oldRotation: true } as const);
-      return INSTRUCTOR_ONLY.teach(session, { id, command: { ...command, ...rotation, oldCampaign: true } });
-    }
-    if (session.version >= RECORDS_SINCE) return INSTRUCTOR_ONLY.teach(session, { ...request, command });
-    if (command.type === 'remove') return removeStudent(session, { id, student: command.student });
+  teach: asInstructor((classroom, { id, command, step }, { version, author }) => {
+    if (command.type === 'remove' && version < RECORDS_SINCE) return removeStudent(classroom, id, command, version);
     // A version-1 client assigns the built-in lessons that it knows.
-    const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);
-    return INSTRUCTOR_ONLY.teach(session, {
-      id,
-      command: script ? { ...command, script } : { ...command, earlier: true },
-    });
+    const script = command.type === 'assign' && 'lesson' in command && scriptFor(version, command.lesson);
+    const checked = checkedCommand(classroom, script ? { ...command, script } : command, author);
+    return 'ok' in checked
+      ? checked
+      : carriedOut((answer) => mixed(classroom).teach(id, checked, answer, step, version));
+  }),
+
+  enterClass: async (session, request) => {
+    const result = await CLASS.enterClass(session, request);
+    if (typeof result !== 'function') return result;
+    return async (respond) => {
+      // Entering takes effect before the first `await`.
+      const entering = result(respond);
+      const { classroom, subscriber } = session.class ?? {};
+      if (classroom?.code === request.code && subscriber && subscriber.who !== INSTRUCTOR)
+        await mixed(classroom).older.seat([subscriber.who]);
+      await entering;
+    };
   },
 
   roster: (session, request) => {
@@ -102,17 +94,18 @@ export const OLDER_CLIENTS = {
     const answer = await DEBRIEF.debrief(session, request);
     return answer.ok ? { ...answer, asks: await pollsIn(answer.session, session, request.room) } : answer;
   },
-
-  sheets: asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (student) => names.of(student)) })),
 } satisfies Partial<Handlers>;
 
-const removeStudent = asInstructor(async (classroom, { id, student }: { id: string; student: string }) => {
+/** `COMPAT` gives the host its classrooms together with these handlers. */
+const mixed = (classroom: Classroom): MixedClassroom => classroom as MixedClassroom;
+
+async function removeStudent(classroom: Classroom, id: string, { student }: { student: string }, version: number) {
   const refusal = await new Promise<Refused | null>((resolve, reject) => {
-    classroom.teach(id, { type: 'remove', student, earlier: true }, resolve).catch(reject);
+    mixed(classroom).teach(id, { type: 'remove', student }, resolve, undefined, version).catch(reject);
   });
   if (refusal === null && !isStudent(classroom.state, student)) await classroom.names.forget([student]);
   return refusal ?? ({ ok: true } as const);
-});
+}
 
 /** A name belonged to one pseudonym, so changing it leaves the student's other work under the name that it had. */
 const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {

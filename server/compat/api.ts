@@ -1,0 +1,71 @@
+/** What a server needs to serve every earlier release: today's requests with the retired ones, and a host that can run them. */
+import * as v from 'valibot';
+import { planSteps } from '../../shared/class/steps/table.ts';
+import { hunchCommand } from '../../shared/compat/campaign/hunches.ts';
+import {
+  isRetiredCommand,
+  oldClassCommands,
+  oldSteps,
+  oldStudentCommands,
+  type AnyClassCommand,
+  type RetiredCommand,
+} from '../../shared/compat/class/commands.ts';
+import { MIXED_HOST } from '../../shared/compat/host.ts';
+import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
+import type { BaseProtocols } from '../../shared/full-protocol.ts';
+import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
+import { checkAccess, checkNeed, MANAGE, RUN, type Need } from '../socket/access.ts';
+import { HANDLERS } from '../socket/handlers/all.ts';
+import { asInstructor } from '../socket/handlers/preconditions.ts';
+import type { Api } from '../socket/session.ts';
+import { OLDER_CLIENTS } from './older-clients.ts';
+
+const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], Need>> = {
+  step: RUN,
+  'next-round': RUN,
+  freeze: RUN,
+  show: RUN,
+  thaw: RUN,
+  plan: MANAGE,
+  collect: MANAGE,
+  'drop-sheets': MANAGE,
+};
+
+/** A request whose `command` may also be one of these. */
+function orCommands({ entries }: { readonly entries: v.ObjectEntries }, retired: v.VariantOptions<'type'>) {
+  const { options } = entries['command'] as v.VariantSchema<'type', v.VariantOptions<'type'>, undefined>;
+  return v.strictObject({ ...entries, command: v.variant('type', [...options, ...retired]) });
+}
+
+/** Today's handlers pass a retired command on unread, and the parts of `MIXED_HOST` decide it. */
+export function allSchemas(protocols: BaseProtocols): RequestSchemas {
+  const today = requestSchemas(protocols);
+  const plan = v.exactOptional(v.union([planSteps(protocols), oldSteps]));
+  const wider: Readonly<Record<string, v.GenericSchema>> = {
+    arrange: orCommands(today.arrange, [hunchCommand]),
+    teach: orCommands(today.teach, oldClassCommands(protocols, code)),
+    study: orCommands(today.study, oldStudentCommands(protocols)),
+    openClass: v.strictObject({ ...today.openClass.entries, plan }),
+    sheets: v.strictObject({}),
+  };
+  return { ...today, ...wider };
+}
+
+const checkAnyAccess: Api['checkAccess'] = (name, payload, sender) => {
+  if ((name as string) === 'sheets') return checkNeed(MANAGE, sender);
+  const command = name === 'teach' ? (payload as { command: AnyClassCommand }).command : null;
+  return command !== null && isRetiredCommand(command)
+    ? checkNeed(RETIRED_NEEDS[command.type], sender)
+    : checkAccess(name, payload, sender);
+};
+
+/** All progress sheets that students have uploaded. */
+const sheets = asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) }));
+
+export const COMPAT = {
+  host: MIXED_HOST,
+  createApi(protocols: BaseProtocols): Api {
+    const handlers = { ...HANDLERS, ...OLDER_CLIENTS, sheets };
+    return { schemas: allSchemas(protocols), checkAccess: checkAnyAccess, handlers };
+  },
+};

@@ -1,0 +1,52 @@
+/** An instructor's command as the host runs it: what it needs from outside the class's log, and its decision. */
+import type { ClassCommand, CorrectKey } from '../model/commands.ts';
+import type { ClassDecision, DecisionContext } from '../model/decision.ts';
+import type { ClassState } from '../model/state.ts';
+import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
+import { decideClass, POLICY } from './class.ts';
+import { wantsSubject } from './discussion.ts';
+import { changeFor, effectOf, roomsForStep } from './plan.ts';
+import { roomsToSeat } from './seats.ts';
+
+/** The members are functions of the state, because other commands can change it while the host waits for the store. */
+export interface Instruction {
+  readonly type: string;
+  /** The meeting or homework whose shelved answers the decision reads. */
+  readonly recalls: CorrectKey | null;
+  /** If the command opens a question, where the host finds it. */
+  readonly subject: (state: ClassState) => 'best' | 'highlighted' | null;
+  readonly endsSitting: (state: ClassState, context: DecisionContext) => boolean;
+  /** Whether the running games end at once, without last orders. */
+  readonly endsGames: (state: ClassState, context: DecisionContext) => boolean;
+  /** How many rooms the host must open, and name in the context's `fresh`. */
+  readonly newRooms: (state: ClassState, context: DecisionContext) => number;
+  readonly decide: (state: ClassState, context: DecisionContext) => ClassDecision;
+}
+
+export function instructionFor(protocols: ClassProtocols, command: ClassCommand, policy = POLICY): Instruction {
+  const { type } = command;
+  const decide: Instruction['decide'] = (state, context) => decideClass(protocols, state, command, context, policy);
+  return {
+    type,
+    recalls: type === 'correct-key' ? command : null,
+    subject(state) {
+      if (!wantsSubject(state, command)) return null;
+      return type === 'open-moment' ? 'highlighted' : 'best';
+    },
+    endsSitting(state, context) {
+      if (type !== 'next-meeting' && type !== 'hold-meeting') return false;
+      const decision = decide(state, context);
+      return decision.ok && decision.events.some((event) => event.type === 'meeting-ended');
+    },
+    endsGames({ plan }, { playing }) {
+      const effect = type === 'go' ? effectOf(plan, command, playing.size > 0) : null;
+      return effect === 'start' || effect === 'end';
+    },
+    newRooms(state, context) {
+      const protocol = meetingProtocol(protocols, state);
+      if (type === 'go') return roomsForStep(protocol, state, changeFor(protocols, state, command, context, policy));
+      return type === 'seat' ? roomsToSeat(protocol.outline, state, command.all) : 0;
+    },
+    decide,
+  };
+}

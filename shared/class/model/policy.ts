@@ -1,0 +1,22 @@
+/** The choices on which the same command differs between senders. `POLICY` in `decide/class.ts` has today's. */
+import type { Outline } from '../../engine/game/outline.ts';
+import type { SeatPlace, Student } from './people.ts';
+import type { StoredStep } from './plan.ts';
+
+type Places = ReadonlyMap<Student, SeatPlace>;
+
+/** Gives a room's students their places in its next game. */
+export type Rotation = (outline: Outline, armies: number, places: Places) => Places;
+
+export interface Policy {
+  /** Who makes an activity count for those who did nothing in it: the instructor, or any student who takes part. */
+  readonly countedBy: 'instructor' | 'students';
+  /** Whether missions are the protocol's campaign on a road, such as the march, or nights of the protocol itself. */
+  readonly marches: boolean;
+  /** How seats change between single games. */
+  readonly rotation: Rotation;
+  /** Whether a new meeting is the first of those that the instructor has prepared. */
+  readonly takesPreparedMeeting: boolean;
+  /** The plan of a new meeting that wasn't prepared, given the last one's. */
+  readonly nextPlan: (outline: Outline, last: readonly StoredStep[]) => readonly StoredStep[];
+}

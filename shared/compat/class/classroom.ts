@@ -1,0 +1,90 @@
+/** A class that clients of every wire version can share. It translates commands on their way in, and views on their way out. */
+import type { Instruction } from '../../class/decide/instruction.ts';
+import type { ClassCommand, InternalClassCommand } from '../../class/model/commands.ts';
+import type { Student } from '../../class/model/people.ts';
+import { stepId } from '../../class/model/plan.ts';
+import { shownPlan } from '../../class/state/shown-plan.ts';
+import type { Answer } from '../../host/base/stream-writer.ts';
+import { payerOf, type Decision } from '../../host/class/class-log.ts';
+import type { ClassViewer } from '../../host/class/class-presence.ts';
+import { Classroom } from '../../host/class/classroom.ts';
+import { INSTRUCTOR_PAYS } from '../../host/class/teaching.ts';
+import type { Room } from '../../host/room/room.ts';
+import type { ClassView } from '../../wire/class-view.ts';
+import { WIRE_VERSION } from '../../wire/wire.ts';
+import { AttemptsWithScripts } from '../lessons/attempts.ts';
+import { OlderStudents } from '../mixed/older-students.ts';
+import { withOlderClients } from '../mixed/seating.ts';
+import { pauseForPoll, polledGames, RoomsWithPolls } from '../poll/rooms.ts';
+import { needsUpgrade, upgrade } from '../rounds/stored-plans.ts';
+import { viewForVersion } from '../wire/own-questions.ts';
+import { withOldFields, withoutAbsence } from '../wire/views.ts';
+import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from './commands.ts';
+import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
+import { anyInstruction } from './instructions.ts';
+import { forHost, forLog } from './log.ts';
+
+/** Today's commands that cost the same as these retired ones, where that is less than usual. */
+const CHARGED_AS: Readonly<Record<string, ClassCommand['type']>> = { thaw: 'close', 'drop-sheets': 'drop-draft' };
+
+export class MixedClassroom extends Classroom {
+  readonly older: OlderStudents;
+
+  constructor(...[code, deps, past, drop]: ConstructorParameters<typeof Classroom>) {
+    super(code, deps, past, drop, { ClassRooms: RoomsWithPolls, Attempts: AttemptsWithScripts });
+    const { log, rooms, presence, names } = this;
+    this.older = new OlderStudents({ log, rooms, presence, names }, deps);
+  }
+
+  /** What follows the command needs no timer or store, so it goes into the command's commit. */
+  override async teach(
+    id: string,
+    command: AnyClassCommand,
+    answer: Answer,
+    step?: string,
+    version = WIRE_VERSION,
+  ): Promise<void> {
+    const isInTime = step === undefined || step === stepId(shownPlan(this.decided.plan));
+    if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
+      this.log.append(null, () => forLog(upgrade(this.decided)));
+    this.older.callRoll();
+    if (!this.gone) this.pictures.adopt(command);
+    const payer = payerOf({ type: CHARGED_AS[command.type] ?? command.type }, INSTRUCTOR_PAYS);
+    await this.teaching.run({ id, instruction: this.#instruction(command, version), payer, step }, answer);
+    pauseForPoll(this.#running(), this.decided);
+    this.older.callRoll();
+    if (command.type === 'go' || command.type === 'seat') await this.older.seat();
+  }
+
+  override viewFor(viewer: ClassViewer): ClassView | null {
+    const [view, { version }] = [super.viewFor(viewer), viewer];
+    const known = view && this.older.withoutMarch(withoutAbsence(view, version), version);
+    return known && viewForVersion(withOldFields(known, this.state), version);
+  }
+
+  protected override decideStudent(student: Student, command: AnyStudentCommand): Decision {
+    return command.type === 'guess' || command.type === 'hand-in'
+      ? forHost(decideRetiredStudent(this.decided, command, student))
+      : super.decideStudent(student, command);
+  }
+
+  protected override decideInternal(command: InternalClassCommand): Decision {
+    return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.presence);
+  }
+
+  #instruction(command: AnyClassCommand, version: number): Instruction {
+    const { protocols, presence } = this;
+    const instruction = anyInstruction(protocols, command, version, () => polledGames(this.#running()));
+    return {
+      ...instruction,
+      decide(state, context) {
+        const clients = { playing: context.playing, versionOf: presence.versionOf };
+        return forHost(withOlderClients(protocols, state, command.type, instruction.decide(state, context), clients));
+      },
+    };
+  }
+
+  #running(): readonly Room[] {
+    return this.decided.rooms.flatMap((code) => this.deps.rooms.running(code) ?? []);
+  }
+}

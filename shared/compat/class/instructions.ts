@@ -1,0 +1,151 @@
+/** Translates an instructor's command of any wire version into an instruction for today's host. */
+import { decideClass, POLICY, withProtocol } from '../../class/decide/class.ts';
+import { instructionFor, type Instruction } from '../../class/decide/instruction.ts';
+import { effectOf, repeatedPlan, roomsForStep } from '../../class/decide/plan.ts';
+import { nextRound } from '../../class/decide/seats.ts';
+import type { ClassCommand } from '../../class/model/commands.ts';
+import type { DecisionContext } from '../../class/model/decision.ts';
+import type { Policy } from '../../class/model/policy.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
+import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
+import {
+  COUNTING_SINCE,
+  MARCH_SINCE,
+  MEETING_LIST_SINCE,
+  OLDEST_WIRE_VERSION,
+  ONE_ROTATION_SINCE,
+  RECORDS_SINCE,
+} from '../../wire/wire.ts';
+import type { PolledGames } from '../poll/model.ts';
+import { askThatIsOn, freeze, show, thaw } from '../poll/poll.ts';
+import { oldRotation } from '../rounds/rotation.ts';
+import { oldChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
+import { withoutRounds } from '../rounds/stored-plans.ts';
+import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
+import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
+import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
+
+/** What the release that has this wire version did. */
+function policyOf(version: number): Policy {
+  return {
+    ...POLICY,
+    ...(version < COUNTING_SINCE && { countedBy: 'students' }),
+    // Such a client expects the suggested plan and may well overwrite it, so it leaves the prepared meetings waiting.
+    ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedPlan(last) }),
+    ...(version < MARCH_SINCE && { marches: false }),
+    ...(version < ONE_ROTATION_SINCE && { rotation: oldRotation }),
+  };
+}
+
+/** The sender's policy, except where the meeting goes on with something that an earlier release began. */
+function policyIn(state: ClassState, command: ClassCommand, version: number, isPlaying: boolean): Policy {
+  const policy = policyOf(version);
+  const { plan, rooms, missions, sittings } = state;
+  if (command.type === 'next-meeting' && sittings === undefined)
+    return { ...policy, nextPlan: (outline, last) => policy.nextPlan(outline, withoutRounds(last, version)) };
+  if (command.type !== 'go') return policy;
+  const effect = effectOf(plan, command, isPlaying);
+  // Paused games stay what they are, whoever pauses or resumes them.
+  if (effect === 'pause' || effect === 'resume') return { ...policy, marches: plan.roads !== undefined };
+  const playsOldCampaign = (room: string) => missions.get(room)?.campaign && missions.get(room)?.road === undefined;
+  return plan.roads === undefined && rooms.some(playsOldCampaign) ? { ...policy, marches: false } : policy;
+}
+
+/** `games` reads the running games, which a poll asks about. */
+export function anyInstruction(
+  protocols: ClassProtocols,
+  sent: AnyClassCommand,
+  version: number,
+  games: () => PolledGames,
+): Instruction {
+  if (isRetiredCommand(sent)) return retiredInstruction(protocols, sent, games);
+  // `hold-wall` once had more scenes, and a plan stores any scene's name.
+  const command = sent as ClassCommand;
+  const today = (state: ClassState, { playing }: DecisionContext): Instruction =>
+    instructionFor(protocols, command, policyIn(state, command, version, playing.size > 0));
+  return {
+    ...instructionFor(protocols, command),
+    newRooms: (state, context) => today(state, context).newRooms(state, context),
+    decide: (state, context) =>
+      forHost(
+        decideAsBefore(protocols, state, command, version, context) ?? today(state, context).decide(state, context),
+      ),
+  };
+}
+
+/** Null unless the command did less in the sender's release, or a poll forbids it. */
+function decideAsBefore(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: ClassCommand,
+  version: number,
+  context: DecisionContext,
+): StoredDecision | null {
+  if (command.type === 'seat' && askThatIsOn(state)) return refuse('frozen');
+  if (command.type === 'drop-lesson' && version < MEETING_LIST_SINCE && state.lessons.has(command.lesson))
+    return done({ type: 'lesson-dropped', lesson: command.lesson });
+  if (version >= RECORDS_SINCE) return null;
+  if (command.type === 'slide' && state.plan.steps[state.plan.at]?.kind !== 'brief') return refuse('unknown-step');
+  if (command.type === 'remove') {
+    // The student goes, and their homework stays.
+    const { student } = command;
+    const decision = decideClass(protocols, state, { type: 'dismiss', student }, context);
+    if (!decision.ok) return decision;
+    return done(...decision.events.filter(({ type }) => type !== 'withdrew'), { type: 'left', student });
+  }
+  // Such a client can't take a discussion back, so it names an earlier stage only if it lags behind.
+  const stage = currentDiscussion(state)?.stage;
+  const lags = command.type === 'advance-discussion' && stage !== undefined && command.stage !== stageAfter(stage);
+  return lags && decideClass(protocols, state, command, context).ok ? done() : null;
+}
+
+function retiredInstruction(protocols: ClassProtocols, command: RetiredCommand, games: () => PolledGames): Instruction {
+  const step = command.type === 'step' ? command : null;
+  return {
+    type: command.type,
+    recalls: null,
+    subject: ({ plan }) => (plan.at === step?.from && plan.steps[step.to]?.kind === 'discuss' ? 'best' : null),
+    endsSitting: () => false,
+    endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
+    newRooms(state, context) {
+      const protocol = meetingProtocol(protocols, state);
+      return roomsForStep(protocol, state, step && oldChangeFor(protocol, state, step, context, ROUNDS));
+    },
+    decide: (state, context) => forHost(decideRetired(protocols, state, command, { ...context, ...games() })),
+  };
+}
+
+/** Rounds are played in the same way, whichever version sends their commands. */
+const ROUNDS = policyOf(OLDEST_WIRE_VERSION);
+
+function decideRetired(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: RetiredCommand,
+  context: DecisionContext & PolledGames,
+): StoredDecision {
+  const protocol = meetingProtocol(protocols, state);
+  switch (command.type) {
+    case 'step':
+      return takeOldStep(protocol, state, command, context, ROUNDS);
+    case 'plan': {
+      if (!(state.plan.at in command.steps)) return refuse('unknown-step');
+      const events = [{ type: 'planned', steps: command.steps }] as const;
+      return withProtocol(protocols, state, command, { ok: true, events }, context);
+    }
+    case 'next-round':
+      if (context.playing.size > 0) return refuse('game-on');
+      if (askThatIsOn(state)) return refuse('frozen');
+      return done(...nextRound(protocol.outline, state, command.rotate ? oldRotation : null));
+    case 'freeze':
+      return freeze(state, command.rooms, context);
+    case 'show':
+      return show(state, context);
+    case 'thaw':
+      return thaw(state, context);
+    case 'collect':
+    case 'drop-sheets':
+      return done(...decideSheets(state.sheets ?? NO_SHEETS, command));
+  }
+}

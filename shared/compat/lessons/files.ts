@@ -1,0 +1,17 @@
+/** Reads lesson files of both versions. */
+import * as today from '../../protocols/paxos/lessons/files/check.ts';
+import { scriptLessonFaults } from './faults.ts';
+import { SCRIPT_FORMAT } from './format.ts';
+import { isVersion1, SCRIPT_LESSON } from './schema.ts';
+
+const VERSION_1: today.OlderFormat = {
+  name: SCRIPT_FORMAT,
+  is: isVersion1,
+  schema: SCRIPT_LESSON,
+  plotFaults: scriptLessonFaults,
+};
+
+export const parseLesson = (text: string): today.CheckedLesson => today.parseLesson(text, VERSION_1);
+export const checkLesson = (value: unknown): today.CheckedLesson => today.checkLesson(value, VERSION_1);
+
+export const lessonFiles = { lessonIn: (value: unknown) => today.lessonIn(value, VERSION_1) };
