@@ -21,11 +21,14 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
-import { type RequestName, type Requests } from '../../shared/wire/schemas.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { COMPAT } from '../../server/compat/api.ts';
+import type { ApplicationOptions } from '../../server/application.ts';
+import { createApi } from '../../server/socket/handlers/all.ts';
+import type { Protocols } from '../../shared/full-protocol.ts';
 
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
@@ -98,6 +101,11 @@ function count(counts: Map<string, number>, key: string): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
+/** What the server is made of. By default, the same as in `server/main.ts`. */
+interface Build extends Pick<ApplicationOptions, 'compat'> {
+  readonly protocols: Protocols;
+}
+
 export class InProcessServer {
   readonly clock = fakeClock();
   readonly wallTime = (): number => TERM_BEGINS + this.clock.now();
@@ -105,10 +113,12 @@ export class InProcessServer {
   /** How often each request was refused with each code, as in `act no-game`. */
   readonly refusals = new Map<string, number>();
   readonly #dice: Dice;
+  readonly #build: Build;
   #lines: Line[] = [];
   #running: { readonly host: Host; readonly deps: SessionDeps };
 
-  constructor(seed: string, store?: Store) {
+  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT }) {
+    this.#build = build;
     this.store = store ?? memoryStore(this.wallTime);
     this.#dice = new Dice(`${seed} server`);
     this.#running = this.#start();
@@ -146,22 +156,23 @@ export class InProcessServer {
 
   #start(): { readonly host: Host; readonly deps: SessionDeps } {
     const { store, clock, wallTime } = this;
+    const { protocols, compat } = this.#build;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
-    const both = { protocols: PROTOCOLS, clock, limits: LIMITS, log, metrics: newMetrics() };
+    const both = { protocols, clock, limits: LIMITS, log, metrics: newMetrics() };
     const host = createHost(
       {
         ...{ ...both, store, wallTime },
         ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
         chance: () => this.#dice.below(1000) / 1000,
-        judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
+        judge: (text) => Promise.resolve(judgeGame(protocols, text)),
         lan: () => [],
       },
-      COMPAT.host,
+      compat?.host,
     );
     const deps: SessionDeps = {
       designs: new DesignChecks(judgeDesignsInThread()),
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
-      ...COMPAT.createApi(PROTOCOLS),
+      ...(compat?.createApi ?? createApi)(protocols),
       classPassword: null,
       rateLimits: newRateLimits(LIMITS, clock),
       disk: new DiskBudget(LIMITS.diskBytes, undefined, log),

@@ -13,7 +13,7 @@ import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Role } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Result } from '../learning/lessons/result.ts';
-import type { Activity, Agenda } from '../class/model/plan.ts';
+import type { StepView, Agenda } from '../class/model/plan.ts';
 import type { RuleId } from '../engine/game/verdict.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
@@ -317,7 +317,7 @@ export interface StudentView {
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;
-  readonly activity: Activity;
+  readonly activity: StepView;
   /** The plan has another game after this step. */
   readonly more: boolean;
   /** Null while the student waits. Its room is entered with the same token. */

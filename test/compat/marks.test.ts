@@ -13,7 +13,7 @@ import { ROSTER } from './scenario-marks.ts';
 import { TODAYS_PAGE } from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { numberOf } from './release-numbers.ts';
-import { upgradedSteps } from '../../shared/compat/rounds/stored-plans.ts';
+import { shownSteps } from '../../shared/class/state/shown-plan.ts';
 import { FIRST_STEPS } from '../../shared/class/model/plan.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 
@@ -34,7 +34,7 @@ async function expectEveryPlan({ desk, request }, log): Promise<void> {
   }
   const opened = [];
   for (const { key } of desk.meetings) opened.push((await request('meeting', { meeting: key })).meeting.steps);
-  expect(opened).toEqual(plans.map(upgradedSteps));
+  expect(opened).toEqual(plans.map(shownSteps));
 }
 
 async function exportedToday(name: string, start: number, restarts = 0): Promise<Files> {

@@ -42,7 +42,7 @@ const MODULES = [
     'client/dashboard/term/gradebook-files.ts',
   ],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
-  'client/compat/dashboard/sheets-csv.ts',
+  ...['client/compat/dashboard/sheets-csv.ts', 'server/compat/api.ts'],
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
   ...['shared/registry.ts', 'shared/puzzles/puzzles.ts', 'shared/course/course.ts', 'shared/class/plan-file.ts'],
   ...['shared/class/marks/acts-spreadsheet.ts', 'shared/class/marks/gradebook.ts'],
@@ -114,7 +114,7 @@ function withProtocolsBound(code: Record<string, unknown>): object {
   const taught = code['ALL_PROTOCOLS'] ?? protocols;
   const call = (name: string, ...args: unknown[]) => (code[name] as (...all: unknown[]) => unknown)(...args);
   return {
-    REQUESTS: call('requestSchemas', taught),
+    REQUESTS: call('allSchemas' in code ? 'allSchemas' : 'requestSchemas', taught),
     OUTLINES: protocols.map(({ outline }) => outline),
     partOf: (named: Named) => protocolIn(protocols, named).hosting,
     builtInLessons: () => call('builtInLessons', protocols),

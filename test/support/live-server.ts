@@ -22,8 +22,6 @@ export interface LiveServer {
 export interface LiveOptions {
   /** Give a `judge` too, because the default one knows only the registry. */
   readonly protocols?: ApplicationOptions['protocols'];
-  /** False: the server runs without the code for earlier releases. */
-  readonly compat?: false;
   readonly store?: Store;
   readonly clock?: Clock;
   /** Milliseconds since 1970. */
@@ -70,7 +68,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     host = '127.0.0.1',
   } = options;
   const application = createApplication({
-    compat: options.compat === false ? undefined : COMPAT,
+    compat: COMPAT,
     protocols: options.protocols ?? ALL_PROTOCOLS,
     page,
     config: {

@@ -4,9 +4,16 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import type { StepActivity } from '../../../shared/class/model/evidence.ts';
 
   /** Shows whether the current warm-up, vote or exit ticket counts, and lets the instructor say otherwise. */
   let { model, counting }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; counting: Counting } = $props();
+
+  const LABELS: Readonly<Record<StepActivity, () => string>> = {
+    'warm-up': m.counts_warm_up,
+    vote: m.counts_vote,
+    ticket: m.counts_ticket,
+  };
 
   const uid = $props.id();
   const clock = new Ticking(() => performance.now());
@@ -21,7 +28,7 @@
   const [label, hint] = $derived.by(() => {
     if (activity !== 'ticket')
       return [
-        activity.startsWith('vote') ? m.counts_vote() : m.counts_warm_up(),
+        LABELS[activity.split(' ')[0] as StepActivity](),
         counts ? m.counts_on() : seconds === null ? m.counts_off() : m.counts_soon({ seconds }),
       ];
     if (counts) return [m.counts_ticket(), m.counts_ticket_on()];

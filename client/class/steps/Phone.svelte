@@ -11,10 +11,11 @@
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
+  import type { StepKind } from '../../../shared/class/model/plan.ts';
 
   /**
-   * What a student sees at each kind of step. A kind that isn't named here shows their room. It is apart from the steps'
-   * modules, so that a phone downloads nothing of the dashboard.
+   * What a student sees at each kind of step. It is apart from the steps' modules, so
+   * that a phone downloads nothing of the dashboard.
    */
   interface Props {
     model: ClassModel;
@@ -26,13 +27,25 @@
   }
   let { model, view, room, notices }: Props = $props();
 
-  const { kind } = $derived(view.activity);
+  const SCREENS: Readonly<Record<StepKind, 'room' | 'slide' | 'vote' | 'puzzle' | 'ticket' | 'wrap-up'>> = {
+    arrive: 'room',
+    brief: 'slide',
+    slides: 'slide',
+    'warm-up': 'puzzle',
+    missions: 'room',
+    play: 'room',
+    discuss: 'vote',
+    vote: 'vote',
+    ticket: 'ticket',
+    end: 'wrap-up',
+  };
+  const screen = $derived(SCREENS[view.activity.kind]);
 </script>
 
-{#if kind === 'slides' || kind === 'brief'}
+{#if screen === 'slide'}
   {@render notices()}
   <PhoneSlide {view} />
-{:else if kind === 'vote' || kind === 'discuss'}
+{:else if screen === 'vote'}
   <!-- The student's room stays off the page, because its verdict could give the answer away. -->
   {@render notices()}
   {#if view.discussion === null || view.discussion.watching}
@@ -43,7 +56,7 @@
     {@const { discussion } = view}
     <WithAnyProtocol of={view}><VotePhone {model} {discussion} /></WithAnyProtocol>
   {/if}
-{:else if kind === 'warm-up'}
+{:else if screen === 'puzzle'}
   {@render notices()}
   {#if view.warmUp !== null}
     {@const { puzzle, moves } = view.warmUp}
@@ -64,15 +77,15 @@
       {/snippet}
     </WithAnyProtocol>
   {/if}
-{:else if (kind === 'ticket' || kind === 'end') && view.quiz?.purpose === 'ticket'}
+{:else if (screen === 'ticket' || screen === 'wrap-up') && view.quiz?.purpose === 'ticket'}
   {@const { quiz } = view}
   {@render notices()}
   <div class="ticket page-body stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
-    {#if kind === 'end'}<p role="status">{m.quiz_extra_time()}</p>{/if}
+    {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
     <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
   </div>
-{:else if kind === 'end'}
+{:else if screen === 'wrap-up'}
   {@const hasMarks = view.marks.activities.offered > 0}
   {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
   <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->

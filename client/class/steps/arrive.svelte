@@ -16,10 +16,12 @@
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { watchRecords } from '../model/records.svelte.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
+  import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
     summary: () => '',
+    material: () => [],
     blank: () => ({ kind: 'arrive', minutes: 3 }),
     notes: () => ({ goal: m.notes_arrive_goal, say: m.notes_arrive_say, tip: m.notes_arrive_tip }),
     start: m.plan_arrive,
@@ -38,7 +40,7 @@
   let host = $derived(chosenHost(hosts));
   const link = $derived(joinLink(host, view.code));
   const { steps, at, finished, games } = $derived(view.agenda);
-  const missions = $derived(steps.findIndex(({ kind }) => kind === 'missions'));
+  const missions = $derived(steps.findIndex((step) => traitsOf(step).games === 'nights'));
 
   const section = $derived(view.sittings?.at(-1)?.section ?? null);
   const records = untrack(() => watchRecords(model, () => section !== null));

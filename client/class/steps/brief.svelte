@@ -2,12 +2,14 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
   import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
+  import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import BriefSlide from './BriefSlide.svelte';
   import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
 
   export const info: StepInfo<'brief'> = {
     about: m.plan_about_brief,
     summary: () => m.plan_brief_words(),
+    material: () => [],
     blank: () => ({ kind: 'brief', minutes: 7 }),
     notes: ({ slides }, { agenda }) => slides[SLIDES[agenda.slide] ?? 'problem'].notes,
     start: m.plan_next_brief,
@@ -39,7 +41,7 @@
     };
   }
 
-  export { projector };
+  export { preview, projector };
 </script>
 
 <script lang="ts">
@@ -75,6 +77,16 @@
     </button>
   {/each}
 </div>
+
+{#snippet preview({ view, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>)}
+  <WithAnyProtocol of={view.settings.room}>
+    {#each SLIDES as name, slide (name)}
+      <div class="ruled">
+        <BriefSlide phone {protocol} place={{ slide, beat: protocol.lecture?.slides[name].story?.moves.length ?? 0 }} />
+      </div>
+    {/each}
+  </WithAnyProtocol>
+{/snippet}
 
 {#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}
   <SlideCanvas><BriefSlide {protocol} place={view.agenda} /></SlideCanvas>

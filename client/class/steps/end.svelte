@@ -10,6 +10,7 @@
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
+  import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
   /** The key points would give answers away, so they wait for those who have begun the ticket, or for Next. */
   const finishing = ({ agenda, ticket }: DeskView): number => (agenda.slide === 0 ? ticket.finishing : 0);
@@ -17,6 +18,7 @@
   export const info: StepInfo<'end'> = {
     about: m.plan_about_end,
     summary: () => m.plan_end_words(),
+    material: () => [],
     blank: () => ({ kind: 'end', minutes: 3 }),
     start: m.plan_next_end,
     next({ view }) {
@@ -51,7 +53,7 @@
     {@const { lecture } = protocol}
     {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
     <!-- A meeting without missions gets the key points of its last lesson. -->
-    {@const hasMissions = view.agenda.steps.some(({ kind }) => kind === 'missions')}
+    {@const hasMissions = view.agenda.steps.some((one) => traitsOf(one).games === 'nights')}
     {@const lesson = hasMissions ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
     <!-- The newest two, because more QR codes would be too small to scan. -->
     {@const homework = view.assignments

@@ -13,6 +13,7 @@
     about: m.plan_about_missions,
     summary: ({ firstNight }) =>
       firstNight === undefined ? m.plan_missions_words() : m.plan_missions_from({ number: firstNight }),
+    material: () => [],
     blank: () => ({ kind: 'missions', minutes: 10 }),
     start: m.plan_next_missions,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),

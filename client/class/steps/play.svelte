@@ -14,6 +14,7 @@
       if (lesson === undefined) return m.plan_play_free();
       return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
     },
+    material: () => [],
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     start: m.plan_next_play,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),

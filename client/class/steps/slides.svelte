@@ -18,6 +18,7 @@
     about: m.plan_about_slides,
     summary: (step) => firstLine(step.slides[0] ?? '') || m.slides_count({ count: step.slides.length }),
     outline: (step) => step.slides.map((text, i) => m.plan_slide({ number: i + 1, title: firstLine(text) })),
+    material: ({ slides, rich = false }) => slides.map((text) => ({ text, rich })),
     blank: () => ({ kind: 'slides', minutes: 3, slides: [''], rich: true }),
     notes: () => null,
     start: m.slides_start,

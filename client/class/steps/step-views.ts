@@ -6,6 +6,7 @@ import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
+import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface AtStep<Kind extends StepKind> {
@@ -46,11 +47,16 @@ export interface Press {
   readonly command: ClassCommand | (() => void);
 }
 
+/** A slide has only the text. */
+export type Material = Pick<OwnQuestion, 'text'> & Partial<OwnQuestion>;
+
 export interface StepInfo<Kind extends StepKind> {
   /** What this kind of step is for, where the editor offers it. */
   readonly about: () => string;
   /** A line about this step, shown below its name. */
   readonly summary: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
+  /** The instructor's own slides and questions. */
+  readonly material: (step: StepOf<Kind>) => readonly Material[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
   /** The step as the editor adds it. */
@@ -81,6 +87,8 @@ export interface StepModule<Kind extends StepKind> {
   /** The module's own component is the step's view on the dashboard. */
   readonly default: Component<DashboardProps<Kind>>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
+  /** What the step unfolds to show in a plan that is read, if that isn't its `material`. */
+  readonly preview?: Snippet<[Pick<AtStep<Kind>, 'view' | 'protocol'>]>;
   /** The step's own fields in the plan editor.  */
   readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

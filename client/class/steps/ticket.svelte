@@ -16,6 +16,7 @@
     summary: ({ questions: { length } = [] }) =>
       length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
     outline: ({ questions = [] }) => questions.map(({ text }) => firstLine(text)),
+    material: ({ questions = [] }) => questions,
     blank: () => ({ kind: 'ticket', minutes: 6 }),
     notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
     start: m.plan_next_ticket,

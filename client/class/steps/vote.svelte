@@ -13,6 +13,7 @@
     about: m.plan_about_vote,
     summary: ({ question }) => firstLine(question.text),
     outline: ({ question }) => [firstLine(question.text)],
+    material: ({ question }) => [question],
     blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
     notes: () => ({ goal: m.notes_vote_goal, say: m.notes_vote_say, tip: m.notes_discuss_tip }),
     start: m.plan_next_vote,

@@ -24,6 +24,7 @@
   export const info: StepInfo<'warm-up'> = {
     about: m.plan_about_warm_up,
     summary: () => m.plan_warm_up_words(),
+    material: () => [],
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
     name: ({ puzzle }) => puzzle && puzzleTitle(puzzle),
     start: m.plan_next_warm_up,

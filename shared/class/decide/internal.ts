@@ -12,7 +12,9 @@ import { findGame, scopeOfRoom } from '../state/games.ts';
 import { everyStudent, studentWith, teacherWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
 import { adoptTickets, decideMarking, decideUpload } from './marks.ts';
-import { arrive, deleting } from './seats.ts';
+import { deleting } from './seats.ts';
+import { gamesAt } from '../model/plan.ts';
+import { rulesOf } from '../steps/table.ts';
 
 /** `mostStudents` is a limit of the server. */
 export function decideClassInternal(
@@ -134,6 +136,13 @@ function admit(
   return isInvited
     ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
     : arrive(outline, state, token, who);
+}
+
+/** If the rooms are playing, their step finds the student a place. */
+function arrive(outline: Outline, state: ClassState, token: string, student: Student): ClassDecision {
+  const { plan } = state;
+  const place = rulesOf(plan.steps[gamesAt(plan)]).games?.latecomer(outline, state, student) ?? null;
+  return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));
 }
 
 /** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */

@@ -1,7 +1,6 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { sameName } from '../../engine/room/names.ts';
-import { countingAt } from '../marks/counting.ts';
 import { meetingMarks } from '../marks/scope-marks.ts';
 import type { ChangeUpload, CorrectKey, CountActivity, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
@@ -16,6 +15,7 @@ import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts'
 import { isGradedByTicket } from '../state/meetings.ts';
 import { ticketSittings } from '../state/sittings.ts';
 import { electorate, isInMarks } from '../marks/vote-marks.ts';
+import { countingAt } from '../steps/table.ts';
 
 export function decideMarking(marking: Marking, command: GradeBy | CountColumn | MarkGame): readonly ClassEvent[] {
   if (command.type === 'grade-by')

@@ -26,6 +26,7 @@ import { adoptTickets, beginCounting } from './marks.ts';
 import { growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
 import type { Policy } from '../model/policy.ts';
+import { traitsOf } from '../steps/traits.ts';
 
 /** A change of step, before the waiting students are seated. */
 export interface StepChange {
@@ -36,7 +37,7 @@ export interface StepChange {
   readonly stepped: Omit<Extract<ClassEvent, { type: 'stepped' }>, 'type' | 'at'>;
 }
 
-const hasGames = (step: StoredStep | undefined): boolean => rulesOf(step).games !== undefined;
+const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games !== null;
 const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
 
 export function gamesOf(plan: Plan): Games {
@@ -80,7 +81,7 @@ export function changeFor(
   const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
   const pauses = effect === 'pause' && rooms.length > 0;
-  const marches = policy.marches && step.kind === 'missions';
+  const marches = policy.marches && traitsOf(step).games === 'nights';
   return {
     prepare: (before) =>
       games && effect === 'start'
@@ -118,11 +119,6 @@ function isUntouched(outline: Outline, state: ClassState): boolean {
   );
 }
 
-/** Whether a step of this kind calls last orders in the games that are still running. */
-export function callsLastOrders(kind: StoredStep['kind'] | undefined): boolean {
-  return kind === 'discuss' || kind === 'ticket' || kind === 'end';
-}
-
 /** The number of new rooms that it takes to seat the waiting students at this change. */
 export function roomsForStep(protocol: ClassProtocol, state: ClassState, change: StepChange | null): number {
   if (change === null) return 0;
@@ -154,7 +150,7 @@ export function takeStep(
 }
 
 export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
-  return rulesOf(state.plan.steps[state.plan.at]).leave?.(outline, state, now) ?? [];
+  return rulesOf(state.plan.steps[state.plan.at]).activity?.close(outline, state, now) ?? [];
 }
 
 function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
@@ -195,7 +191,7 @@ export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[]
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
   });
   if (rest.length === 0) return last;
-  const first = rest.find(({ kind }) => kind === 'missions');
+  const first = rest.find((step) => traitsOf(step).games === 'nights');
   const freed = minutesOf(last) - minutesOf(rest);
   const longer = (minutes: number | null) => minutes && Math.min(PLAN_LIMITS.minutes, minutes + freed);
   return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));

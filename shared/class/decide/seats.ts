@@ -3,7 +3,6 @@ import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { gamesAt } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import {
   botSeatsIn,
@@ -19,23 +18,13 @@ import {
   type Board,
   type SeatingRules,
 } from '../state/seating.ts';
-import { FEWEST_IN_NEW_ROOM, isOnMissions, latecomerPlace } from '../steps/missions.ts';
+import { FEWEST_IN_NEW_ROOM } from '../steps/missions.ts';
 import type { Rotation } from '../model/policy.ts';
 
-/** A student who arrives during the games takes a bot's seat. Only the instructor opens another room. */
-export function arrive(
-  outline: Outline,
-  state: ClassState,
-  token: string,
-  student = `s${state.arrived + 1}`,
-): ClassDecision {
-  const arrived: ClassEvent = { type: 'arrived', student, token };
-  const inNight = isOnMissions(state) ? latecomerPlace(outline, state) : null;
-  if (inNight !== null) return done(arrived, { type: 'placed', student, place: inNight });
-  if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play') return done(arrived);
+/** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
+export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {
   const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
-  const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(outline, state)).get(student);
-  return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
+  return boards.length === 0 ? null : (spread([student], boards, seatingRules(outline, state)).get(student) ?? null);
 }
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */

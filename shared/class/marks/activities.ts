@@ -1,14 +1,23 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
 import type { Excused } from '../model/events.ts';
-import { NO_WORK, workIn, type Activity, type Miss, type Scope, type Work } from '../model/evidence.ts';
-import { withoutKey, type PosedClassQuestion } from '../model/questions.ts';
+import {
+  NO_WORK,
+  workIn,
+  type Activity,
+  type ActivityDetail,
+  type Miss,
+  type Scope,
+  type Work,
+} from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { participationOf } from './marks.ts';
 import { causeOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
-import { wasRevealed } from '../state/discussion.ts';
-import { puzzleIn, withSolutions } from '../state/puzzle-work.ts';
+import { withSolutions } from '../state/puzzle-work.ts';
+import { traitsAt } from '../steps/traits.ts';
+import { ACTIVITIES } from '../steps/table.ts';
+import type { ActivityRules } from '../steps/step-rules.ts';
 
 /** Only for an activity that the student missed in a meeting at which they were present. */
 interface Missed {
@@ -18,15 +27,7 @@ interface Missed {
   readonly why?: Pick<Miss, 'seconds' | 'offline'> & { readonly cause: MissCause };
 }
 
-export type ActivityView = { readonly done: boolean } & Missed &
-  /** Trying the puzzle is enough for `done`. */
-  (
-    | { readonly kind: 'warm-up'; readonly puzzle?: string; readonly solved?: boolean }
-    | { readonly kind: 'ticket' | 'homework' | 'homework end' }
-    /** `at`: when it began, in milliseconds since 1970. Null if that is no longer known. */
-    | { readonly kind: 'game'; readonly at: number | null }
-    | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null }
-  );
+export type ActivityView = { readonly done: boolean } & Missed & ActivityDetail;
 
 type Entry = readonly [activity: Activity, done: boolean];
 
@@ -46,17 +47,16 @@ export function activitiesOf(
     const work = workIn(withSolutions(state), scope).get(who) ?? NO_WORK;
     const own = markedIn(state, scope.meeting, who);
     return (own.length > 0 ? own : missedByAbsent(state, scope.meeting)).map(([activity, done]) => {
-      const puzzle = puzzleIn(protocols, state, scope.meeting, activity);
-      const view: ActivityView =
-        puzzle === undefined
-          ? viewOf(state, [activity, done])
-          : { kind: 'warm-up', done, puzzle, solved: activity in (work.solutions ?? {}) };
+      const view = { ...describe(protocols, state, { sitting: scope.meeting, activity, work }), done };
       return done || own.length === 0 ? view : { ...view, ...missedView(work, activity) };
     });
   }
   if (hasLegacyGrades(state, scope)) return [];
   const own = entriesOf(workIn(state.portfolio, scope).get(who));
-  return (own.length === 0 ? NOT_BEGUN : own).map((entry) => viewOf(state, entry));
+  return (own.length === 0 ? NOT_BEGUN : own).map(([activity, done]) => ({
+    kind: activity === 'homework end' ? activity : 'homework',
+    done,
+  }));
 }
 
 function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
@@ -89,7 +89,7 @@ function markedIn(state: ClassState, meeting: number, who: string): readonly Ent
 function missedByAbsent({ portfolio, term, plan }: ClassState, meeting: number): readonly Entry[] {
   const everyone = [...workIn(portfolio, { meeting }).values()];
   const [most = []] = everyone.map((work) => entriesOf(work)).sort((a, b) => b.length - a.length);
-  const isOpen = meeting > term.ended.length && plan.steps[plan.at]?.kind === 'ticket';
+  const isOpen = meeting > term.ended.length && traitsAt(plan).ticket === 'open';
   return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
 }
 
@@ -102,14 +102,11 @@ function missedView({ misses, excused }: Work, id: Activity): Missed {
   };
 }
 
-function viewOf({ played, discussions }: ClassState, [activity, done]: Entry): ActivityView {
-  const [kind, which] = activity.split(' ');
-  if (kind === 'game') return { kind, done, at: played.find(({ session }) => session === which)?.at ?? null };
-  if (kind === 'vote') {
-    const vote = discussions[Number(which) - 1];
-    // Students read this too, and the class may yet return to a question that it left unanswered.
-    return { kind, done, question: vote ? (wasRevealed(vote) ? vote.question : withoutKey(vote.question)) : null };
-  }
-  if (kind === 'homework') return { kind: which === 'end' ? 'homework end' : kind, done };
-  return { kind: kind === 'ticket' ? kind : 'warm-up', done };
-}
+/** A game describes itself, and every other activity of a meeting is described by its step. */
+const describe: ActivityRules['describe'] = (protocols, state, of) => {
+  const [kind, session] = of.activity.split(' ');
+  if (kind === 'game') return { kind, at: state.played.find((game) => game.session === session)?.at ?? null };
+  const rules = ACTIVITIES.find((one) => one.kind === kind);
+  if (rules === undefined) throw new RangeError(`no kind of step has the activity "${of.activity}"`);
+  return rules.describe(protocols, state, of);
+};

@@ -7,6 +7,7 @@ import { isUnanswered, workIn, type Evidence, type Work, countedActivities } fro
 import type { ClassState } from '../model/state.ts';
 import { marksOf, outcomeOf } from './marks.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
+import { traitsAt } from '../steps/traits.ts';
 
 /** More would be too many to revisit, or to practise at once. */
 const MOST_CONCEPTS = 3;
@@ -92,7 +93,7 @@ export interface TicketTerms {
 export function ticketTerms({ term, meeting, plan }: ClassState): TicketTerms {
   const counted = term.counted?.[meeting];
   const counts = counted === undefined || counted.ticket === true;
-  return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && plan.steps[plan.at]?.kind !== 'ticket' };
+  return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && traitsAt(plan).ticket !== 'open' };
 }
 
 function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketTerms): Struggle['failedTicket'] {

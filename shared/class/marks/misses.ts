@@ -5,7 +5,7 @@ import { workIn, type Activity, type Miss } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { currentDiscussion } from '../state/discussion.ts';
-import { currentActivity } from './counting.ts';
+import { ACTIVITIES, openActivity } from '../steps/table.ts';
 
 export type MissCause = 'late' | 'offline' | 'partner' | 'idle';
 
@@ -26,7 +26,7 @@ export function withMisses(
   event: Participated,
   missOf: (student: Student, since: number, activity: Activity) => Miss | null,
 ): Participated {
-  const { activity, since = null } = currentActivity(state) ?? {};
+  const { activity, since = null } = openActivity(state) ?? {};
   if (event.done || event.misses || event.activity !== activity || since === null) return event;
   const work = workIn(state.portfolio, event.scope);
   // Voters are credited only after this event.
@@ -47,7 +47,7 @@ export function lateMiss(
   answer: StudentCommand,
 ): Participated | null {
   const { misses = {} } = workIn(portfolio, { meeting }).get(student) ?? {};
-  const activity = activitiesFor(answer).find((one) => one in misses);
+  const activity = ACTIVITIES.flatMap((rules) => rules.answeredBy(answer)).find((one) => one in misses);
   const miss = activity && misses[activity];
   if (activity === undefined || miss === undefined || miss.late) return null;
   return {
@@ -58,11 +58,4 @@ export function lateMiss(
     done: false,
     misses: { [student]: { ...miss, late: true } },
   };
-}
-
-/** A warm-up's name includes its puzzle only if the plan names that. */
-function activitiesFor(answer: StudentCommand): readonly Activity[] {
-  if (answer.type === 'vote') return [`vote ${answer.discussion}`];
-  if (answer.type === 'pick') return ['ticket'];
-  return 'puzzle' in answer ? [`warm-up ${answer.puzzle}`, 'warm-up'] : [];
 }

@@ -9,6 +9,7 @@ import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
+import { traitsAt } from '../steps/traits.ts';
 
 /** Everyone's marks in a scope. */
 export function marksIn(
@@ -55,7 +56,7 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   const ungraded = ticketMarks(protocols, work, 0);
   if (counted.ticket === false) return { ...ungraded, uncounted: 'unticked' };
   // A ticket that is still open may yet count for everyone.
-  const isOpen = meeting === state.meeting && state.plan.steps[state.plan.at]?.kind === 'ticket';
+  const isOpen = meeting === state.meeting && traitsAt(state.plan).ticket === 'open';
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
@@ -88,7 +89,7 @@ function ticketStatus(
 ): Required<Meeting>['ticket'] {
   const counts = (term.counted?.[number] ?? { ticket: number in term.ticketSizes }).ticket;
   if (counts === false) return 'none';
-  if (number === meeting && plan.steps[plan.at]?.kind === 'ticket') return 'open';
+  if (number === meeting && traitsAt(plan).ticket === 'open') return 'open';
   if (counts) return 'closed';
   return Object.values(marks).every(({ ungraded }) => ungraded) ? 'none' : 'optional';
 }

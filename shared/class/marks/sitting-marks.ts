@@ -8,6 +8,7 @@ import { sittingOf } from '../state/sittings.ts';
 import { recordOf, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { meetingsOf } from './scope-marks.ts';
+import { traitsAt } from '../steps/traits.ts';
 
 export interface HeldSitting extends Meeting, Sitting {
   readonly number: number;
@@ -19,7 +20,7 @@ export interface HeldSitting extends Meeting, Sitting {
 
 /** The sittings in which somebody was marked, in order. */
 export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
-  const isAtEnd = state.plan.steps[state.plan.at]?.kind === 'end';
+  const isAtEnd = traitsAt(state.plan).isWrapUp;
   return meetingsOf(protocols, state).flatMap((one, i) => {
     const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;
     const counted = state.term.counted?.[i + 1];

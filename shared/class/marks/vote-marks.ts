@@ -4,8 +4,15 @@ import type { ClassEvent } from '../model/events.ts';
 import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
-import { currentDiscussion } from '../state/discussion.ts';
-import { closing } from './counting.ts';
+import { currentDiscussion, isWatching, wasRevealed } from '../state/discussion.ts';
+import { closing, type OpenActivity } from './counting.ts';
+
+export function openVote(state: ClassState): OpenActivity | null {
+  const [vote, { since }] = [currentDiscussion(state), state.plan];
+  if (vote === null) return null;
+  const isOpen = !wasRevealed(vote) && !isWatching(state, vote) && since !== null;
+  return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
+}
 
 /** The class moves on from the open question. Under the earlier rule, only a revealed vote counts. */
 export function leaveVote(state: ClassState, now: number): readonly ClassEvent[] {
@@ -45,7 +52,10 @@ function participation(state: ClassState, vote: Discussion, now: number): readon
   // Returning to a question must not count against those who came later.
   if (seen === true || (state.term.counted?.[meeting]?.[event.activity] === true && isInMarks(state, vote)))
     return voted;
-  return [...closing(state, now, voters.length > 0, [{ ...event, who: electorate(state), done: false }]), ...voted];
+  return [
+    ...closing(state, openVote(state), now, voters.length > 0, [{ ...event, who: electorate(state), done: false }]),
+    ...voted,
+  ];
 }
 
 /** Whether anybody's participation includes this vote yet. */

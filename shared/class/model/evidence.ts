@@ -8,6 +8,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Concept, Misconception, Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
+import type { PosedClassQuestion } from './questions.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {
@@ -85,8 +86,20 @@ export interface Evidence {
 /** What a pair of marks is for. Both are counted from 1. */
 export type Scope = { readonly meeting: number } | { readonly assignment: number };
 
-/** Something to take part in. The suffix tells several of one kind apart. */
-export type Activity = `${'game' | 'warm-up' | 'vote' | 'ticket' | 'homework'}${'' | ` ${string}`}`;
+/** Each kind of thing that students take part in, as it is described to them and their instructor. */
+export type ActivityDetail =
+  /** Trying the puzzle is enough to take part. */
+  | { readonly kind: 'warm-up'; readonly puzzle?: string; readonly solved?: boolean }
+  | { readonly kind: 'ticket' | 'homework' | 'homework end' }
+  /** `at`: when it began, in milliseconds since 1970. Null if that is no longer known. */
+  | { readonly kind: 'game'; readonly at: number | null }
+  | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null };
+
+/** The kinds that a step of a meeting can have. */
+export type StepActivity = Exclude<ActivityDetail['kind'], 'game' | 'homework' | 'homework end'>;
+
+/** Names something to take part in. The suffix tells several of one kind apart. */
+export type Activity = `${ActivityDetail['kind']}${'' | ` ${string}`}`;
 
 /** What the server saw of a student who missed an activity. */
 export interface Miss {

@@ -139,7 +139,7 @@ export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'>
 export type ShownPlan = Omit<Plan, 'steps' | 'previous'> & Pick<Agenda, 'steps' | 'previous'>;
 
 /** The current step as a student sees it. */
-export interface Activity extends Markup {
+export interface StepView extends Markup {
   readonly kind: StepKind;
   readonly games: Games;
   /** The Markdown of the instructor's slide that is being shown. */
@@ -237,7 +237,7 @@ export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): s
 /** The puzzle that the current step names, if any. */
 export function namedPuzzle({ steps, at }: Pick<Plan, 'steps' | 'at'>): string | undefined {
   const step = steps[at];
-  return step?.kind === 'warm-up' ? step.puzzle : undefined;
+  return step && 'puzzle' in step ? step.puzzle : undefined;
 }
 
 export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {

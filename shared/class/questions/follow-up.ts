@@ -4,25 +4,27 @@ import { conceptOfMisconception, type Concept, type Misconception } from '../../
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { rulesOf } from '../steps/table.ts';
 import { puzzleOf } from '../steps/warm-up.ts';
+import { traitsOf } from '../steps/traits.ts';
 
 const MOST_DRAWS = 200;
 
 /** What the last puzzle refuted, unless the plan has had games or another discussion since. */
 export function refutedBefore(outline: Outline, state: ClassState, index = state.plan.at): Misconception | undefined {
   const earlier = state.plan.steps.slice(0, index);
-  const at = earlier.findLastIndex(
-    (step) => step.kind === 'warm-up' || step.kind === 'discuss' || rulesOf(step).games !== undefined,
-  );
-  return earlier[at]?.kind === 'warm-up' ? outline.refutes?.[puzzleOf(outline, state, at)] : undefined;
+  const at = earlier
+    .map(traitsOf)
+    .findLastIndex(({ hasPuzzle, votes, games }) => hasPuzzle || votes === 'shortlist' || games !== null);
+  return traitsOf(earlier[at]).hasPuzzle ? outline.refutes?.[puzzleOf(outline, state, at)] : undefined;
 }
 
 /** The concepts of the votes after later puzzles. An extra question now shouldn't give those puzzles away. */
 export function conceptsToCome(protocol: ClassProtocol, state: ClassState): readonly Concept[] {
   const { steps, at } = state.plan;
   return steps
-    .flatMap(({ kind }, i) => (i > at && kind === 'discuss' ? (refutedBefore(protocol.outline, state, i) ?? []) : []))
+    .flatMap((step, i) =>
+      i > at && traitsOf(step).votes === 'shortlist' ? (refutedBefore(protocol.outline, state, i) ?? []) : [],
+    )
     .map((belief) => conceptOfMisconception([protocol], belief));
 }
 

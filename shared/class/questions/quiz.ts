@@ -28,6 +28,7 @@ import { isGradedByTicket } from '../state/meetings.ts';
 import { blueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 import { sittingOf } from '../state/sittings.ts';
+import { traitsAt } from '../steps/traits.ts';
 
 /** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
 const EXTRA_TIME_MS = 10 * 60_000;
@@ -99,8 +100,8 @@ export function quizAtStep(
   now: number,
   aliases: readonly string[] = [],
 ): Quiz | null {
-  const kind = state.plan.steps[state.plan.at]?.kind;
-  if (kind === 'missions' && !state.plan.campaign)
+  const traits = traitsAt(state.plan);
+  if (traits.games === 'nights' && !state.plan.campaign)
     return {
       ...ticketOf(outline, state, student),
       purpose: 'prediction',
@@ -109,8 +110,9 @@ export function quizAtStep(
       blueprint: null,
     };
   const ticket = ticketOf(outline, state, ticketHolder(outline, state, student, aliases));
-  if (kind === 'ticket') return ticket;
-  const isExtraTime = kind === 'end' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
+  if (traits.ticket === 'open') return ticket;
+  const isExtraTime =
+    traits.ticket === 'finishing' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
@@ -188,7 +190,6 @@ function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: Posed, optio
 
 /** When the class leaves a ticket that counts, a student who answered nothing has missed the question that they were shown. */
 export function closeTicket(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
-  if (state.plan.steps[state.plan.at]?.kind !== 'ticket') return [];
   const tickets = [...state.students.keys()].map((student) => ticketOf(outline, state, student));
   const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
   const scope = { meeting: state.meeting };
@@ -209,7 +210,7 @@ export function closeTicket(outline: Outline, state: ClassState, now: number): r
   });
   const who = [...state.students.keys()];
   const fixed = isAnswered ? [] : tickets.slice(0, 1).flatMap((quiz) => fixing(state, quiz));
-  return closing(state, now, isAnswered, [
+  return closing(state, { activity: 'ticket', since: state.plan.since }, now, isAnswered, [
     ...fixed,
     ...unanswered,
     { type: 'participated', scope, who, activity: 'ticket', done: false },

@@ -6,6 +6,7 @@ import type { StoredStep } from '../model/plan.ts';
 import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
+import { traitsOf } from '../steps/traits.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
 const GENERATED = { least: 5, most: 8 };
@@ -55,8 +56,9 @@ export function pickedAmong(tally: OwnResult['tally'], options: readonly string[
 
 /** A meeting has one ticket, however many steps open it. It asks the questions of them all, each once. */
 function plannedTicket(outline: Outline, steps: readonly StoredStep[]): TicketContents {
-  const tickets = steps.filter((step) => step.kind === 'ticket');
-  const all = tickets.flatMap(({ questions = [] }) => questions.map((question) => keyedOwn(outline, question)));
+  const tickets = steps.filter((step) => traitsOf(step).ticket === 'open');
+  const written = tickets.flatMap((step) => ('questions' in step ? step.questions : []));
+  const all = written.map((question) => keyedOwn(outline, question));
   const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
   const generated = Math.min(GENERATED.most, Math.max(GENERATED.least, (tickets[0]?.minutes ?? Infinity) + 2));
   return { size: generated + own.length, own, fixed: false };

@@ -6,6 +6,7 @@ import type { StoredStep } from '../model/plan.ts';
 import { rightOptions, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { sittingOf } from './sittings.ts';
+import type { OwnQuestion } from '../model/questions.ts';
 
 /** The options that count as right after a correction, beginning with the key. */
 export function correctedOptions(
@@ -59,8 +60,8 @@ function rekeyTicket(
   const wording = JSON.stringify([question.text, question.options.map(({ text }) => text)]);
   const answer = question.options.findIndex(({ id }) => id === key);
   const corrected = (step: StoredStep): StoredStep => {
-    if (step.kind !== 'ticket' || step.questions === undefined) return step;
-    const isIt = (one: (typeof step.questions)[number]) => JSON.stringify([one.text, one.options]) === wording;
+    if (!('questions' in step)) return step;
+    const isIt = (one: OwnQuestion) => JSON.stringify([one.text, one.options]) === wording;
     return { ...step, questions: step.questions.map((one) => (isIt(one) ? { ...one, answer } : one)) };
   };
 

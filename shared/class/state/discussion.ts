@@ -14,10 +14,10 @@ import type { DiscussionEvent } from '../model/events.ts';
 import { stepId } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { splitId } from '../../engine/judge/instances.ts';
+import { traitsAt } from '../steps/traits.ts';
 
-export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
-export const isVotingStep = (state: ClassState): boolean =>
-  isDiscussStep(state) || state.plan.steps[state.plan.at]?.kind === 'vote';
+export const isDiscussStep = ({ plan }: ClassState): boolean => traitsAt(plan).votes === 'shortlist';
+export const isVotingStep = ({ plan }: ClassState): boolean => traitsAt(plan).votes !== null;
 
 export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
   return discussions.filter((discussion) => discussion.meeting === meeting);

@@ -5,7 +5,7 @@ import { scopeKey, type Scope } from '../model/evidence.ts';
 import type { Attempt } from '../model/homework.ts';
 import type { Marking } from '../model/marks.ts';
 import type { ClassState, Played } from '../model/state.ts';
-import { gamesAt } from '../model/plan.ts';
+import { gamesIn } from '../steps/traits.ts';
 
 /** How many of the games that retention has deleted stay listed. */
 const LISTED_GONE = 100;
@@ -47,7 +47,7 @@ export function evolveGames(state: ClassState, event: GameEvent): ClassState {
 
 /** Rooms close with their meeting, so a game keeps what it was called at the time. */
 function placeInMeeting({ rooms, missions, plan }: ClassState, room: string): Pick<Played, 'roomNumber' | 'night'> {
-  const mission = plan.steps[gamesAt(plan)]?.kind === 'missions' ? missions.get(room) : undefined;
+  const mission = gamesIn(plan) === 'nights' ? missions.get(room) : undefined;
   return rooms.includes(room) ? { roomNumber: rooms.indexOf(room) + 1, ...(mission && { night: mission.number }) } : {};
 }
 

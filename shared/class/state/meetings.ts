@@ -7,7 +7,7 @@ import { withEntry } from '../collections.ts';
 import type { ActivityCounted, MeetingEvent, PlanEvent } from '../model/events.ts';
 import { isUnanswered, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import { SLIDES, newPlan, stepId, type Plan } from '../model/plan.ts';
+import { newPlan, stepId, type Plan } from '../model/plan.ts';
 import { NO_WARM_UP, type ClassState } from '../model/state.ts';
 import { everyStudent } from './students.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
@@ -102,9 +102,7 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
     }
     case 'stepped': {
       if (event.afresh) return newPlan(plan.steps, round, plan.previous);
-      const { step: at, at: since, campaign, roads, preview, idle, paused } = event;
-      // Older logs don't name the slide. Going back to their briefing returned to its last one.
-      const { slide = at < plan.at && plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0 } = event;
+      const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
       // An instructor who looks through the plan alone finishes nothing.
       const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
       const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);

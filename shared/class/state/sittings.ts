@@ -6,6 +6,7 @@ import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
 import type { Scope } from '../model/evidence.ts';
+import { traitsOf } from '../steps/traits.ts';
 
 type Held = Pick<ClassState, 'meeting' | 'sittings'>;
 
@@ -63,5 +64,5 @@ export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | nu
 export function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: number): boolean {
   const step = steps[at];
   const grace = at === steps.length - 1 && step?.minutes !== null ? 0 : 60;
-  return since !== null && step?.kind !== 'end' && now < since + ((step?.minutes ?? 0) + grace) * 60_000;
+  return since !== null && !traitsOf(step).isWrapUp && now < since + ((step?.minutes ?? 0) + grace) * 60_000;
 }

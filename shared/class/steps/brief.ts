@@ -10,5 +10,6 @@ export const brief: StepRules<BriefStep> = {
     }),
   slides: () => SLIDES.length,
   shown: (_step, { slide, beat }) => ({ briefing: { slide, beat } }),
+  activity: null,
   repeat: () => null,
 };

@@ -7,7 +7,7 @@ import { defaultSettings } from '../../engine/room/settings.ts';
 import type { NextMission } from '../model/commands.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { gamesAt, isPaused, stepId, type MissionsStep } from '../model/plan.ts';
+import { isPaused, stepId, type MissionsStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import {
@@ -25,6 +25,7 @@ import {
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { Dice } from '../../engine/game/dice.ts';
+import { gamesIn } from './traits.ts';
 
 export const missions: StepRules<MissionsStep> = {
   schema: (protocols) => {
@@ -35,7 +36,8 @@ export const missions: StepRules<MissionsStep> = {
     });
   },
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
-  games: { prepare: withoutLesson, seats: needsRooms },
+  games: { prepare: withoutLesson, seats: needsRooms, latecomer: latecomerPlace },
+  activity: null,
 };
 
 /** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
@@ -74,7 +76,7 @@ export const FEWEST_IN_NEW_ROOM = 3;
 const MOST_EXTRA = 2;
 
 export function isOnMissions({ plan }: ClassState): boolean {
-  return plan.steps[gamesAt(plan)]?.kind === 'missions';
+  return gamesIn(plan) === 'nights';
 }
 
 export function startsNights(state: ClassState): boolean {

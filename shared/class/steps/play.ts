@@ -7,7 +7,7 @@ import { lessonId } from '../../learning/lessons/schema.ts';
 import { settingsOf } from '../../learning/lessons/settings-of.ts';
 import { roomSettings } from '../../engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
-import { move, newRound } from '../decide/seats.ts';
+import { botSeatFor, move, newRound } from '../decide/seats.ts';
 import { eventsOf } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { PlayStep } from '../model/plan.ts';
@@ -34,7 +34,9 @@ export const play: StepRules<PlayStep> = {
         (now) => settleFor(protocol, now, step),
       ),
     seats: () => true,
+    latecomer: botSeatFor,
   },
+  activity: null,
 };
 
 /** Gives a place back to the students who still command the red army because the missions ended on its night. */

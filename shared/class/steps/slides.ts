@@ -13,5 +13,6 @@ export const slides: StepRules<SlidesStep> = {
     }),
   slides: (step) => step.slides.length,
   shown: (step, place) => ({ slide: step.slides[place.slide] ?? '', ...(step.rich && { rich: true }) }),
+  activity: null,
   repeat: () => null,
 };

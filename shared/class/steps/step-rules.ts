@@ -5,32 +5,55 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, numberOrNone } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { PLAN_LIMITS, type Activity, type SlidePlace } from '../model/plan.ts';
+import { PLAN_LIMITS, type SlidePlace, type StepView } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import type { Policy } from '../model/policy.ts';
+import type { OpenActivity } from '../marks/counting.ts';
+import type { StudentCommand } from '../model/commands.ts';
+import type { Activity, ActivityDetail, StepActivity, Work } from '../model/evidence.ts';
+import type { SeatPlace, Student } from '../model/people.ts';
+
+/** How something that students answer gets into their marks. Games are marked from their records instead. */
+export interface ActivityRules {
+  readonly kind: StepActivity;
+  /** Counting: what the students can take part in at the moment. `marks/counting.ts` says when that counts. */
+  open(state: ClassState): OpenActivity | null;
+  /** Marking: the events that end it when the class leaves the step, in either direction. */
+  close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
+  /** The names that the activity may have which this command answers. An answer that comes too late explains a miss. */
+  answeredBy(command: StudentCommand): readonly Activity[];
+  /** Describing: what stands in a student's list of activities. */
+  describe(
+    protocols: Outlined,
+    state: ClassState,
+    of: { sitting: number; activity: Activity; work: Work },
+  ): ActivityDetail;
+}
 
 export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
+  /** Null if the students answer nothing at this step. */
+  readonly activity: ActivityRules | null;
   /** How many slides the step has. */
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
-  shown?(step: Step, place: SlidePlace): Pick<Activity, 'slide' | 'rich' | 'briefing'>;
+  shown?(step: Step, place: SlidePlace): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
   /** What the step has the rooms play. A plan's file takes the class's own lessons along. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
-  /** Present if the rooms play during the step. */
+  /** Present if its traits say that the rooms play. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
     prepare(protocol: ClassProtocol, state: ClassState, step: Step, policy: Policy): readonly ClassEvent[];
     /** Whether the waiting students are then seated. */
     seats(outline: Outline, state: ClassState): boolean;
+    /** The place of a student who arrives during the games. Null if they have to wait. */
+    latecomer(outline: Outline, state: ClassState, student: Student): SeatPlace | null;
   };
   /** The class is at the step: it has arrived, or come back, or the step has been edited. */
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
-  /** The class is about to leave the step, in either direction. */
-  leave?(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
   /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): Step | null;
 }

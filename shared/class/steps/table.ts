@@ -1,45 +1,31 @@
-/** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its rules and its views. */
+/** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its traits, rules and views. */
 import * as v from 'valibot';
 import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
-import {
-  PLAN_LIMITS,
-  stepId,
-  type Step,
-  type StepBase,
-  type StepKind,
-  type StepOf,
-  type StoredStep,
-} from '../model/plan.ts';
+import { PLAN_LIMITS, stepId, type Step, type StepKind, type StepOf, type StoredStep } from '../model/plan.ts';
 import { brief } from './brief.ts';
 import { missions } from './missions.ts';
 import { play } from './play.ts';
 import { slides } from './slides.ts';
-import { stepSchema, type StepRules } from './step-rules.ts';
-import { ticket } from './ticket.ts';
-import { vote } from './vote.ts';
+import { stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
+import { end, ticket } from './ticket.ts';
+import { discuss, vote } from './vote.ts';
 import { warmUp } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
-import { leaveVote } from '../marks/vote-marks.ts';
-
-/** A kind that has no fields of its own, and does nothing when the class enters or leaves it. */
-const plain = <Kind extends string>(kind: Kind): StepRules<StepBase<Kind>> => ({
-  schema: () => stepSchema(kind, {}) as v.GenericSchema<unknown, StepBase<Kind>>,
-});
+import { countingOf, type Counting, type OpenActivity } from '../marks/counting.ts';
+import type { ClassState } from '../model/state.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
-  arrive: plain('arrive'),
+  arrive: { schema: () => stepSchema('arrive', {}), activity: null },
   brief,
   slides,
   'warm-up': warmUp,
   missions,
   play,
-  // `decide/discussion.ts` runs it, as it does a vote.
-  discuss: { ...plain('discuss'), leave: (_outline, state, now) => leaveVote(state, now) },
+  discuss,
   vote,
   ticket,
-  // Its first slide lets students finish the ticket, and its second shows the key points regardless.
-  end: { ...plain('end'), slides: () => 2 },
+  end,
 };
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
@@ -49,6 +35,17 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
   const kind = STEP_KINDS.find((one) => one === step?.kind);
   return kind === undefined ? {} : STEP_RULES[kind];
 }
+
+/** Every kind of activity that a step can have. */
+export const ACTIVITIES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
+
+/** What the students can take part in at the current step. */
+export function openActivity(state: ClassState): OpenActivity | null {
+  return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
+}
+
+export const countingAt = (state: ClassState, now: number): Counting | null =>
+  countingOf(state, openActivity(state), now);
 
 /** Why a meeting on this protocol can't have this step, if it can't. */
 export function misfitOf(outline: Outline, step: StoredStep): 'no-rooms' | 'other-puzzle' | undefined {

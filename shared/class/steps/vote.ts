@@ -1,9 +1,26 @@
-/** A vote on the instructor's own question. `decide/discussion.ts` runs it. */
-import type { VoteStep } from '../model/plan.ts';
+/** A vote on the instructor's own question, and a discussion of moments from the games. `decide/discussion.ts` runs both. */
+import type { StepBase, VoteStep } from '../model/plan.ts';
 import { keyedOwn, withoutKey } from '../model/questions.ts';
-import { currentDiscussion } from '../state/discussion.ts';
-import { ownQuestion, stepSchema, type StepRules } from './step-rules.ts';
-import { leaveVote } from '../marks/vote-marks.ts';
+import { currentDiscussion, wasRevealed } from '../state/discussion.ts';
+import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
+import { leaveVote, openVote } from '../marks/vote-marks.ts';
+
+const voting: ActivityRules = {
+  kind: 'vote',
+  open: openVote,
+  close: (_outline, state, now) => leaveVote(state, now),
+  answeredBy: (command) => (command.type === 'vote' ? [`vote ${command.discussion}`] : []),
+  describe(_protocols, { discussions }, { activity }) {
+    const asked = discussions[Number(activity.split(' ')[1]) - 1];
+    // Students read this too, and the class may yet return to a question that it left unanswered.
+    return {
+      kind: 'vote',
+      question: asked ? (wasRevealed(asked) ? asked.question : withoutKey(asked.question)) : null,
+    };
+  },
+};
+
+export const discuss: StepRules<StepBase<'discuss'>> = { schema: () => stepSchema('discuss', {}), activity: voting };
 
 export const vote: StepRules<VoteStep> = {
   schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),
@@ -17,6 +34,6 @@ export const vote: StepRules<VoteStep> = {
     const isSameWording = JSON.stringify(withoutKey(open.question)) === JSON.stringify(withoutKey(question));
     return isSameWording && open.stage !== 'revealed' && !open.seen ? [{ type: 'vote-corrected', question }] : [];
   },
-  leave: (_outline, state, now) => leaveVote(state, now),
+  activity: voting,
   repeat: () => null,
 };

@@ -2,23 +2,43 @@
 import * as v from 'valibot';
 import type { Outline } from '../../engine/game/outline.ts';
 import { allClassPuzzles, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
-import { closing, warmUpActivity } from '../marks/counting.ts';
+import { closing, type OpenActivity } from '../marks/counting.ts';
 import type { ShowAttempt, ShowSolution, Solve, Try } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { workIn } from '../model/evidence.ts';
+import { workIn, type Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import { namedPuzzle, stepId, type WarmUpStep } from '../model/plan.ts';
+import { namedPuzzle, stepId, type Plan, type WarmUpStep } from '../model/plan.ts';
 import type { ShownAttempt } from '../model/puzzle-attempts.ts';
 import { currentWarmUp, type ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { defaultPuzzle } from '../state/puzzle-work.ts';
+import { defaultPuzzle, puzzleIn } from '../state/puzzle-work.ts';
+import { traitsAt } from './traits.ts';
 
 export const warmUp: StepRules<WarmUpStep> = {
   schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
-  leave: (_outline, state, now) => closeWarmUp(state, now),
+  activity: {
+    kind: 'warm-up',
+    open: openWarmUp,
+    close: (_outline, state, now) => closeWarmUp(state, now),
+    // A warm-up's name includes its puzzle only if the plan names that.
+    answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
+    describe(protocols, state, { sitting, activity, work }) {
+      const puzzle = puzzleIn(protocols, state, sitting, activity);
+      return { kind: 'warm-up', ...(puzzle !== undefined && { puzzle, solved: activity in (work.solutions ?? {}) }) };
+    },
+  },
 };
+
+export function warmUpActivity(plan: Plan): Activity {
+  const puzzle = namedPuzzle(plan);
+  return puzzle ? `warm-up ${puzzle}` : 'warm-up';
+}
+
+function openWarmUp({ plan }: ClassState): OpenActivity {
+  return { activity: warmUpActivity(plan), since: plan.since };
+}
 
 export interface WarmUpView {
   readonly puzzle: PuzzleId;
@@ -81,7 +101,7 @@ function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
   const { term, meeting, plan, students } = state;
   const counted = term.counted?.[meeting];
   if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
-  return closing(state, now, currentWarmUp(state).solutions.size > 0, [
+  return closing(state, openWarmUp(state), now, currentWarmUp(state).solutions.size > 0, [
     participation(state, [...students.keys()], false),
   ]);
 }
@@ -109,7 +129,7 @@ export function ownWarmUp(outline: Outline, state: ClassState, student: Student)
 
 /** Null outside the warm-up step. */
 export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
-  return state.plan.steps[state.plan.at]?.kind === 'warm-up' ? puzzleOf(outline, state) : null;
+  return traitsAt(state.plan).hasPuzzle ? puzzleOf(outline, state) : null;
 }
 
 export function puzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {

@@ -8,6 +8,7 @@ import type { ClassWithPolls, PollEvent } from '../poll/model.ts';
 import { evolvePolls, withoutGuessesOf } from '../poll/evolve.ts';
 import { evolveSheets, NO_SHEETS, withoutSheetsOf, type ClassWithSheets, type SheetEvent } from '../sheets/sheets.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
+import { SLIDES } from '../../class/model/plan.ts';
 
 export type StoredClass = ClassWithPolls & ClassWithSheets;
 export type StoredEvent = ClassEvent | PollEvent | SheetEvent;
@@ -39,6 +40,11 @@ export function evolveStored(protocols: Outlined, state: StoredClass, event: Sto
     case 'attempted':
     case 'worksheet-begun':
       return { ...evolveClass(protocols, state, event), earlierWork: evolveEarlierWork(state, event) };
+    case 'stepped': {
+      // Older logs don't name the slide. Going back to their briefing returned to its last one.
+      const isBackAtBriefing = event.step < state.plan.at && state.plan.steps[event.step]?.kind === 'brief';
+      return evolveClass(protocols, state, isBackAtBriefing ? { slide: SLIDES.length - 1, ...event } : event);
+    }
     case 'meeting-ended':
       return { ...evolveClass(protocols, state, event), ...(asks && { asks: [] }) };
     case 'deleted':

@@ -1,6 +1,6 @@
 /** The `step` command, with which older clients take a class through its rounds. */
 import { opening } from '../../class/decide/discussion.ts';
-import { takeStep, callsLastOrders, type StepChange } from '../../class/decide/plan.ts';
+import { takeStep, type StepChange } from '../../class/decide/plan.ts';
 import { newRound } from '../../class/decide/seats.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { ClassEvent } from '../../class/model/events.ts';
@@ -16,6 +16,7 @@ import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
 import type { OldGo } from './model.ts';
 import type { Policy } from '../../class/model/policy.ts';
+import { traitsOf } from '../../class/steps/traits.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
 export function oldChangeFor(
@@ -86,6 +87,6 @@ export function oldStepEndsGames(plan: Plan, { from, to }: OldGo): boolean {
   if (isPaused(plan) && gamesAt(plan) === to) return false;
   const [before, after] = [steps[at]?.kind, steps[to]?.kind];
   if (at !== from || after === undefined) return false;
-  const isAfterPlay = before === 'look-back' || callsLastOrders(before);
+  const isAfterPlay = before === 'look-back' || traitsOf(steps[at]).callsLastOrders;
   return (before === 'missions') !== (after === 'missions') || (after === 'play' && isAfterPlay);
 }

@@ -15,6 +15,7 @@ import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
 import type { ClassEvent } from '../../class/model/events.ts';
+import { traitsAt } from '../../class/steps/traits.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
@@ -146,7 +147,7 @@ export class ClassLog implements StreamOwner {
     return () => {
       const { state } = this;
       if (state !== before) this.#changed(before);
-      const hasEnded = state.plan.at !== before.plan.at && state.plan.steps[state.plan.at]?.kind === 'end';
+      const hasEnded = state.plan.at !== before.plan.at && traitsAt(state.plan).isWrapUp;
       const isPause =
         hasEnded || state.meeting > before.meeting || state.assignments.length > before.assignments.length;
       if (!this.writer.closed) void this.archive.save(isPause ? 'pause' : 'busy');

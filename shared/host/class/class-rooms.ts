@@ -1,6 +1,5 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/decide/internal.ts';
-import { callsLastOrders } from '../../class/decide/plan.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
@@ -19,6 +18,7 @@ import type { Refused } from '../../wire/refusal.ts';
 import { isSeatedByCompany, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { traitsAt } from '../../class/steps/traits.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
@@ -165,7 +165,7 @@ export class ClassRooms {
   }
 
   protected callsLastOrders({ plan }: ClassState): boolean {
-    return callsLastOrders(plan.steps[plan.at]?.kind);
+    return traitsAt(plan).callsLastOrders;
   }
 
   /** Starts and ends the room's games as the current step requires. */
@@ -218,11 +218,10 @@ export class ClassRooms {
    */
   async #followPlan(room: Room, state: ClassState): Promise<void> {
     const { plan, played, round } = state;
-    const { steps, at, since } = plan;
-    const kind = steps[at]?.kind;
+    const { since } = plan;
     const last = played.findLast((one) => one.room === room.code);
     if (since === null || plan.round !== round || plan.idle || isPaused(plan)) return;
-    if (kind === 'play' && last?.round !== round) await room.classControl.begin(`round-${round}`);
+    if (traitsAt(plan).games === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
     if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
   }
 }

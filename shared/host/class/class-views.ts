@@ -1,5 +1,4 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
-import { countingAt } from '../../class/marks/counting.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
 import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
@@ -11,8 +10,8 @@ import { meetingMarks } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame, hasSittingBegun } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
 import { gamesOf } from '../../class/decide/plan.ts';
-import { gamesAt, HELD_SCENES, type Activity, type Agenda, type ShownPlan } from '../../class/model/plan.ts';
-import { rulesOf } from '../../class/steps/table.ts';
+import { gamesAt, HELD_SCENES, type StepView, type Agenda, type ShownPlan } from '../../class/model/plan.ts';
+import { rulesOf, countingAt } from '../../class/steps/table.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { DeskView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
@@ -28,6 +27,7 @@ import { protocolField } from '../../engine/game/protocol-id.ts';
 import { outlineInPlay } from '../../class/steps/missions.ts';
 import { hasEarlierTicket, isGuest, sittingOf } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
+import { traitsAt } from '../../class/steps/traits.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
@@ -167,9 +167,9 @@ function agendaOf(plan: ShownPlan, elapsed: number | null): Agenda {
   };
 }
 
-const ACTIVITY = memo<Activity>();
+const ACTIVITY = memo<StepView>();
 
-function activityOf(plan: ShownPlan): Activity {
+function activityOf(plan: ShownPlan): StepView {
   return ACTIVITY([plan], () => {
     const step = plan.steps[plan.at];
     return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(step && rulesOf(step).shown?.(step, plan)) };
@@ -208,7 +208,7 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
     {
       ...current,
       began: term.began,
-      held: plan.steps[plan.at]?.kind === 'end' || hasWork,
+      held: traitsAt(plan).isWrapUp || hasWork,
       ...(current.section !== null && { expected }),
       ...(isAssumed && { unconfirmed: hasWork || hasSittingBegun(state) ? 'begun' : 'prepared' }),
     },

@@ -2,13 +2,12 @@
  * Where each student stands in the open puzzle. Reports are held only in memory and are in no view, so a move writes
  * nothing, pushes no frame and can't affect a mark. Phones repeat their reports, which restores them after a restart.
  */
-import { warmUpActivity } from '../../class/marks/counting.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/model/puzzle-attempts.ts';
 import { currentWarmUp, type ClassState } from '../../class/model/state.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
-import { openPuzzle } from '../../class/steps/warm-up.ts';
+import { openPuzzle, warmUpActivity } from '../../class/steps/warm-up.ts';
 import { isAttempt } from '../../learning/puzzles/puzzles.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { ClassDeps } from './deps.ts';

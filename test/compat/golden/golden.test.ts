@@ -18,7 +18,7 @@ import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import type { RoomEvent } from '../../../shared/engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../../shared/engine/room/state.ts';
-import { paxos } from '../../../shared/protocols/paxos/index.ts';
+import { paxos } from '../../../shared/compat/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';

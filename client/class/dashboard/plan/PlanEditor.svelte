@@ -27,6 +27,7 @@
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import StepLine from './StepLine.svelte';
+  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
   /** Edits the plan of any meeting. It stays with the meeting that it was opened for, wherever the class goes. */
   interface Props {
@@ -89,7 +90,7 @@
   /** A new step goes after the open one, but not into the past. It goes before the exit ticket, which runs on into the wrap-up. */
   function offer(): void {
     const after = (key: string | null | undefined): number => steps.findIndex((step) => keyOf(step) === key) + 1;
-    const ticket = steps.map(({ kind }) => kind).lastIndexOf('ticket');
+    const ticket = steps.findLastIndex((step) => traitsOf(step).ticket === 'open');
     const latest = ticket === -1 ? steps.length : ticket;
     const wanted = Math.min(after(open) || steps.length - 1, latest);
     if (steps.length >= PLAN_LIMITS.steps) said = { words: m.plan_fault_too_many_steps({ number: PLAN_LIMITS.steps }) };

@@ -57,7 +57,7 @@
   const isPresenting = $derived(model.debrief.cursor !== null);
   const isOverridden = $derived(isPresenting || view.agenda.held !== null);
   /** The arrival projects the join code anyway, and has its own link to the projector. */
-  const offersScenes = $derived(isOverridden || view.rooms.length > 0 || steps[at]?.kind !== 'arrive');
+  const offersScenes = $derived(isOverridden || view.rooms.length > 0 || !(steps[at] && viewsOf(steps[at]).showsCode));
 
   /** Puts the join code or the seats on the projector until the class moves on. */
   function show(scene: Agenda['held']): void {

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { StepKind } from '../../../../shared/class/model/plan.ts';
-  import { rulesOf } from '../../../../shared/class/steps/table.ts';
   import { tabMemory } from '../../../platform/browser/storage.ts';
   import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -18,6 +17,7 @@
   import CountsBox from '../../meetings/CountsBox.svelte';
   import NotesEditor from './NotesEditor.svelte';
   import PlanSheet from './PlanSheet.svelte';
+  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
   /** The current step: its notes, who needs help, and its kind's view. */
   let props: Omit<DashboardProps<StepKind>, 'protocol' | 'step'> = $props();
@@ -27,7 +27,7 @@
   const protocol = $derived(meetingProtocol(protocols, view.settings.room));
   const { lecture } = $derived(protocol);
   const step = $derived(view.agenda.steps[view.agenda.at]);
-  const during = $derived(step && (step.kind === 'warm-up' || rulesOf(step).games !== undefined) ? 'games' : 'talk');
+  const during = $derived(traitsOf(step).hasPuzzle || traitsOf(step).games !== null ? 'games' : 'talk');
   /** A step with games or a puzzle has its own list. Hiding the outcomes there hides it here too. */
   const listsHelp = $derived(during === 'talk' && tabMemory.recall('outcomes') !== 'hidden');
   const people = $derived(listsHelp ? peopleOf(view, []) : []);
@@ -38,8 +38,8 @@
 </script>
 
 {#if step !== undefined}
-  {@const { Dashboard } = viewsOf(step)}
-  {#if step.kind === 'arrive'}<RehearseButton {view} />{/if}
+  {@const { Dashboard, showsCode } = viewsOf(step)}
+  {#if showsCode}<RehearseButton {view} />{/if}
   <Fold level={2} heading={m.notes_heading()} beside={titleOf(step)} bind:open={open[during]}>
     {#if lecture}<NotesEditor {model} {view} {lecture}>
         {#if view.agenda.at === 0}<button class="button plain" onclick={() => (readsAll = true)}>

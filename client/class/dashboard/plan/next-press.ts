@@ -6,6 +6,7 @@ import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
 import { stepName } from '../../../ui/words/by-id.ts';
 import { sentences } from '../../../ui/words/text.ts';
+import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
 /** The class, whichever step it is at. */
 export type Meeting = Omit<AtStep<StepKind>, 'step'>;
@@ -51,7 +52,7 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
     type: 'go',
     from: at,
     to,
-    ...(target.kind === 'missions' && to > at && ({ preview: true } as const)),
+    ...(traitsOf(target).games === 'nights' && to > at && ({ preview: true } as const)),
   } as const;
   if (to < at) {
     const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;

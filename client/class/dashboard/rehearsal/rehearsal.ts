@@ -4,7 +4,6 @@
  */
 import type { RehearsalStatus } from '../../../../shared/class/model/events.ts';
 import type { Step } from '../../../../shared/class/model/plan.ts';
-import { rulesOf } from '../../../../shared/class/steps/table.ts';
 import type { Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -17,6 +16,7 @@ import { newToken } from '../../../platform/net/new-token.ts';
 import { openSocket } from '../../../platform/net/open-socket.ts';
 import type { Reply } from '../../../platform/net/response.ts';
 import { currentKey } from '../../meetings/meeting-list.ts';
+import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
 const RENEW_MS = 2000;
 /** A tab that has crashed can't say so, and one in the background may run its timers only once a minute. */
@@ -36,7 +36,7 @@ export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehear
 
 /** The step that a demo shows: the first with games, or else the first puzzle. Null if the plan has neither. */
 export function demoStep(steps: readonly Step[]): number | null {
-  const step = steps.find((one) => rulesOf(one).games !== undefined) ?? steps.find(({ kind }) => kind === 'warm-up');
+  const step = steps.find((one) => traitsOf(one).games !== null) ?? steps.find((one) => traitsOf(one).hasPuzzle);
   return step === undefined ? null : steps.indexOf(step);
 }
 

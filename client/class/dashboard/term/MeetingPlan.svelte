@@ -1,12 +1,9 @@
 <script lang="ts">
-  import { minutesOf, SLIDES, type Step } from '../../../../shared/class/model/plan.ts';
-  import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
+  import { minutesOf, type Step } from '../../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
-  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
-  import BriefSlide from '../../steps/BriefSlide.svelte';
   import { titleOf, viewsOf } from '../../steps/table.ts';
   import StepLine from '../plan/StepLine.svelte';
 
@@ -18,12 +15,6 @@
   const { steps } = $derived(view.agenda);
   /** By step. A briefing's boards are drawn only while it is unfolded. */
   const unfolded = $state<Record<string, boolean>>({});
-
-  function materialOf(step: Step): readonly (Pick<OwnQuestion, 'text'> & Partial<OwnQuestion>)[] {
-    if (step.kind === 'slides') return step.slides.map((text) => ({ text, rich: step.rich ?? false }));
-    if (step.kind === 'vote') return [step.question];
-    return step.kind === 'ticket' ? (step.questions ?? []) : [];
-  }
 </script>
 
 {#snippet heading(step: Step)}
@@ -37,21 +28,13 @@
 <div class="card pad-4 stack-2 breaks">
   <ol aria-label={m.plan_title()}>
     {#each steps as step (step.id)}
-      {@const material = materialOf(step)}
+      {@const { preview } = viewsOf(step)}
+      {@const material = viewsOf(step).material(step)}
       <li>
-        {#if step.kind === 'brief' && protocol.lecture}
-          {@const { slides } = protocol.lecture}
+        {#if preview && protocol.lecture}
           <details bind:open={unfolded[step.id]}>
             <summary>{@render heading(step)}</summary>
-            {#if unfolded[step.id]}
-              <WithAnyProtocol of={view.settings.room}>
-                {#each SLIDES as name, slide (name)}
-                  <div class="ruled">
-                    <BriefSlide phone {protocol} place={{ slide, beat: slides[name].story?.moves.length ?? 0 }} />
-                  </div>
-                {/each}
-              </WithAnyProtocol>
-            {/if}
+            {#if unfolded[step.id]}{@render preview({ view, protocol })}{/if}
           </details>
         {:else if material.length === 0}{@render heading(step)}{:else}
           <details>

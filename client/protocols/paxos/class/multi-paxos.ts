@@ -5,7 +5,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { LONG_LETTER } from '../march/cast.ts';
 
 export function longLetterNotes(step: Step): Notes | undefined {
-  if (step.kind !== 'missions' || step.firstNight !== LONG_LETTER) return undefined;
+  if (!('firstNight' in step) || step.firstNight !== LONG_LETTER) return undefined;
   return { goal: m.notes_long_goal, say: m.notes_long_say, tip: m.notes_long_tip };
 }
 

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import CountsBox from '../../../../client/class/meetings/CountsBox.svelte';
-import { countingAt } from '../../../../shared/class/marks/counting.ts';
 import { newPlan } from '../../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../../shared/class/model/state.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { countingAt } from '../../../../shared/class/steps/table.ts';
 
 afterEach(cleanup);
 
