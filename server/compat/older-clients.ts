@@ -6,7 +6,7 @@ import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
 import { attached, detached, setApart } from '../../shared/compat/class/names.ts';
 import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../shared/compat/poll/question-results.ts';
-import { needsUpgrade, workForVersion } from '../../shared/compat/wire/own-questions.ts';
+import { isStuckAtOwnQuestion, workForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import { sameName, tidyName } from '../../shared/engine/room/names.ts';
@@ -17,27 +17,23 @@ import type { Handlers, Session } from '../socket/session.ts';
 import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
 import { CLASS } from '../socket/handlers/class.ts';
 import { DEBRIEF } from '../socket/handlers/debrief.ts';
-import { checkedCommand } from '../socket/handlers/instructor.ts';
+import { INSTRUCTOR_ONLY } from '../socket/handlers/instructor.ts';
 import { MARKS } from '../socket/handlers/marks.ts';
 import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
-import type { MixedClassroom } from '../../shared/compat/class/classroom.ts';
-import type { Classroom } from '../../shared/host/class/classroom.ts';
-import { carriedOut } from '../../shared/host/requests/result.ts';
+import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
 
-  teach: asInstructor((classroom, { id, command, step }, { version, author }) => {
-    if (command.type === 'remove' && version < RECORDS_SINCE) return removeStudent(classroom, id, command, version);
+  teach: (session, request) => {
+    const { id, command } = request;
+    if (command.type === 'remove' && session.version < RECORDS_SINCE) return removeStudent(session, { id, command });
     // A version-1 client assigns the built-in lessons that it knows.
-    const script = command.type === 'assign' && 'lesson' in command && scriptFor(version, command.lesson);
-    const checked = checkedCommand(classroom, script ? { ...command, script } : command, author);
-    return 'ok' in checked
-      ? checked
-      : carriedOut((answer) => mixed(classroom).teach(id, checked, answer, step, version));
-  }),
+    const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);
+    return INSTRUCTOR_ONLY.teach(session, script ? { ...request, command: { ...command, script } } : request);
+  },
 
   enterClass: async (session, request) => {
     const result = await CLASS.enterClass(session, request);
@@ -46,8 +42,13 @@ export const OLDER_CLIENTS = {
       // Entering takes effect before the first `await`.
       const entering = result(respond);
       const { classroom, subscriber } = session.class ?? {};
-      if (classroom?.code === request.code && subscriber && subscriber.who !== INSTRUCTOR)
-        await mixed(classroom).older.seat([subscriber.who]);
+      if (
+        classroom instanceof MixedClassroom &&
+        classroom.code === request.code &&
+        subscriber &&
+        subscriber.who !== INSTRUCTOR
+      )
+        await classroom.older.seat([subscriber.who]);
       await entering;
     };
   },
@@ -75,7 +76,7 @@ export const OLDER_CLIENTS = {
   study: (session, request) => {
     const place = session.class;
     const latest = () => place && place.classroom.viewFor({ ...place.subscriber, version: WIRE_VERSION });
-    const isTooOld = request.command.type === 'pose' && needsUpgrade(latest, session.version);
+    const isTooOld = request.command.type === 'pose' && isStuckAtOwnQuestion(latest, session.version);
     return isTooOld ? refused('old-version') : CLASS.study(session, request);
   },
 
@@ -96,16 +97,16 @@ export const OLDER_CLIENTS = {
   },
 } satisfies Partial<Handlers>;
 
-/** `COMPAT` gives the host its classrooms together with these handlers. */
-const mixed = (classroom: Classroom): MixedClassroom => classroom as MixedClassroom;
-
-async function removeStudent(classroom: Classroom, id: string, { student }: { student: string }, version: number) {
-  const refusal = await new Promise<Refused | null>((resolve, reject) => {
-    mixed(classroom).teach(id, { type: 'remove', student }, resolve, undefined, version).catch(reject);
-  });
-  if (refusal === null && !isStudent(classroom.state, student)) await classroom.names.forget([student]);
-  return refusal ?? ({ ok: true } as const);
-}
+const removeStudent = asInstructor(
+  async (classroom, request: { id: string; command: { student: string } }, { version }) => {
+    const { student } = request.command;
+    const refusal = await new Promise<Refused | null>((resolve, reject) => {
+      classroom.teach(request.id, { type: 'remove', student }, resolve, undefined, version).catch(reject);
+    });
+    if (refusal === null && !isStudent(classroom.state, student)) await classroom.names.forget([student]);
+    return refusal ?? ({ ok: true } as const);
+  },
+);
 
 /** A name belonged to one pseudonym, so changing it leaves the student's other work under the name that it had. */
 const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {

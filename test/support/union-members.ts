@@ -24,16 +24,26 @@ const host: typeof disk = {
  * The path is relative to the repository.
  */
 export function unionMembers(file: string, name: string, field?: string): readonly string[] {
+  const { checker, declared } = declaredIn(file, name);
+  const property = field && declared.getProperty(field);
+  const union = property ? checker.getTypeOfSymbol(property) : declared;
+  const members = union.isUnion() ? union.types : [union];
+  if (!members.every((one) => one.isStringLiteral())) throw new Error(`${name} is not a union of strings.`);
+  return members.map(({ value }) => value).sort();
+}
+
+/** The fields of an interface that `file` exports, sorted. */
+export function fieldsOf(file: string, name: string): readonly string[] {
+  const fields = declaredIn(file, name).declared.getProperties();
+  return fields.map((field) => field.name).sort();
+}
+
+function declaredIn(file: string, name: string) {
   const entry = path.join(ROOT, file);
   const program = ts.createProgram([entry, ...AUGMENTATIONS], OPTIONS, host);
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(entry);
   const symbol = source && checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(source));
   if (!symbol) throw new Error(`${file} doesn't export ${name}.`);
-  const declared = checker.getDeclaredTypeOfSymbol(symbol);
-  const property = field && declared.getProperty(field);
-  const union = property ? checker.getTypeOfSymbol(property) : declared;
-  const members = union.isUnion() ? union.types : [union];
-  if (!members.every((one) => one.isStringLiteral())) throw new Error(`${name} is not a union of strings.`);
-  return members.map(({ value }) => value).sort();
+  return { checker, declared: checker.getDeclaredTypeOfSymbol(symbol) };
 }

@@ -41,7 +41,7 @@
     };
   }
 
-  export { preview, projector };
+  export { contents, projector };
 </script>
 
 <script lang="ts">
@@ -78,7 +78,7 @@
   {/each}
 </div>
 
-{#snippet preview({ view, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>)}
+{#snippet contents({ view, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>)}
   <WithAnyProtocol of={view.settings.room}>
     {#each SLIDES as name, slide (name)}
       <div class="ruled">

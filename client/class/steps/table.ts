@@ -30,8 +30,8 @@ const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
 export const OFFERED_KINDS = Object.keys(MODULES) as readonly StepKind[];
 
 export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {
-  const { info, default: Dashboard, projector, editor, preview }: StepModule<Kind> = MODULES[kind];
-  return { ...info, Dashboard, projector, editor, preview };
+  const { info, default: Dashboard, projector, editor, contents }: StepModule<Kind> = MODULES[kind];
+  return { ...info, Dashboard, projector, editor, contents };
 }
 
 /** The instructor's title for a step, or else the name of its kind. */

@@ -9,7 +9,7 @@ import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitId } from '../../../shared/engine/judge/instances.ts';
@@ -18,18 +18,17 @@ import type { Subject } from '../../../shared/class/model/discussion.ts';
 import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
 import { meetingView } from '../../../shared/wire/meeting-view.ts';
 import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
-import type { Authorship } from '../../../shared/class/model/team.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
 
 /** In characters. So many arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
 const MATERIAL = memo<{ readonly parts: readonly Material[]; readonly digest: string }>();
 
 export const INSTRUCTOR_ONLY = {
-  teach: asInstructor((classroom, { id, command, step }, { author }) => {
-    const checked = checkedCommand(classroom, command, author);
-    return 'ok' in checked ? checked : carriedOut((answer) => classroom.teach(id, checked, answer, step));
+  teach: asInstructor((classroom, { id, command, step }, { author, version }) => {
+    const chosen = command.type === 'assign' ? (command.records ?? []) : [];
+    if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
+    const signed = command.type === 'correct-key' ? { ...command, author } : command;
+    return carriedOut((answer) => classroom.teach(id, signed, answer, step, version));
   }),
 
   relink: asInstructor((classroom, { token }) =>
@@ -133,17 +132,6 @@ export const INSTRUCTOR_ONLY = {
 
   deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;
-
-/** Checks the records that a command names, which aren't in the class's log, and signs a corrected key. */
-export function checkedCommand(
-  { names }: Classroom,
-  command: ClassCommand,
-  author: Authorship,
-): ClassCommand | Refused {
-  const chosen = command.type === 'assign' ? (command.records ?? []) : [];
-  if (chosen.some((id) => names.recordOf(id) === null)) return refused('unknown-student');
-  return command.type === 'correct-key' ? { ...command, author } : command;
-}
 
 function playersIn({ members }: ClassState, room: string, sees: Session['sees']): ReadonlyMap<string, string> {
   return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));

@@ -10,12 +10,10 @@ import { MOST_UPLOADS, uploadColumn, uploadsIn, type Marking, type Upload } from
 import { rightOptions } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { correctedOptions, evolveKeys, ownQuestionsIn } from '../state/answer-keys.ts';
-import { currentDiscussion, wasRevealed } from '../state/discussion.ts';
 import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { ticketSittings } from '../state/sittings.ts';
-import { electorate, isInMarks } from '../marks/vote-marks.ts';
-import { countingAt } from '../steps/table.ts';
+import { countingAt, rulesOf } from '../steps/table.ts';
 
 export function decideMarking(marking: Marking, command: GradeBy | CountColumn | MarkGame): readonly ClassEvent[] {
   if (command.type === 'grade-by')
@@ -97,6 +95,7 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
+/** A sitting that an older dashboard has begun keeps the earlier rule: an activity counts once any student takes part. */
 export function beginCounting(state: ClassState): readonly MeetingEvent[] {
   return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
 }
@@ -104,12 +103,10 @@ export function beginCounting(state: ClassState): readonly MeetingEvent[] {
 export function countActivity(state: ClassState, { activity: named, on }: CountActivity, now: number): ClassDecision {
   const { activity } = countingAt(state, now) ?? {};
   if (activity !== named) return refuse('changed-meanwhile');
-  const { meeting, term, students } = state;
+  const { meeting, term, plan } = state;
   if (term.counted?.[meeting]?.[activity] === on) return done();
   const counted = { type: 'activity-counted', meeting, activity, on } as const;
-  const vote = currentDiscussion(state);
-  // Voters are credited when the vote ends, so until then everyone would seem to have missed it.
-  if (!on || (vote !== null && !wasRevealed(vote) && !isInMarks(state, vote))) return done(counted);
-  const who = vote === null ? [...students.keys()] : electorate(state);
+  const who = on ? (rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? []) : [];
+  if (who.length === 0) return done(counted);
   return done(counted, { type: 'participated', scope: { meeting }, who, activity, done: false });
 }

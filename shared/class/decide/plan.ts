@@ -99,6 +99,7 @@ export function changeFor(
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
+      // Without this, a step's missions are those of the ladder, which older dashboards still start.
       campaign: true,
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
@@ -136,6 +137,7 @@ export function takeStep(
   return inTurn(
     protocol,
     state,
+    // A meeting's first step settles the rules by which it is marked.
     adoptTickets,
     (now) => (countedBy === 'instructor' ? beginCounting(now) : []),
     // Starting afresh forgets the questions, on which nobody has voted.

@@ -8,6 +8,7 @@ import type { ClassState } from '../model/state.ts';
 import { marksOf, outcomeOf } from './marks.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
+import type { StepActivity } from '../model/evidence.ts';
 
 /** More would be too many to revisit, or to practise at once. */
 const MOST_CONCEPTS = 3;
@@ -63,7 +64,9 @@ const WEAK = 30;
 /** So does one who has missed most attempts at one concept, and at least this many. */
 const REPEATED = 3;
 
-const SKIPPABLE = ['warm-up', 'game', 'vote', 'ticket'] as const;
+type Skippable = StepActivity | 'game';
+const ORDER: Readonly<Record<Skippable, number>> = { 'warm-up': 1, game: 2, vote: 3, ticket: 4 };
+const SKIPPABLE = (Object.keys(ORDER) as Skippable[]).sort((a, b) => ORDER[a] - ORDER[b]);
 
 /** Why a student needs help. */
 export interface Struggle {
@@ -75,7 +78,7 @@ export interface Struggle {
     readonly missed: number;
     readonly made: number;
   }[];
-  readonly skipped: readonly (typeof SKIPPABLE)[number][];
+  readonly skipped: readonly Skippable[];
   /** Set if they have missed at least half of the exit ticket, however well the rest of the meeting went. */
   readonly failedTicket?: { readonly right: number; readonly answered: number; readonly size: number };
   /** Their weakest concept, with the rule that they last broke and the misconception that they last showed there. */

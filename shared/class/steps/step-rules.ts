@@ -21,6 +21,8 @@ export interface ActivityRules {
   readonly kind: StepActivity;
   /** Counting: what the students can take part in at the moment. `marks/counting.ts` says when that counts. */
   open(state: ClassState): OpenActivity | null;
+  /** The students who have missed it so far, if the instructor says now that it counts. */
+  expected(state: ClassState): readonly Student[];
   /** Marking: the events that end it when the class leaves the step, in either direction. */
   close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
   /** The names that the activity may have which this command answers. An answer that comes too late explains a miss. */

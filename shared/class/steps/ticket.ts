@@ -8,6 +8,7 @@ import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './s
 const answering: ActivityRules = {
   kind: 'ticket',
   open: ({ plan }) => ({ activity: 'ticket', since: plan.since }),
+  expected: ({ students }) => [...students.keys()],
   close: closeTicket,
   answeredBy: ({ type }) => (type === 'pick' ? ['ticket'] : []),
   describe: () => ({ kind: 'ticket' }),

@@ -1,6 +1,6 @@
 /**
  * The facts about each kind of step that the fold, the marks and the pages ask for. They stand apart from its rules
- * (`table.ts`), which are built on the fold and the marks. Code outside this folder asks for a trait or a rule, never a kind.
+ * (`table.ts`), which are built on the fold and the marks. Code outside this folder asks for a trait or a rule instead of a kind.
  */
 import { gamesAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
 

@@ -3,11 +3,16 @@ import type { StepBase, VoteStep } from '../model/plan.ts';
 import { keyedOwn, withoutKey } from '../model/questions.ts';
 import { currentDiscussion, wasRevealed } from '../state/discussion.ts';
 import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
-import { leaveVote, openVote } from '../marks/vote-marks.ts';
+import { electorate, isInMarks, leaveVote, openVote } from '../marks/vote-marks.ts';
 
 const voting: ActivityRules = {
   kind: 'vote',
   open: openVote,
+  expected(state) {
+    const asked = currentDiscussion(state);
+    // Voters are credited when the vote ends, so until then everyone would seem to have missed it.
+    return asked !== null && (wasRevealed(asked) || isInMarks(state, asked)) ? electorate(state) : [];
+  },
   close: (_outline, state, now) => leaveVote(state, now),
   answeredBy: (command) => (command.type === 'vote' ? [`vote ${command.discussion}`] : []),
   describe(_protocols, { discussions }, { activity }) {

@@ -21,6 +21,7 @@ export const warmUp: StepRules<WarmUpStep> = {
   activity: {
     kind: 'warm-up',
     open: openWarmUp,
+    expected: ({ students }) => [...students.keys()],
     close: (_outline, state, now) => closeWarmUp(state, now),
     // A warm-up's name includes its puzzle only if the plan names that.
     answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),

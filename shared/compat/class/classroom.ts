@@ -5,10 +5,9 @@ import type { Student } from '../../class/model/people.ts';
 import { stepId } from '../../class/model/plan.ts';
 import { shownPlan } from '../../class/state/shown-plan.ts';
 import type { Answer } from '../../host/base/stream-writer.ts';
-import { payerOf, type Decision } from '../../host/class/class-log.ts';
+import type { Decision } from '../../host/class/class-log.ts';
 import type { ClassViewer } from '../../host/class/class-presence.ts';
 import { Classroom } from '../../host/class/classroom.ts';
-import { INSTRUCTOR_PAYS } from '../../host/class/teaching.ts';
 import type { Room } from '../../host/room/room.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
@@ -23,9 +22,6 @@ import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from '
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
 import { anyInstruction } from './instructions.ts';
 import { forHost, forLog } from './log.ts';
-
-/** Today's commands that cost the same as these retired ones, where that is less than usual. */
-const CHARGED_AS: Readonly<Record<string, ClassCommand['type']>> = { thaw: 'close', 'drop-sheets': 'drop-draft' };
 
 export class MixedClassroom extends Classroom {
   readonly older: OlderStudents;
@@ -48,9 +44,7 @@ export class MixedClassroom extends Classroom {
     if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
       this.log.append(null, () => forLog(upgrade(this.decided)));
     this.older.callRoll();
-    if (!this.gone) this.pictures.adopt(command);
-    const payer = payerOf({ type: CHARGED_AS[command.type] ?? command.type }, INSTRUCTOR_PAYS);
-    await this.teaching.run({ id, instruction: this.#instruction(command, version), payer, step }, answer);
+    await super.teach(id, command as ClassCommand, answer, step, version);
     pauseForPoll(this.#running(), this.decided);
     this.older.callRoll();
     if (command.type === 'go' || command.type === 'seat') await this.older.seat();
@@ -72,7 +66,7 @@ export class MixedClassroom extends Classroom {
     return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.presence);
   }
 
-  #instruction(command: AnyClassCommand, version: number): Instruction {
+  protected override instructionFor(command: AnyClassCommand, version: number): Instruction {
     const { protocols, presence } = this;
     const instruction = anyInstruction(protocols, command, version, () => polledGames(this.#running()));
     return {

@@ -100,10 +100,13 @@ function decideAsBefore(
   return lags && decideClass(protocols, state, command, context).ok ? done() : null;
 }
 
+/** A full log still takes these, so each is charged like one of today's commands for which that holds. */
+const CHARGED_AS: Readonly<Record<string, ClassCommand['type']>> = { thaw: 'close', 'drop-sheets': 'drop-draft' };
+
 function retiredInstruction(protocols: ClassProtocols, command: RetiredCommand, games: () => PolledGames): Instruction {
   const step = command.type === 'step' ? command : null;
   return {
-    type: command.type,
+    type: CHARGED_AS[command.type] ?? command.type,
     recalls: null,
     subject: ({ plan }) => (plan.at === step?.from && plan.steps[step.to]?.kind === 'discuss' ? 'best' : null),
     endsSitting: () => false,

@@ -14,7 +14,7 @@ function isTooNew(asking: { readonly question: PosedClassQuestion } | null | und
 }
 
 /** Whether the student's ticket has reached a question that their client can't show. */
-export function needsUpgrade(viewOf: () => ClassView | null, version: number): boolean {
+export function isStuckAtOwnQuestion(viewOf: () => ClassView | null, version: number): boolean {
   const view = version < OWN_QUESTIONS_SINCE ? viewOf() : null;
   return view?.role === 'student' && isTooNew(view.quiz?.current, version);
 }

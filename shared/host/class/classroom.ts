@@ -38,7 +38,7 @@ import { deskView, studentView } from './class-views.ts';
 import { ClassLog, payerOf, type Decision } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
-import { INSTRUCTOR_PAYS, Teaching } from './teaching.ts';
+import { Teaching } from './teaching.ts';
 import { Team } from './team.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
@@ -47,9 +47,10 @@ import { Uploads } from './uploads.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { ShownMeeting } from '../../wire/meeting-view.ts';
 import { decideStudent } from '../../class/decide/class.ts';
-import { instructionFor } from '../../class/decide/instruction.ts';
+import { instructionFor, type Instruction } from '../../class/decide/instruction.ts';
 import { decideClassInternal } from '../../class/decide/internal.ts';
 import { shownPlan, shownSteps } from '../../class/state/shown-plan.ts';
+import { WIRE_VERSION } from '../../wire/wire.ts';
 
 /** A class as loaded from the store. */
 export type ClassPast = StoredLog & StoredNames;
@@ -71,7 +72,7 @@ export class Classroom implements Running {
   protected readonly deps: ClassDeps;
   protected readonly log: ClassLog;
   protected readonly rooms: ClassRooms;
-  protected readonly teaching: Teaching;
+  readonly #teaching: Teaching;
   readonly held = (): readonly HeldStream[] => [this.log.held];
   readonly outdated = (): void => this.log.outdated();
   readonly size = (): number => this.log.writer.size;
@@ -112,7 +113,7 @@ export class Classroom implements Running {
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
     const { rooms, names, term, marker } = this;
-    this.teaching = new Teaching({ log, rooms, presence, names, term, marker }, deps);
+    this.#teaching = new Teaching({ log, rooms, presence, names, term, marker }, deps);
     this.claims = new AdmissionRequests(deps.clock, () => presence.changed());
   }
 
@@ -206,14 +207,14 @@ export class Classroom implements Running {
     }
   }
 
-  teach(id: string, command: ClassCommand, answer: Answer, step?: string): Promise<void> {
+  /** With `step`, the command is refused if it arrives while the class is at any other. `version` is the sender's. */
+  teach(id: string, command: ClassCommand, answer: Answer, step?: string, version = WIRE_VERSION): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
-    const instruction = instructionFor(this.protocols, command);
-    return this.teaching.run({ id, instruction, payer: payerOf(command, INSTRUCTOR_PAYS), step }, answer);
+    return this.#teaching.run({ id, instruction: this.instructionFor(command, version), step }, answer);
   }
 
   shortlist(): ReturnType<Teaching['shortlist']> {
-    return this.teaching.shortlist();
+    return this.#teaching.shortlist();
   }
 
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
@@ -300,6 +301,11 @@ export class Classroom implements Running {
     if (reason === null) return;
     this.presence.dismiss(reason, () => true);
     this.team.renewPasses();
+  }
+
+  // The server's subclass in `compat` wraps these three, as it does `teach` and `viewFor`.
+  protected instructionFor(command: ClassCommand, _version: number): Instruction {
+    return instructionFor(this.protocols, command);
   }
 
   protected decideStudent(student: Student, command: StudentCommand): Decision {

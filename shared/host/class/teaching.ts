@@ -12,10 +12,9 @@ import { isDiscussStep } from '../../class/state/discussion.ts';
 import { shownPlan } from '../../class/state/shown-plan.ts';
 import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Payer } from '../base/log-budget.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
-import type { ClassLog, Decision } from './class-log.ts';
+import { payerOf, type ClassLog, type Decision } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { settingsFor, type ClassRooms } from './class-rooms.ts';
@@ -25,13 +24,11 @@ import type { GameMarker } from './game-marker.ts';
 import type { TermKeeper } from './term-keeper.ts';
 
 /** An instructor acts for a whole class. */
-export const INSTRUCTOR_PAYS: Payer = { who: 'instructor', times: 8 };
+const PAYER = { who: 'instructor', times: 8 };
 
-export interface TeachRequest {
+interface TeachRequest {
   readonly id: string;
   readonly instruction: Instruction;
-  /** Null if the command is free. */
-  readonly payer: Payer | null;
   /** The id of the only step at which the command applies. */
   readonly step: string | undefined;
 }
@@ -84,7 +81,8 @@ export class Teaching {
    *    that state once it is durable (`ClassRooms.settle`).
    */
   async run(request: TeachRequest, answer: Answer): Promise<void> {
-    const { instruction, payer, step } = request;
+    const { instruction, step } = request;
+    const payer = payerOf(instruction, PAYER);
     const log = this.#log;
     const id = `instructor:${request.id}`;
     if (log.writer.answerAtOnce(id, payer, answer)) return;
@@ -110,7 +108,7 @@ export class Teaching {
     log.run(id, null, decide, answer);
     log.writer.pay(payer, log.gathered - size);
 
-    this.#apply(request, before, gathered, fresh);
+    this.#apply(instruction, before, gathered, fresh);
   }
 
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
@@ -148,7 +146,7 @@ export class Teaching {
     };
   }
 
-  #apply({ instruction, payer }: TeachRequest, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
+  #apply(instruction: Instruction, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
     const { rooms, endsSitting, subject } = gathered;
     const after = this.#log.decided;
     if (endsSitting || subject || stepId(after.plan) !== stepId(before.plan)) this.#presence.presenter.stop();
@@ -156,7 +154,7 @@ export class Teaching {
     if (instruction.type === 'set-steps' && ![null, gamesStep(after.plan)].includes(gamesStep(before.plan)))
       endGames(rooms);
     if (after.settings !== before.settings && !endsSitting) {
-      this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
+      this.#log.writer.pay(payerOf(instruction, PAYER), this.#rooms.sizeOfSettings(rooms.length));
       const { outline } = meetingProtocol(this.#deps.protocols, after);
       for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(outline, after, room.code));
     }

@@ -28,13 +28,13 @@
 <div class="card pad-4 stack-2 breaks">
   <ol aria-label={m.plan_title()}>
     {#each steps as step (step.id)}
-      {@const { preview } = viewsOf(step)}
+      {@const { contents } = viewsOf(step)}
       {@const material = viewsOf(step).material(step)}
       <li>
-        {#if preview && protocol.lecture}
+        {#if contents && protocol.lecture}
           <details bind:open={unfolded[step.id]}>
             <summary>{@render heading(step)}</summary>
-            {#if unfolded[step.id]}{@render preview({ view, protocol })}{/if}
+            {#if unfolded[step.id]}{@render contents({ view, protocol })}{/if}
           </details>
         {:else if material.length === 0}{@render heading(step)}{:else}
           <details>

@@ -1,0 +1,37 @@
+/** A spread carries a new field along unnoticed. These lists make whoever adds one check what "Add a class command" names. */
+import { expect, test } from 'vitest';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { classSchemas } from '../../../shared/wire/class-schemas.ts';
+import { code } from '../../../shared/wire/schemas.ts';
+import { fieldsOf, unionMembers } from '../../support/union-members.ts';
+
+const sorted = (words) => words.trim().split(/\s+/).sort();
+
+const STATE = `
+  code name link addedLinks team keyCorrections passphrase settings locked rehearsal listedOnly linksOnly
+  sections meeting sittings confirmedSitting plans labels upcoming planEdits term students absent left deleted
+  arrived rooms members round played expired missions lessons assignments drafts lastDraft start attempts
+  attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
+  keepDays discussions tallies highlight plan`;
+
+const DESK = `
+  role you otherSection team code name meetings planEdits meeting absent revisit locked rehearsal settings
+  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting
+  marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
+  recoverable lan stalled`;
+
+test('each field of a class has been checked against the end of a sitting and the deletion of a student', () => {
+  expect(fieldsOf('shared/class/model/state.ts', 'ClassState')).toEqual(sorted(STATE));
+});
+
+test('each field of the dashboard’s view has been checked against an assistant’s sections', () => {
+  expect(fieldsOf('shared/wire/class-view.ts', 'DeskView')).toEqual(sorted(DESK));
+});
+
+test.each([
+  ['ClassCommand', 'classCommands'],
+  ['StudentCommand', 'studentCommands'],
+])('every %s has a schema', (union, list) => {
+  const types = classSchemas(PROTOCOLS, code)[list].flatMap(({ entries: { type } }) => type.options ?? type.literal);
+  expect([...new Set(types)].sort()).toEqual(unionMembers('shared/class/model/commands.ts', union, 'type'));
+});
