@@ -39,6 +39,7 @@ export interface PlanFault {
     | 'newer'
     | 'unknown-protocol'
     | 'no-rooms'
+    | 'no-battles'
     | 'other-puzzle'
     | 'no-steps'
     | 'too-many-steps'

@@ -237,7 +237,8 @@ export class SimulatedStudent {
   /** The time for thinking stands for watching the dawn. */
   #ready(): Task | null {
     const room = this.#room;
-    if (room?.mission?.finished !== true || room.campaign?.ready.includes(room.you.member) !== false) return null;
+    const ready = room?.mission?.finished === true ? room.campaign?.ready : room?.series?.ready;
+    if (room?.phase !== 'over' || ready?.includes(room.you.member) !== false) return null;
     return { kind: 'other', key: `ready ${room.game?.session}`, run: () => this.#arrange({ type: 'ready', on: true }) };
   }
 

@@ -79,6 +79,8 @@ export interface PlayedGame {
   /** The number that its room had in the meeting, and the night or mission that it was. */
   readonly roomNumber?: number;
   readonly night?: number;
+  /** Which of its room's battles it was, from 1. */
+  readonly battle?: number;
   /** The start time in milliseconds since 1970. Null if it was not recorded. */
   readonly at: number | null;
   /** The id of the game's lesson. */

@@ -78,6 +78,16 @@ export interface MissionView {
   readonly nextIn: number | null;
 }
 
+/** A class's room plays one battle after another. */
+export interface SeriesView {
+  /** The battle that is on or has just ended, from 1. */
+  readonly number: number;
+  /** Milliseconds until the next one when this view was sent. Null without a countdown, and 0 while the class holds it. */
+  readonly nextIn: number | null;
+  /** It starts early once every player who is connected is ready. */
+  readonly ready: readonly Member[];
+}
+
 export interface NightPlayer {
   readonly member: Member;
   /** Null once the player has left the room. */
@@ -184,6 +194,7 @@ export interface RoomView {
   readonly campaign: CampaignView | null;
   /** The room is set to play a battle. */
   readonly battle: boolean;
+  readonly series?: SeriesView;
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */

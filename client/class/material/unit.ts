@@ -3,7 +3,7 @@ import { courseTask } from '../../../shared/class/course-work.ts';
 import { repeatedPlan } from '../../../shared/class/decide/plan.ts';
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { PLANS, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, PLANS, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
@@ -32,14 +32,14 @@ export function unitMaterial(protocols: ClassProtocols): Material {
     {
       on: paxos,
       topic: m.unit_paxos(),
-      steps: PLANS[50],
+      steps: BATTLE_PLANS[50],
       title: m.unit_paxos_homework(),
       task: chapters(['choosing', 'promises']),
     },
     {
       on: paxos,
       topic: m.unit_again(),
-      steps: repeatedPlan(PLANS[50]) as readonly Step[],
+      steps: repeatedPlan(BATTLE_PLANS[50]) as readonly Step[],
       title: m.unit_again_homework(),
       task: chapters(['knowing', 'systems', 'finale']),
     },

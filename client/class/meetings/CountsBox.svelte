@@ -11,6 +11,7 @@
 
   const LABELS: Readonly<Record<StepActivity, () => string>> = {
     'warm-up': m.counts_warm_up,
+    play: m.counts_play,
     vote: m.counts_vote,
     ticket: m.counts_ticket,
   };

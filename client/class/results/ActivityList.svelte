@@ -45,6 +45,7 @@
       game: () => m.activity_game({ number }),
       vote: () => m.activity_vote({ number }),
       'warm-up': () => (isAlone ? m.plan_warm_up() : m.activity_puzzle({ number })),
+      play: m.activity_play,
       ticket: m.plan_ticket,
       homework: m.activity_homework,
       'homework end': m.activity_homework_end,

@@ -6,6 +6,7 @@
   import { offeredProtocols } from '../../protocol.ts';
   import NightChoice from '../../game/room/settings/NightChoice.svelte';
   import TableFields from '../../game/room/settings/TableFields.svelte';
+  import FlagBox from './FlagBox.svelte';
   import type { EditorProps } from './step-views.ts';
 
   /** The pace and the first night of a step's missions, if their campaign has a choice. */
@@ -33,3 +34,4 @@
   none={m.campaign_first_night_next()}
   onchange={beginAt}
 />
+<FlagBox {step} flag="optional" label={m.plan_optional()} {onchange} />

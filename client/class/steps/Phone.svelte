@@ -32,6 +32,7 @@
     brief: 'slide',
     slides: 'slide',
     'warm-up': 'puzzle',
+    battles: 'room',
     missions: 'room',
     play: 'room',
     discuss: 'vote',

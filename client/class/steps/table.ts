@@ -2,6 +2,7 @@
 import type { Step, StepKind } from '../../../shared/class/model/plan.ts';
 import { stepName } from '../../ui/words/by-id.ts';
 import * as arrive from './arrive.svelte';
+import * as battles from './battles.svelte';
 import * as brief from './brief.svelte';
 import * as discuss from './discuss.svelte';
 import * as end from './end.svelte';
@@ -19,6 +20,7 @@ const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   arrive,
   brief,
   'warm-up': warmUp,
+  battles,
   missions,
   play,
   discuss,

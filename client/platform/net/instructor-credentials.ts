@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { PLANS, type Step } from '../../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
@@ -96,7 +96,7 @@ let unanswered: string | null = null;
 /** `password` is the server's. */
 export async function openClass(
   password: string,
-  plan: readonly Step[] = PLANS[50],
+  plan: readonly Step[] = BATTLE_PLANS[50],
   more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());

@@ -13,6 +13,7 @@ const SENTENCES: Readonly<Record<PlanFault['code'], (params: { number: number })
   'not-json': m.plan_fault_not_json,
   newer: () => m.plan_fault_newer(),
   'no-rooms': () => m.refusal_no_rooms(),
+  'no-battles': () => m.refusal_no_battles(),
   'other-puzzle': () => m.refusal_other_puzzle(),
   'unknown-protocol': () => m.plan_fault_unknown_protocol(),
   'no-steps': () => m.plan_fault_no_steps(),

@@ -72,7 +72,7 @@ export const CLASS = {
       session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
-      if (who !== INSTRUCTOR) return;
+      if (who !== INSTRUCTOR) return classroom.noteEntry(who);
       classroom.term.callRoll();
       // Loads all rooms for an instructor, who enters them all anyway.
       await classroom.readRooms();

@@ -69,6 +69,9 @@ function isUntouched(protocols: ClassProtocols, state: ClassState): boolean {
   const [only, another] = meetingSummaries(state);
   if (state.meeting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
   const contentOf = (steps: readonly StoredStep[]): string => digestOf(steps.map(withoutId));
-  const prepared = [FIRST_STEPS, ...preparedPlans(meetingProtocol(protocols, state).outline)];
+  const prepared = [
+    FIRST_STEPS,
+    ...[0, 1].flatMap((earlier) => preparedPlans(meetingProtocol(protocols, state).outline, earlier)),
+  ];
   return prepared.map(contentOf).includes(contentOf(state.plan.steps));
 }

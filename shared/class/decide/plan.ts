@@ -186,14 +186,14 @@ export function setSteps(protocol: ClassProtocol, state: ClassState, steps: read
   );
 }
 
-/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first missions. */
+/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
 export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[] {
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
   });
   if (rest.length === 0) return last;
-  const first = rest.find((step) => traitsOf(step).games === 'nights');
+  const first = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
   const freed = minutesOf(last) - minutesOf(rest);
   const longer = (minutes: number | null) => minutes && Math.min(PLAN_LIMITS.minutes, minutes + freed);
   return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));

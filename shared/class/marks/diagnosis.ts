@@ -64,9 +64,16 @@ const WEAK = 30;
 /** So does one who has missed most attempts at one concept, and at least this many. */
 const REPEATED = 3;
 
-type Skippable = StepActivity | 'game';
-const ORDER: Readonly<Record<Skippable, number>> = { 'warm-up': 1, game: 2, vote: 3, ticket: 4 };
-const SKIPPABLE = (Object.keys(ORDER) as Skippable[]).sort((a, b) => ORDER[a] - ORDER[b]);
+type Skippable = 'warm-up' | 'game' | 'vote' | 'ticket';
+
+/** What a student is said to have skipped, for each kind of activity. */
+const SKIPPED_AS: Readonly<Record<StepActivity | 'game', Skippable>> = {
+  'warm-up': 'warm-up',
+  game: 'game',
+  play: 'game',
+  vote: 'vote',
+  ticket: 'ticket',
+};
 
 /** Why a student needs help. */
 export interface Struggle {
@@ -133,7 +140,11 @@ export function struggleIn(protocols: Outlined, work: Work, ticket: TicketTerms)
     attempts: [...grouped(made, (one) => [kindOf(one)])]
       .map(([kind, all]) => ({ kind, missed: all.filter(isMissed).length, made: all.length }))
       .filter((count) => count.missed > 0),
-    skipped: SKIPPABLE.filter((kind) => skipped.some((activity) => activity.startsWith(kind))),
+    skipped: [
+      ...new Set(
+        Object.entries(SKIPPED_AS).flatMap(([kind, as]) => (skipped.some((one) => one.startsWith(kind)) ? as : [])),
+      ),
+    ],
     concept,
     rule: errors.flatMap(({ source }) => (source.kind === 'move' ? (source.rule ?? []) : [])).at(-1) ?? null,
     misconception: errors.findLast((one) => one.misconception)?.misconception ?? null,

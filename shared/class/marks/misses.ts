@@ -1,6 +1,6 @@
 /** Why a student missed an activity. It explains a participation mark, and never changes one. */
 import type { StudentCommand } from '../model/commands.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { Participated } from '../model/events.ts';
 import { workIn, type Activity, type Miss } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
@@ -17,8 +17,6 @@ export function causeOf({ seconds, offline, partner, late }: Miss): MissCause {
   if (offline > 0 && offline >= Math.min(LONG_OUTAGE.seconds, seconds * LONG_OUTAGE.share)) return 'offline';
   return partner ? 'partner' : 'idle';
 }
-
-type Participated = Extract<ClassEvent, { type: 'participated' }>;
 
 /** Adds the misses to an event that closes the current warm-up, vote or ticket. `since` is in milliseconds since 1970. */
 export function withMisses(

@@ -60,17 +60,22 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
+const isOnlyPractice = ({ activities, evidence }: Work): boolean =>
+  Object.keys(activities).length === 0 && evidence.length > 0 && evidence.every(({ practice }) => practice);
+
 export function currentMarks(protocols: Outlined, state: ClassState): Meeting['marks'] {
   const { portfolio, meeting, term } = state;
   return Object.fromEntries(
-    [...workIn(portfolio, { meeting })].map(([student, work]) => {
-      const { understanding, incomplete, graded } = meetingMarks(protocols, state, meeting, work);
-      const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;
-      return [
-        student,
-        { ...participationOf(work), understanding, ...(incomplete && { incomplete }), ...(ungraded && { ungraded }) },
-      ];
-    }),
+    [...workIn(portfolio, { meeting })]
+      .filter(([, work]) => !isOnlyPractice(work))
+      .map(([student, work]) => {
+        const { understanding, incomplete, graded } = meetingMarks(protocols, state, meeting, work);
+        const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;
+        return [
+          student,
+          { ...participationOf(work), understanding, ...(incomplete && { incomplete }), ...(ungraded && { ungraded }) },
+        ];
+      }),
   );
 }
 

@@ -83,6 +83,8 @@ export type ClassRefusal =
   | 'meeting-begun'
   /** The meeting's protocol isn't played in rooms. */
   | 'no-rooms'
+  /** The meeting's protocol has no battles. */
+  | 'no-battles'
   /** A step names a puzzle of another protocol. */
   | 'other-puzzle'
   /** The plan has no such step. */

@@ -61,6 +61,7 @@ export type ClassEvent =
   /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
   | MissionSet
+  | BattleSet
   | Excused
   /** The next round (2 or higher) begins. Games played from now on belong to it. */
   | { readonly type: 'round'; readonly round: number }
@@ -207,6 +208,18 @@ export interface MissionSet {
   readonly drafted?: Student;
 }
 
+/** The room is seated for its next battle, and starts it as long as its last game is still `after`. */
+export interface BattleSet {
+  readonly type: 'battle-set';
+  readonly room: string;
+  /** The room's battles are counted from 1, through all steps. */
+  readonly number: number;
+  readonly after: string | null;
+  /** The id of the step, and how many games the room has begun in it before this one. */
+  readonly step: string;
+  readonly earlier: number;
+}
+
 export type WarmUpEvent =
   | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
   /** With neither a student nor an attempt, it clears the projector. */
@@ -259,6 +272,8 @@ export type EvidenceEvent =
       /** By student, for those who missed it. */
       readonly misses?: Readonly<Record<Student, Miss>>;
     };
+
+export type Participated = Extract<EvidenceEvent, { type: 'participated' }>;
 
 /** The instructor leaves a missed activity out of one student's participation, or counts it again. */
 export interface Excused {

@@ -80,6 +80,8 @@ export interface Evidence {
   readonly ticket?: true;
   /** It only informs the diagnosis, even in a meeting where every attempt counts. */
   readonly ungraded?: true;
+  /** It comes from a step that may not count, so by itself it gives the student no mark for the meeting. */
+  readonly practice?: true;
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
@@ -91,6 +93,8 @@ export type ActivityDetail =
   /** Trying the puzzle is enough to take part. */
   | { readonly kind: 'warm-up'; readonly puzzle?: string; readonly solved?: boolean }
   | { readonly kind: 'ticket' | 'homework' | 'homework end' }
+  /** All the games of one step together. */
+  | { readonly kind: 'play' }
   /** `at`: when it began, in milliseconds since 1970. Null if that is no longer known. */
   | { readonly kind: 'game'; readonly at: number | null }
   | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null };

@@ -29,7 +29,17 @@ export interface WarmUpStep extends StepBase<'warm-up'> {
   readonly puzzle?: string;
 }
 
-export interface MissionsStep extends StepBase<'missions'> {
+interface MayBeOptional {
+  /** The class is just playing, which counts only if the instructor says so. */
+  readonly optional?: true;
+}
+
+export interface BattlesStep extends StepBase<'battles'>, MayBeOptional {
+  /** Each room acts out the scenes of the story before it goes on to battles. */
+  readonly story?: true;
+}
+
+export interface MissionsStep extends StepBase<'missions'>, MayBeOptional {
   /** The pace of a march, as the room setting of that name. */
   readonly clock?: (typeof CLOCKS)[number];
   /** The night of the march at which every room begins this step, from 1. Without it, each plays its next night. */
@@ -58,6 +68,7 @@ export type Step =
   | BriefStep
   | SlidesStep
   | WarmUpStep
+  | BattlesStep
   | MissionsStep
   | PlayStep
   | StepBase<'discuss'>
@@ -172,6 +183,17 @@ export const PLANS = {
   ],
 } satisfies Readonly<Record<string, readonly Step[]>>;
 
+const withBattles = (steps: readonly Step[]): readonly Step[] =>
+  steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes } : step));
+
+/** The same for a first meeting on a protocol that has battles. Its campaign is left for the second. */
+export const BATTLE_PLANS = {
+  20: withBattles(PLANS[20]),
+  50: withBattles(PLANS[50]),
+  90: withBattles(PLANS[90]),
+  free: stepsOf(['arrive', null], ['battles', null], ['discuss', null], ['ticket', null], ['end', null]),
+} satisfies Readonly<Record<keyof typeof PLANS, readonly Step[]>>;
+
 /** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
 export const FIRST_STEPS: readonly StoredStep[] = [
   { kind: 'arrive', minutes: 4 },
@@ -191,8 +213,10 @@ export const FIRST_STEPS: readonly StoredStep[] = [
  */
 export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly Step[])[] {
   const { classLengths = [], keyPuzzles } = outline;
-  if (keyPuzzles === undefined)
-    return Object.values(PLANS).filter((plan) => plan === PLANS.free || classLengths.includes(minutesOf(plan)));
+  if (keyPuzzles === undefined) {
+    const plans = outline.hasCunning && earlier === 0 ? BATTLE_PLANS : PLANS;
+    return Object.values(plans).filter((plan) => plan === plans.free || classLengths.includes(minutesOf(plan)));
+  }
   let rounds: readonly Step[] = keyPuzzles.flatMap((puzzle): Step[] => [
     { kind: 'warm-up', minutes: puzzle === keyPuzzles.at(-1) ? 8 : 5, puzzle },
     { kind: 'discuss', minutes: 4 },

@@ -4,8 +4,8 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { COMMON_DEFAULTS } from '../../engine/room/settings.ts';
 import type { Discussion, Tallies } from './discussion.ts';
-import type { ClassSettings, MissionSet, RehearsalStatus } from './events.ts';
-import type { Portfolio } from './evidence.ts';
+import type { BattleSet, ClassSettings, MissionSet, Participated, RehearsalStatus } from './events.ts';
+import type { Activity, Portfolio } from './evidence.ts';
 import type { Assignment, Attempt, StoredDraft, Worksheet } from './homework.ts';
 import { NO_MARKING, NO_TERM, type ColumnId, type Marking, type Term } from './marks.ts';
 import type { Person, SeatPlace, Student } from './people.ts';
@@ -31,6 +31,9 @@ export interface Played {
   /** The number that its room had in the meeting, and the night or mission that it was. */
   readonly roomNumber?: number;
   readonly night?: number;
+  readonly battle?: number;
+  /** Present if the games of its step count as one activity. */
+  readonly activity?: Activity;
   /** The start time in milliseconds since 1970. Null if it was not recorded. */
   readonly at: number | null;
   /** The id of the game's lesson. */
@@ -111,6 +114,10 @@ export interface ClassState {
   readonly expired: ReadonlyMap<string, string>;
   /** Each room's current mission, by the room's code. */
   readonly missions: ReadonlyMap<string, MissionSet>;
+  /** The same for battles, in this sitting. */
+  readonly battles?: ReadonlyMap<string, BattleSet> | undefined;
+  /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */
+  readonly turnout?: readonly Participated[] | undefined;
   /** The class's own lessons, by id. */
   readonly lessons: ReadonlyMap<string, Lesson>;
   /** The first one is number 1. */

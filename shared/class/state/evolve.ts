@@ -21,6 +21,7 @@ import { seatsIn } from './seating.ts';
 import { evolveDepartures } from './students.ts';
 import { evolveSections } from './sections.ts';
 import { evolveMeetingList } from './meeting-list.ts';
+import { isCounted, isPlay } from './turnout.ts';
 
 export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
   switch (event.type) {
@@ -71,8 +72,12 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'tickets-graded':
     case 'ticket-begun':
     case 'counting-begun':
-    case 'activity-counted':
       return evolveMeetings(state, event);
+    case 'activity-counted': {
+      const next = evolveMeetings(state, event);
+      const kept = event.on ? (state.turnout ?? []).filter(({ activity }) => activity === event.activity) : [];
+      return { ...next, portfolio: kept.reduce(evolvePortfolio, next.portfolio) };
+    }
     case 'meeting-ended':
       return withoutExpired(evolveMeetings(state, event));
     case 'class-named':
@@ -112,6 +117,8 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     }
     case 'mission-set':
       return { ...state, missions: withEntry(state.missions, event.room, event) };
+    case 'battle-set':
+      return { ...state, battles: withEntry(state.battles, event.room, event) };
     case 'round':
       return { ...state, round: event.round };
     case 'played':
@@ -167,13 +174,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       return withWarmUp(state, evolveWarmUp(currentWarmUp(state), event));
     case 'observed':
     case 'participated':
-      // A game may end after one of its players was deleted.
-      if ([event.who].flat().every((who) => state.deleted.has(who))) return state;
-      return {
-        ...state,
-        portfolio: evolvePortfolio(state.portfolio, event),
-        marking: { ...state.marking, changes: state.marking.changes + 1 },
-      };
+      return withEvidence(state, event);
     case 'excused':
       return withExcuse(state, event);
     case 'graded-by':
@@ -245,6 +246,19 @@ function withAssignment(
 ): ClassState {
   const assignments = state.assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one));
   return { ...state, assignments };
+}
+
+function withEvidence(state: ClassState, event: EvidenceEvent): ClassState {
+  // A game may end after one of its players was deleted.
+  if ([event.who].flat().every((who) => state.deleted.has(who))) return state;
+  const isTurnout = event.type === 'participated' && isPlay(event.activity);
+  const isCurrent = scopeKey(event.scope) === scopeKey({ meeting: state.meeting });
+  return {
+    ...state,
+    ...(isTurnout && isCurrent && { turnout: [...(state.turnout ?? []), event] }),
+    portfolio: isTurnout && !isCounted(state, event) ? state.portfolio : evolvePortfolio(state.portfolio, event),
+    marking: { ...state.marking, changes: state.marking.changes + 1 },
+  };
 }
 
 export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Portfolio {

@@ -6,6 +6,7 @@ import type { Attempt } from '../model/homework.ts';
 import type { Marking } from '../model/marks.ts';
 import type { ClassState, Played } from '../model/state.ts';
 import { gamesIn } from '../steps/traits.ts';
+import { playActivity } from './turnout.ts';
 
 /** How many of the games that retention has deleted stay listed. */
 const LISTED_GONE = 100;
@@ -46,9 +47,17 @@ export function evolveGames(state: ClassState, event: GameEvent): ClassState {
 }
 
 /** Rooms close with their meeting, so a game keeps what it was called at the time. */
-function placeInMeeting({ rooms, missions, plan }: ClassState, room: string): Pick<Played, 'roomNumber' | 'night'> {
+function placeInMeeting({ rooms, missions, battles, plan }: ClassState, room: string): Partial<Played> {
+  if (!rooms.includes(room)) return {};
   const mission = gamesIn(plan) === 'nights' ? missions.get(room) : undefined;
-  return rooms.includes(room) ? { roomNumber: rooms.indexOf(room) + 1, ...(mission && { night: mission.number }) } : {};
+  const battle = gamesIn(plan) === 'battles' ? battles?.get(room) : undefined;
+  const activity = playActivity(plan);
+  return {
+    roomNumber: rooms.indexOf(room) + 1,
+    ...(mission && { night: mission.number }),
+    ...(battle && { battle: battle.number }),
+    ...(activity && { activity }),
+  };
 }
 
 /** Every dashboard is sent the list of games, so it must not grow all term. An earlier release's games decide its grades. */

@@ -4,8 +4,7 @@
  */
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { withEntry } from '../collections.ts';
-import type { ActivityCounted, MeetingEvent, PlanEvent } from '../model/events.ts';
-import { isUnanswered, scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
+import type { MeetingEvent, PlanEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
 import { newPlan, stepId, type Plan } from '../model/plan.ts';
 import { NO_WARM_UP, type ClassState } from '../model/state.ts';
@@ -14,6 +13,7 @@ import { sittingOf, sittingsIn } from './sittings.ts';
 import { talliesIn } from './discussion.ts';
 import { withNumber } from './meeting-list.ts';
 import { withSolutions } from './puzzle-work.ts';
+import { withoutOffers } from './turnout.ts';
 
 export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
   return ticketsFrom !== null && meeting >= ticketsFrom;
@@ -68,6 +68,8 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
           began: null,
         },
         rooms: [],
+        ...(state.battles && { battles: undefined }),
+        ...(state.turnout && { turnout: undefined }),
         warmUp: NO_WARM_UP,
         ...(state.namedWarmUps && { namedWarmUps: new Map() }),
         round,
@@ -75,17 +77,6 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       };
     }
   }
-}
-
-/** A student who was offered nothing else is left without marks, as before the offer. */
-function withoutOffers(portfolio: Portfolio, { meeting, activity }: ActivityCounted): Portfolio {
-  const everyone = [...workIn(portfolio, { meeting })].flatMap(([who, work]) => {
-    const rest = Object.entries(work.activities).filter(([one, done]) => done === true || one !== activity);
-    return rest.length === 0 && work.evidence.every(isUnanswered)
-      ? []
-      : [[who, { ...work, activities: Object.fromEntries(rest) }] as const];
-  });
-  return withEntry(portfolio, scopeKey({ meeting }), new Map(everyone));
 }
 
 function withAbsent(state: ClassState, who: readonly Student[]): ClassState {

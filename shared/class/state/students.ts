@@ -76,6 +76,7 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
       origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
     })),
     warmUp: unsolved(warmUp),
+    ...(state.turnout && { turnout: state.turnout.filter((one) => !one.who.some((other) => who.includes(other))) }),
     ...(namedWarmUps && { namedWarmUps: new Map([...namedWarmUps].map(([id, one]) => [id, unsolved(one)])) }),
     played: state.played.filter(({ room }) => !rooms.includes(room)),
     term: {

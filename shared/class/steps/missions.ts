@@ -26,18 +26,21 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import { gamesIn } from './traits.ts';
+import { playing } from './playing.ts';
 
 export const missions: StepRules<MissionsStep> = {
   schema: (protocols) => {
     const most = Math.max(...protocols.map(({ outline }) => outline.nights?.length ?? 1));
     return stepSchema('missions', {
+      optional: v.exactOptional(v.literal(true)),
       clock: v.exactOptional(v.picklist(CLOCKS)),
       firstNight: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(most))),
     });
   },
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
   games: { prepare: withoutLesson, seats: needsRooms, latecomer: latecomerPlace },
-  activity: null,
+  // Unless the step is optional, each night is an activity of its own.
+  activity: playing,
 };
 
 /** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */

@@ -5,7 +5,7 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, numberOrNone } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent } from '../model/events.ts';
-import { PLAN_LIMITS, type SlidePlace, type StepView } from '../model/plan.ts';
+import { PLAN_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
@@ -57,7 +57,7 @@ export interface StepRules<Step> {
   /** The class is at the step: it has arrived, or come back, or the step has been edited. */
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
   /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
-  repeat?(step: Step): Step | null;
+  repeat?(step: Step): StoredStep | null;
 }
 
 export const notesText = v.pipe(v.string(), v.maxLength(PLAN_LIMITS.notes));

@@ -14,12 +14,14 @@ import { warmUp } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import { countingOf, type Counting, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/state.ts';
+import { battles } from './battles.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   arrive: { schema: () => stepSchema('arrive', {}), activity: null },
   brief,
   slides,
   'warm-up': warmUp,
+  battles,
   missions,
   play,
   discuss,
@@ -48,8 +50,9 @@ export const countingAt = (state: ClassState, now: number): Counting | null =>
   countingOf(state, openActivity(state), now);
 
 /** Why a meeting on this protocol can't have this step, if it can't. */
-export function misfitOf(outline: Outline, step: StoredStep): 'no-rooms' | 'other-puzzle' | undefined {
+export function misfitOf(outline: Outline, step: StoredStep): 'no-rooms' | 'no-battles' | 'other-puzzle' | undefined {
   if (rulesOf(step).games !== undefined && !hasSeats(outline)) return 'no-rooms';
+  if (step.kind === 'battles' && !outline.hasCunning) return 'no-battles';
   return 'puzzle' in step && !classPuzzlesOf(outline).includes(step.puzzle) ? 'other-puzzle' : undefined;
 }
 

@@ -5,8 +5,8 @@
 import { gamesAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
 
 export interface Traits {
-  /** `single`: every room plays one game. `nights`: each plays a campaign at its own pace. */
-  readonly games: 'single' | 'nights' | null;
+  /** `single`: every room plays one game. `battles`, `nights`: each plays one after another, at its own pace. */
+  readonly games: 'single' | 'battles' | 'nights' | null;
   /** Games that are still running when the step begins get their last orders. */
   readonly callsLastOrders: boolean;
   /** Each student works on a puzzle. */
@@ -34,6 +34,7 @@ const TRAITS: Readonly<Record<StepKind, Traits>> = {
   brief: TALK,
   slides: TALK,
   'warm-up': { ...TALK, hasPuzzle: true },
+  battles: { ...TALK, games: 'battles' },
   missions: { ...TALK, games: 'nights' },
   play: { ...TALK, games: 'single' },
   discuss: { ...TALK, votes: 'shortlist', callsLastOrders: true },

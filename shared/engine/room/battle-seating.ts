@@ -48,7 +48,7 @@ export function seatForBattle(outline: Outline, room: RoomState, swap: boolean):
 }
 
 /** An army's officer and general change places. A lone officer's seat goes round instead. */
-function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: readonly Seat[]): Seat {
+export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: readonly Seat[]): Seat {
   if (officerCampsAlone) return placeAfter(seat, ring);
   return (isProposer(seat) ? acceptorOf : proposerOf)(armyOf(seat));
 }

@@ -5,6 +5,9 @@
 import type { Outline } from '../game/outline.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 
+/** In a class, a bot covers a move that has been due for this long, in milliseconds of game time. */
+export const COVER_IN_SERIES = { idle: 90_000, absent: 30_000 };
+
 /** Messengers and bots are quick, and every letter crosses the valley. The script of an earlier plot is dropped. */
 export function asBattle(settings: RoomSettings): RoomSettings {
   return {

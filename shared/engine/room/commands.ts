@@ -51,7 +51,7 @@ export type InternalRoomCommand =
   | { readonly type: 'thaw' }
   | { readonly type: 'close' }
   | { readonly type: 'score'; readonly session: string; readonly score: Score }
-  /** Closes the records of the nights to all but the host, or opens them again. */
+  /** Closes the records of the nights and battles to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }
   /** Forgets the last game, which is over. */
   | { readonly type: 'clear' };

@@ -141,7 +141,7 @@ function afterDawn(
   member: Member,
 ): RoomDecision {
   if (room.phase === 'playing') return refuse('game-on');
-  if (!room.settings.campaign || room.intermission === null) return refuse('no-record');
+  if ((room.settings.campaign ?? room.series) === undefined || room.intermission === null) return refuse('no-record');
   if (command.type === 'react') {
     return room.reactions.get(member) === command.with ? done() : done({ type: 'reacted', member, with: command.with });
   }
@@ -255,7 +255,7 @@ export function decideRoomInternal(room: RoomState, command: InternalRoomCommand
       return isDue ? done({ type: 'scored', session: command.session, score: command.score }) : done();
     }
     case 'withhold':
-      return room.nights.length === 0 || room.withheld === command.on
+      return (room.nights.length === 0 && room.battles === undefined) || room.withheld === command.on
         ? done()
         : done({ type: 'withheld', on: command.on });
     case 'close':

@@ -57,6 +57,8 @@ export type RoomEvent =
       readonly class?: string;
       readonly attempt?: number;
     }
+  /** The room's class has set it up for this battle of a series, counted from 1. The next `settled` ends the series. */
+  | { readonly type: 'in-series'; readonly number: number }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
   /** The member is the host from now on. */

@@ -63,8 +63,10 @@ export interface RoomState {
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
-  /** Set between a mission and the next, which starts after a countdown or when the host says so. */
+  /** Set between a mission or a battle of a series and the next, which starts after a countdown or when the host says so. */
   readonly intermission: 'counting' | 'held' | null;
+  /** In a class's series of battles, the number of the one that is on, was last, or is about to start. */
+  readonly series?: number | undefined;
   /** The host has removed a member, so new members need the host's approval. */
   readonly guarded: boolean;
   /** Everyone here may have the record of the last game. */
@@ -80,7 +82,7 @@ export interface RoomState {
   readonly held: ReadonlyMap<string, Sight>;
   /** The last nights of the room's campaigns, oldest first. */
   readonly nights: readonly FinishedNight[];
-  /** The room's last battles, oldest first. Absent before the first, and in a class, which releases its games itself. */
+  /** The room's last battles, oldest first. Absent before the first, and in a class outside a series. */
   readonly battles?: readonly Pick<FinishedNight, 'session' | 'witnesses'>[];
   /** It outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
@@ -100,7 +102,7 @@ export interface RoomState {
   readonly reactions: ReadonlyMap<Member, Reaction>;
   /** The sum of all its nights, by which a class ranks its rooms. */
   readonly total?: CampaignTotal;
-  /** The class has closed the records of the nights. */
+  /** The class has closed the records of the nights and battles. */
   readonly withheld: boolean;
 }
 
@@ -239,11 +241,14 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return {
         ...room,
         settings: event.settings,
+        ...(room.series !== undefined && { series: undefined }),
         ...(!event.continues && { intermission: null, ready: [], again: undefined }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
       };
     }
+    case 'in-series':
+      return { ...room, series: event.number };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
@@ -281,7 +286,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'guessed':
       return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
     case 'over': {
-      const intermission = room.settings.mission === undefined ? null : 'counting';
+      const intermission = (room.settings.mission ?? room.series) === undefined ? null : 'counting';
       const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
       const played = isCampaign ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) } : withBattle(room);
       return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
@@ -329,7 +334,7 @@ function withPresentSeats({ members, chairs }: RoomState, before: SeatsByMember 
 
 function withBattle(room: RoomState): RoomState {
   const { settings, session, members, battles = [] } = room;
-  if (!settings.battle || session === null || room.class !== null) return room;
+  if (!settings.battle || session === null || (room.class !== null && room.series === undefined)) return room;
   const isCunning = settings.cunning && settings.story === undefined;
   return {
     ...room,

@@ -19,6 +19,7 @@ import { isSeatedByCompany, placesIn, placesOf, settingsIn } from '../../class/s
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { traitsAt } from '../../class/steps/traits.ts';
+import { ClassBattles } from './class-battles.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
@@ -37,12 +38,14 @@ export class ClassRooms {
   readonly #names: ClassNames;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
+  readonly #battles: ClassBattles;
 
   constructor(log: ClassLog, names: ClassNames, presence: ClassPresence, deps: ClassDeps) {
     this.#log = log;
     this.#names = names;
     this.#presence = presence;
     this.#deps = deps;
+    this.#battles = new ClassBattles(log, presence, deps, () => this.open());
   }
 
   /** All readable rooms. */
@@ -92,6 +95,16 @@ export class ClassRooms {
     for (const code of new Set([...before.rooms, ...state.rooms])) {
       if (this.unreadable.has(code) || this.#concerns(code, before, state)) await this.settle(code);
     }
+    if (this.#battles.isOn && (state.plan !== before.plan || state.students !== before.students))
+      await this.#battles.seatWaiting();
+  }
+
+  /** During battles, a student who connects gets a seat, and their room may have been waiting for somebody to come. */
+  async welcome(student: Student): Promise<void> {
+    if (!this.#battles.isOn) return;
+    const place = this.#log.decided.students.get(student)?.place;
+    if (place?.role === 'player') await this.settle(place.room);
+    else await this.#battles.seatWaiting();
   }
 
   async settle(code: string): Promise<void> {
@@ -151,8 +164,8 @@ export class ClassRooms {
 
   /** Everything that `settle` reads from the class's state, apart from a room's students. */
   protected inputsOf(state: ClassState, room: string): readonly unknown[] {
-    const { link, settings, plan, round, rooms, missions } = state;
-    return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room)];
+    const { link, settings, plan, round, rooms, missions, battles } = state;
+    return [link, settings, plan, round, rooms, isAnswerSecret(state), missions.get(room), battles?.get(room)];
   }
 
   protected isPaused({ plan }: ClassState, _room: string): boolean {
@@ -170,6 +183,16 @@ export class ClassRooms {
 
   /** Starts and ends the room's games as the current step requires. */
   protected async followStep(room: Room, state: ClassState): Promise<void> {
+    const { decided } = this.#log;
+    const { classControl } = room;
+    const isOver = classControl.isInSeries
+      ? !this.#battles.isOn
+      : classControl.hasMission && !isOnMissions(decided) && decided.settings.room.mission === undefined;
+    if (isOver) {
+      classControl.end();
+      classControl.settle(settingsFor(meetingProtocol(this.#deps.protocols, decided).outline, decided, room.code));
+    }
+    await this.#battles.follow(room, state);
     await this.#followMissions(room, state);
     await this.#followPlan(room, state);
   }
@@ -190,12 +213,6 @@ export class ClassRooms {
     const { code, classControl } = room;
     const { decided } = this.#log;
     const { outline } = meetingProtocol(this.#deps.protocols, decided);
-    if (!isOnMissions(decided)) {
-      if (!classControl.hasMission || decided.settings.room.mission !== undefined) return;
-      classControl.end();
-      classControl.settle(settingsFor(outline, decided, code));
-      return;
-    }
     if (!startsNights(state) || !startsNights(decided) || !room.missions.isReady) return;
     const after = classControl.session;
     const set = state.missions.get(code);

@@ -191,6 +191,11 @@ export class Classroom implements Running {
     return studentWith(this.decided, tokenHash) !== null;
   }
 
+  /** A student has connected. */
+  async noteEntry(student: Student): Promise<void> {
+    await this.rooms.welcome(student);
+  }
+
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
   runInternal(command: InternalClassCommand, answer: Answer): void {
     this.log.runInternal(command, answer);

@@ -1,8 +1,15 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
-import { activityByStudent, lastMinutePlayers } from '../../class/marks/activity-by-person.ts';
+import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
 import type { MarkGame } from '../../class/model/commands.ts';
-import { hasEvidence, workIn, type Miss, type Scope } from '../../class/model/evidence.ts';
+import {
+  hasEvidence,
+  workIn,
+  type Activity,
+  type Evidence,
+  type Miss,
+  type Scope,
+} from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
@@ -20,6 +27,7 @@ import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
+import { leftMoveUndone } from '../../class/marks/undone-moves.ts';
 
 export class GameMarker {
   readonly #log: ClassLog;
@@ -87,11 +95,16 @@ export class GameMarker {
     const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(this.#deps.protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const byMember = evidenceInMeeting(this.#deps.protocols, record, room.aids, decisions);
-    const observed = [...byMember].flatMap(([member, evidence]) => {
+    const observed = [...byMember].flatMap(([member, found]) => {
       const who = students.get(member);
-      return who === undefined || evidence.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
+      const evidence = game.activity === undefined ? found : found.map((one): Evidence => ({ ...one, practice: true }));
+      return who === undefined || found.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });
     const { activity } = summary;
+    if (game.activity !== undefined)
+      return [...observed, ...this.#turnout(game, game.activity, scope, record, room, activity)];
+    // A battle that began as its step ended belongs to no activity.
+    if (room.series !== undefined) return observed;
     const isNight = 'campaign' in record.header;
     // A campaign's commander may rightly save the catches for a moment that never comes.
     const hadTask = (sight: Sight): boolean =>
@@ -125,6 +138,36 @@ export class GameMarker {
       ...participated,
       ...(isFirst ? [{ type: 'activity-counted', ...scope, activity: 'game', on: true } as const] : []),
     ];
+  }
+
+  /** Who took part in a game whose step is one activity. A move that the referee stopped counts as taking part. */
+  #turnout(
+    game: Played,
+    activity: Activity,
+    scope: Scope,
+    record: SessionRecord,
+    room: RoomState,
+    played: GameActivity,
+  ): readonly EvidenceEvent[] {
+    const { members, turnout = [] } = this.#log.decided;
+    const students = members.get(room.code) ?? new Map<Member, Student>();
+    const tried = room.aids.flatMap(({ member, aid }) => (aid.type === 'stopped' ? (students.get(member) ?? []) : []));
+    const acted = activityByStudent(played, students, sightsIn(room)).filter((one) => one.acted);
+    const before = new Set(turnout.flatMap((one) => (one.activity === activity && one.done ? one.who : [])));
+    const took = new Set([...acted.map(({ student }) => student), ...tried]);
+    const silent = played.seats.filter(({ player }) => !took.has(students.get(player) ?? ''));
+    const undone = leftMoveUndone(
+      playedIn(this.#deps.protocols, record.header),
+      record,
+      silent.map(({ seat }) => seat),
+    );
+    const missed = [...undone].flatMap((member) => students.get(member) ?? []);
+    return [...new Set([...took, ...missed])].flatMap((student): EvidenceEvent[] => {
+      const done = took.has(student);
+      const miss = done ? null : this.#missOf(student, game, false);
+      const event = { type: 'participated', scope, who: [student], activity, done } as const;
+      return before.has(student) ? [] : [{ ...event, ...(miss && { misses: { [student]: miss } }) }];
+    });
   }
 
   #missOf(student: Student, { session, at }: Played, isPartner: boolean): Miss | null {

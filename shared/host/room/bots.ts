@@ -36,6 +36,9 @@ export class Bots {
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
   #solo: PlayerView | null = null;
 
+  /** In a class's battle, the views of the people's seats, which say whose move it is. Null until the log has been read. */
+  readonly #watched = new Map<Seat, PlayerView | null>();
+
   constructor(code: string, deps: BotsDeps, room: BotsCallbacks) {
     this.#code = code;
     this.#deps = deps;
@@ -43,11 +46,12 @@ export class Bots {
   }
 
   /** Starts and stops bots, so that exactly the bots' seats have one. */
-  fill(game: Game, { chairs, settings }: RoomState): void {
+  fill(game: Game, { chairs, settings, series }: RoomState): void {
     const people = [...chairs].filter(([, { member, bot }]) => member !== null && !bot).map(([seat]) => seat);
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
+    for (const seat of series === undefined ? [] : people) if (!this.#watched.has(seat)) this.#watch(game, seat);
     // A campaign's night deals its own timing. The oldest headers have no pace.
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
     const timing = { valley, pace };
@@ -61,12 +65,18 @@ export class Bots {
   stopAll(): void {
     for (const seat of this.#all.keys()) this.#stop(seat);
     this.#solo = null;
+    this.#watched.clear();
+  }
+
+  viewOf(seat: Seat): PlayerView | null {
+    return this.#watched.get(seat) ?? null;
   }
 
   /** Passes a seat's new events to its bot, if it has one. */
   tell({ protocol }: Game, seat: Seat, news: readonly Seen[]): void {
     const view = this.#ready.get(seat)?.view ?? (seat === this.#solo?.seat ? this.#solo : null);
-    if (view !== null) for (const event of news) protocol.viewEvent(view, event as PlayerEvent);
+    for (const one of [view, this.viewOf(seat)])
+      if (one !== null) for (const event of news) protocol.viewEvent(one, event as PlayerEvent);
   }
 
   /** Lets each bot reconsider its next move after a possible change. */
@@ -78,6 +88,20 @@ export class Bots {
     this.#all.get(seat)?.stop();
     this.#all.delete(seat);
     this.#ready.delete(seat);
+  }
+
+  #watch(game: Game, seat: Seat): void {
+    const stream = game.viewers.get(seat);
+    if (stream === undefined) return;
+    this.#watched.set(seat, null);
+    withLog(game, stream, 0, this.#deps, (texts) => {
+      if (game.ended) return;
+      const view = game.newView(seat);
+      for (const event of eventsIn(texts)) game.protocol.viewEvent(view, event as PlayerEvent);
+      this.#watched.set(seat, view);
+    }).catch((error: unknown) => {
+      this.#deps.log.error({ error, room: this.#code, seat }, "failed to read a seat's log");
+    });
   }
 
   #start(game: Game, seat: Seat, settings: Timing): void {
@@ -100,7 +124,7 @@ export class Bots {
       // Meanwhile somebody may have taken the seat.
       if (this.#all.get(seat) !== bot) return;
       this.#ready.set(seat, { bot, view });
-      this.tell(game, seat, eventsIn(texts));
+      for (const event of eventsIn(texts)) game.protocol.viewEvent(view, event as PlayerEvent);
       bot.wake();
     }).catch((error: unknown) => {
       log.error({ error, room: this.#code, seat }, 'a bot failed to read its log');

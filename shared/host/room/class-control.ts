@@ -94,6 +94,18 @@ export class ClassControl {
     await this.begin(this.#deps.ids.session());
   }
 
+  /** Starts a battle of the room's series, with bots on the empty seats. */
+  async beginBattle(settings: RoomSettings, number: number): Promise<void> {
+    if (this.#pending.playing) return;
+    this.settle(settings);
+    this.#pending.add([{ type: 'in-series', number }], null);
+    await this.begin(this.#deps.ids.session());
+  }
+
+  get isInSeries(): boolean {
+    return this.#pending.state.series !== undefined;
+  }
+
   /** Sets the room up for this night without starting it. Returns false if its players already see that it is next. */
   announceNight(outline: Outline, set: MissionSet): boolean {
     const { settings, intermission } = this.#pending.state;
@@ -161,7 +173,7 @@ export class ClassControl {
     if (state.frozen?.still === false) game?.act({ type: 'resume' }, { role: 'host' }, null);
   }
 
-  /** Closes the records of a campaign's nights to the students, or opens them again. */
+  /** Closes the records of the room's nights and battles to the students, or opens them again. */
   withhold(on: boolean): void {
     this.#pending.runInternal({ type: 'withhold', on });
   }

@@ -4,6 +4,7 @@
  */
 import type { Seat } from '../../engine/game/seats.ts';
 import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../engine/room/campaign.ts';
+import { COVER_IN_SERIES } from '../../engine/room/battle.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { seatOf, sightOf } from '../../engine/room/state.ts';
@@ -15,7 +16,7 @@ import type { UncommittedRoom } from './uncommitted-room.ts';
 
 /** Milliseconds of game time until a bot takes over a due move from an idle player, and from an absent one. */
 const COVER_AFTER = { idle: 60_000, absent: 15_000 };
-/** A battle has no clock, so it waits for anyone who is connected. */
+/** A battle has no clock, so among friends it waits for anyone who is connected. */
 const COVER_IN_BATTLE = { idle: Infinity, absent: 30_000 };
 const CHECK_MS = 5000;
 /** How long a room without a campaign sees its result before the next mission, in milliseconds. */
@@ -112,23 +113,34 @@ export class MissionTimers {
     if (this.#isPreviewing) return PREVIEW_MS / state.speed;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
+    if (state.series !== undefined) return this.#areAllReady() ? 0 : READY_MS;
     if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
-    const isGone = (one: Member): boolean => this.#goneAtDawn.includes(one) && this.#presence.tabsOf(one) === 0;
     const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
     const ready = players.filter((one) => state.ready.includes(one)).length;
-    const awaited = players.filter((one) => !state.ready.includes(one) && !isGone(one)).length;
+    const awaited = players.filter((one) => !state.ready.includes(one) && !this.#wasGoneAtDawn(one)).length;
     if (ready === 0) return state.class !== null && hasPlayer ? READY_MS : null;
     if (awaited === 0) return 0;
     return state.class !== null || ready >= awaited ? READY_MS : FIRST_READY_MS;
   }
 
+  #areAllReady(): boolean {
+    const { chairs, ready } = this.#pending.state;
+    const players = [...chairs.values()].flatMap(({ member, program }) => (member === null || program ? [] : [member]));
+    return ready.length > 0 && players.every((one) => ready.includes(one) || this.#wasGoneAtDawn(one));
+  }
+
+  #wasGoneAtDawn(member: Member): boolean {
+    return this.#goneAtDawn.includes(member) && this.#presence.tabsOf(member) === 0;
+  }
+
   /** The member has tried a move or reopened the room. That takes their seat back from a bot. */
-  noteActivity(member: Member): void {
+  noteActivity(member: Member, what: 'move' | 'entry'): void {
     const { state } = this.#pending;
     const seat = (state.settings.mission ?? state.settings.battle) === undefined ? null : seatOf(state, member);
     if (seat === null) return;
-    this.#dueSince.delete(seat);
+    // In a class's battle, a line that keeps dropping must not keep the others waiting.
+    if (what === 'move' || state.series === undefined) this.#dueSince.delete(seat);
     if (state.chairs.get(seat)?.bot !== true || this.#room.isStalled()) return;
     const { playing, game } = this.#pending;
     if (playing && game !== null) this.coveredUntil.set(member, game.now());
@@ -162,7 +174,8 @@ export class MissionTimers {
   };
 
   #coverIdle(game: Game): void {
-    const { idle, absent } = game.header.battle ? COVER_IN_BATTLE : (game.hosted.coverAfter ?? COVER_AFTER);
+    const inBattle = this.#pending.state.series === undefined ? COVER_IN_BATTLE : COVER_IN_SERIES;
+    const { idle, absent } = game.header.battle ? inBattle : (game.hosted.coverAfter ?? COVER_AFTER);
     for (const [seat, { member, bot }] of this.#pending.state.chairs) {
       if (member === null || bot || !this.#holdsUp(game, seat, member)) {
         this.#dueSince.delete(seat);
@@ -178,7 +191,11 @@ export class MissionTimers {
   #holdsUp(game: Game, seat: Seat, member: Member): boolean {
     if (!game.header.battle) return game.hosted.isMoveDue?.(seat, game.now()) === true;
     const isHere = (one: Member): boolean => this.#presence.tabsOf(one) > 0;
-    return !isHere(member) && [...this.#pending.state.members.keys()].some(isHere);
+    const { members, host, series } = this.#pending.state;
+    if (series === undefined) return !isHere(member) && [...members.keys()].some(isHere);
+    const view = this.#pending.bots.viewOf(seat);
+    const hasMove = view !== null && Boolean(game.protocol.teaching?.playing.nextMove(view, game.now()));
+    return hasMove && [...members.keys()].some((one) => one !== host && isHere(one));
   }
 
   #limitPause(game: Game): void {

@@ -91,7 +91,7 @@ export class Room implements Running {
         pending.versions.set(member, version);
         this.wake();
       },
-      arrived: (member) => this.missions.noteActivity(member),
+      arrived: (member) => this.missions.noteActivity(member, 'entry'),
       left: () => this.missions.update(),
     });
     this.members = new RoomMembers(deps, { code, pending, writer: this.#writer, presence: this.presence }, past.names);
@@ -184,7 +184,7 @@ export class Room implements Running {
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
       if (fault !== null) return fault;
-      this.missions.noteActivity(member);
+      this.missions.noteActivity(member, 'move');
       const { state, game } = this.#pending;
       const actor = actorFor(state, member, command);
       if ('code' in actor) return actor;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
-  import { minutesOf, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
+  import { BATTLE_PLANS, minutesOf, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -52,7 +52,7 @@
         ...(id !== protocol && { protocol: id }),
       });
     }
-    const kept = [...Object.values(PLANS), ...usual, sequel].flat();
+    const kept = [...Object.values(PLANS), ...Object.values(BATTLE_PLANS), ...usual, sequel].flat();
     if (steps.every((step) => hasStep(kept, step))) replace();
     else asked = replace;
   }

@@ -49,6 +49,7 @@ export const lecture: Lecture = {
   },
   notes: {
     'warm-up': { goal: m.notes_warm_up_goal, say: m.notes_warm_up_say, tip: m.notes_warm_up_tip },
+    battles: { goal: m.notes_battles_goal, say: m.notes_battles_say, tip: m.notes_battles_tip },
     missions: { goal: m.notes_missions_goal, say: m.notes_missions_say, tip: m.notes_missions_tip },
     end: { goal: m.notes_end_goal, say: m.notes_end_say, tip: m.notes_end_tip },
     play: { goal: m.notes_play_goal, say: m.notes_play_say, tip: m.notes_play_tip },

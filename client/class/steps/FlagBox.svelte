@@ -1,0 +1,24 @@
+<script lang="ts" generics="Flag extends string, Step extends Partial<Record<Flag, true>>">
+  /** A tick box for a field of a step that is either true or missing. */
+  interface Props {
+    step: Step;
+    flag: Flag;
+    label: string;
+    onchange: (step: Step) => void;
+  }
+  let { step, flag, label, onchange }: Props = $props();
+
+  function toggle(on: boolean): void {
+    const others = Object.entries(step).filter(([key]) => key !== flag);
+    onchange(Object.fromEntries(on ? [...others, [flag, true]] : others) as Step);
+  }
+</script>
+
+<label class="option">
+  <input
+    class="tick-box"
+    type="checkbox"
+    checked={step[flag] === true}
+    onchange={({ currentTarget }) => toggle(currentTarget.checked)}
+  />{label}
+</label>

@@ -1,0 +1,40 @@
+<script lang="ts" module>
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import RoomsBoard from '../rooms/RoomsBoard.svelte';
+  import FlagBox from './FlagBox.svelte';
+  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import WallGame from './WallGame.svelte';
+
+  export const info: StepInfo<'battles'> = {
+    about: m.plan_about_battles,
+    summary: ({ story }) => (story ? m.plan_battles_story() : m.plan_battles_words()),
+    material: () => [],
+    blank: () => ({ kind: 'battles', minutes: 15 }),
+    name: ({ story }) => story && m.plan_story(),
+    start: m.plan_next_battles,
+    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
+    backWarning,
+    returnWarning: m.plan_back_ended,
+  };
+
+  export { editor, projector };
+</script>
+
+<script lang="ts">
+  let { model, view, onroom }: DashboardProps<'battles'> = $props();
+</script>
+
+<RoomsBoard {model} {view} {onroom} />
+
+{#snippet projector({ model, view, protocol, left }: ProjectorProps<'battles'>)}<WallGame
+    {model}
+    {view}
+    {protocol}
+    {left}
+  />{/snippet}
+
+{#snippet editor({ step, onchange }: EditorProps<'battles'>)}
+  <FlagBox {step} flag="story" label={m.plan_battles_begin_story()} {onchange} />
+  <FlagBox {step} flag="optional" label={m.plan_optional()} {onchange} />
+{/snippet}

@@ -1,0 +1,44 @@
+/** Who kept a game waiting. Nobody else misses it, so a student loses nothing if the red army or a classmate left them no move. */
+import { personSeated, type GameEvent } from '../../engine/game/events.ts';
+import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import type { GameHeader } from '../../engine/game/header.ts';
+import type { SessionRecord } from '../../engine/game/record.ts';
+import type { PlayerEvent } from '../../engine/game/redact.ts';
+import type { Seat } from '../../engine/game/seats.ts';
+import type { Member } from '../../engine/room/events.ts';
+import type { PlayedProtocol } from '../protocol.ts';
+import { SHORTEST_ACTIVITY_MS } from './counting.ts';
+
+/** The people in these seats who had a move to make for the shortest activity's length, or until a bot covered for them. */
+export function leftMoveUndone(
+  protocol: PlayedProtocol,
+  record: SessionRecord,
+  seats: readonly Seat[],
+): ReadonlySet<Member> {
+  const header = record.header as GameHeader;
+  const state = newGame(protocol, header);
+  const seenBy = newRedactor(protocol, state.referee);
+  const found = new Set<Member>();
+  const followed = [...new Set(seats)].map((seat) => ({
+    seat,
+    view: protocol.newView(protocol.playerHeader(header, seat), seat),
+    player: null as Member | null,
+    dueSince: null as number | null,
+  }));
+  for (const event of seats.length === 0 ? [] : (record.events as readonly GameEvent[])) {
+    for (const one of followed) {
+      const { seat, view, player, dueSince } = one;
+      const seating = event.type === 'seated' && event.seat === seat ? event : null;
+      const isCovered = seating?.bot === true && seating.player === player;
+      if (player !== null && dueSince !== null && (isCovered || event.at - dueSince >= SHORTEST_ACTIVITY_MS))
+        found.add(player);
+      const seen = seenBy(event, { role: 'player', seat });
+      if (seen !== null) protocol.viewEvent(view, seen as PlayerEvent);
+      if (seating !== null) one.player = personSeated(seating);
+      const isDue = one.player !== null && protocol.teaching.playing.nextMove(view, event.at) !== null;
+      one.dueSince = isDue ? ((seating === null ? dueSince : null) ?? event.at) : null;
+    }
+    evolve(protocol, state, event);
+  }
+  return found;
+}

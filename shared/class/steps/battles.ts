@@ -1,0 +1,171 @@
+/** Battles: each room plays one after another at its own pace, as friends do, and its people swap roles in between. */
+import * as v from 'valibot';
+import type { Outline } from '../../engine/game/outline.ts';
+import { armyOf, isProposer, type Seat } from '../../engine/game/seats.ts';
+import { otherRole } from '../../engine/room/battle-seating.ts';
+import { battleSettings, storySettings } from '../../engine/room/battle.ts';
+import { ringOf } from '../../engine/room/rotation.ts';
+import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
+import type { BattleSet, ClassEvent } from '../model/events.ts';
+import type { SeatPlace, Student } from '../model/people.ts';
+import { isPaused, stepId, type BattlesStep } from '../model/plan.ts';
+import type { ClassState } from '../model/state.ts';
+import { holders, leftOver, placesIn, type RoomPlaces } from '../state/seating.ts';
+import { playing } from './playing.ts';
+import { stepSchema, type StepRules } from './step-rules.ts';
+import { gamesIn } from './traits.ts';
+
+const flag = v.exactOptional(v.literal(true));
+
+export const battles: StepRules<BattlesStep> = {
+  schema: () => stepSchema('battles', { story: flag, optional: flag }),
+  activity: playing,
+  games: {
+    // The story and the red army are written for the usual armies, and an earlier step may have had others.
+    prepare: ({ outline }, { settings, students }) => [
+      { type: 'settled', settings: { ...settings, room: defaultSettings(outline) } },
+      ...[...students].flatMap(([student, { place }]) => (place?.role === 'red' ? placed(student, null) : [])),
+    ],
+    // Who is connected matters, so the host seats everybody afterwards, as it does latecomers: see `seatWaiting`.
+    seats: () => false,
+    latecomer: () => null,
+  },
+  // The meeting after the prepared first one goes on to the campaign.
+  repeat: (step) =>
+    step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined
+      ? step
+      : { ...step, kind: 'missions' },
+};
+
+/** Whether the class is at a step of battles, and its rooms may start their next ones. */
+export function startsBattles({ plan }: ClassState): boolean {
+  return gamesIn(plan) === 'battles' && !isPaused(plan) && plan.nightsHeld !== true;
+}
+
+/** The story's scenes come first, if the step has them. */
+export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
+  const scene = 'story' in (plan.steps[plan.at] ?? {}) ? outline.story?.scenes[earlier] : undefined;
+  return scene === undefined ? battleSettings(outline) : storySettings(outline, scene);
+}
+
+/** The seats that have a part in a room's game, if it has played this many in the step. */
+function partsOf(outline: Outline, state: ClassState, earlier: number): readonly Seat[] {
+  const { story, armies } = settingsOfBattle(outline, state, earlier);
+  return ringOf(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
+}
+
+/** The room's latest battle, unless it belongs to an earlier step. */
+export function currentBattle(state: ClassState, room: string): BattleSet | undefined {
+  const last = state.battles?.get(room);
+  return last?.step === stepId(state.plan) ? last : undefined;
+}
+
+const placed = (student: Student, place: SeatPlace | null): ClassEvent => ({ type: 'placed', student, place });
+
+/** The free seat that does most for the battle: people get both roles equally, and then an army each. */
+function bestSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
+  const needsOfficer = 2 * taken.filter(isProposer).length <= taken.length;
+  const cost = (seat: Seat): number =>
+    2 * Number(isProposer(seat) !== needsOfficer) + Number(taken.some((other) => armyOf(other) === armyOf(seat)));
+  return free.toSorted((a, b) => cost(a) - cost(b))[0];
+}
+
+const seatsTaken = (places: RoomPlaces): Seat[] =>
+  [...places.values()].flatMap(({ role, seat }) => (role === 'player' && seat !== null ? seat : []));
+
+/** What the host knows about the students, and the class's log doesn't. */
+export interface Attendance {
+  /** The student is connected, or was until a moment ago. */
+  readonly isAround: (student: Student) => boolean;
+  /** Nobody may see two seats of one game. */
+  readonly mayTake: (student: Student, place: SeatPlace) => boolean;
+}
+
+/**
+ * Gives a seat to everybody who is around and has none, in place of a bot. They join the room that has the fewest people, and
+ * `fresh` rooms are added first. `lacking` is the number of further rooms that it takes to seat them all.
+ */
+export function seatWaiting(
+  outline: Outline,
+  state: ClassState,
+  { isAround, mayTake }: Attendance,
+  fresh: readonly string[],
+): { readonly events: readonly ClassEvent[]; readonly lacking: number } {
+  if (gamesIn(state.plan) !== 'battles' || isPaused(state.plan)) return { events: [], lacking: 0 };
+  const onlookers = new Set(leftOver(state).map(({ student }) => student));
+  const waiting = [...state.students].flatMap(([student, { place }]) =>
+    (place === null || onlookers.has(student)) && isAround(student) ? [student] : [],
+  );
+  const rooms = [...state.rooms, ...fresh].map((room) => ({
+    room,
+    parts: partsOf(outline, state, currentBattle(state, room)?.earlier ?? 0),
+    taken: seatsTaken(placesIn(state, room)),
+  }));
+  // A room that has been left empty is used only if the others are full, so that people play with people.
+  const isSpare = ({ room, taken }: (typeof rooms)[number]): number =>
+    Number(taken.length + Number(fresh.includes(room)) === 0);
+  const seated = waiting.flatMap((student) => {
+    for (const { room, parts, taken } of rooms.toSorted(
+      (a, b) => isSpare(a) - isSpare(b) || a.taken.length - b.taken.length,
+    )) {
+      const free = parts.filter((seat) => !taken.includes(seat) && mayTake(student, { room, seat, role: 'player' }));
+      const seat = bestSeat(free, taken);
+      if (seat === undefined) continue;
+      taken.push(seat);
+      return placed(student, { room, seat, role: 'player' });
+    }
+    return [];
+  });
+  return {
+    events: [...fresh.map((room): ClassEvent => ({ type: 'roomed', room })), ...seated],
+    lacking: Math.ceil((waiting.length - seated.length) / partsOf(outline, state, 0).length),
+  };
+}
+
+/**
+ * Seats a room for the battle that follows its game `after`. Those who have gone give their seats up, and the others swap
+ * roles. A room in which nobody is connected waits, because its network may be down.
+ */
+export function decideNextBattle(
+  outline: Outline,
+  state: ClassState,
+  { room, after }: Pick<BattleSet, 'room' | 'after'>,
+  whereabouts: { readonly isAround: Attendance['isAround']; readonly isHere: (student: Student) => boolean },
+): readonly ClassEvent[] {
+  const [last, before] = [currentBattle(state, room), placesIn(state, room)];
+  const players = [...before].filter(([student, { role }]) => role === 'player' && whereabouts.isAround(student));
+  if (!startsBattles(state) || last?.after === after || !players.some(([student]) => whereabouts.isHere(student)))
+    return [];
+  const earlier = last === undefined ? 0 : last.earlier + 1;
+  const number = (state.battles?.get(room)?.number ?? 0) + 1;
+  const [ring, parts] = [ringOf(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
+  const wanted = players.map(
+    ([student, { seat }]) => [student, seat && number > 1 ? otherRole(outline, seat, ring) : seat] as const,
+  );
+  const seats = new Map(wanted.flatMap(([student, seat]) => (seat && parts.includes(seat) ? [[student, seat]] : [])));
+  // The story has no part for one of the seats.
+  for (const [student] of wanted.filter(([one]) => !seats.has(one))) {
+    const taken = [...seats.values()];
+    const seat = bestSeat(
+      parts.filter((one) => !taken.includes(one)),
+      taken,
+    );
+    if (seat !== undefined) seats.set(student, seat);
+  }
+  const moves = [...before].flatMap(([student, place]): ClassEvent[] => {
+    // A partner whom the instructor has placed follows their player.
+    const [player] = place.role === 'partner' ? holders(before, place.seat, 'player') : [student];
+    const seat = seats.get(player ?? '');
+    if (place.seat === null || seat === place.seat) return [];
+    if (seat === undefined) return [placed(student, null)];
+    return [
+      {
+        type: 'placed',
+        student,
+        place: { ...place, seat },
+        ...(state.students.get(student)?.byHand && { byHand: true }),
+      },
+    ];
+  });
+  return [...moves, { type: 'battle-set', room, number, after, step: stepId(state.plan), earlier }];
+}

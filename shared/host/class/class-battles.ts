@@ -1,0 +1,79 @@
+/** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
+import type { SeatPlace, Student } from '../../class/model/people.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { meetingProtocol } from '../../class/protocol.ts';
+import {
+  currentBattle,
+  decideNextBattle,
+  seatWaiting,
+  settingsOfBattle,
+  startsBattles,
+} from '../../class/steps/battles.ts';
+import { gamesIn } from '../../class/steps/traits.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
+import type { Room } from '../room/room.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { ClassDeps } from './deps.ts';
+
+export class ClassBattles {
+  readonly #log: ClassLog;
+  readonly #presence: ClassPresence;
+  readonly #deps: ClassDeps;
+  readonly #openRoom: () => Promise<Room>;
+  readonly #inTurn = oneAtATime();
+
+  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, openRoom: () => Promise<Room>) {
+    this.#log = log;
+    this.#presence = presence;
+    this.#deps = deps;
+    this.#openRoom = openRoom;
+  }
+
+  get isOn(): boolean {
+    return gamesIn(this.#log.decided.plan) === 'battles';
+  }
+
+  /** Call it whenever somebody may have come, or lost their seat. It does nothing if nobody waits. */
+  seatWaiting(): Promise<void> {
+    return this.#inTurn(async () => {
+      const fresh: string[] = [];
+      const seating = () => seatWaiting(this.#outline, this.#log.decided, this.#attendance, fresh);
+      // Coming and going must not open rooms without end.
+      const mayOpen = ({ rooms, students }: ClassState) => rooms.length + fresh.length < students.size;
+      while (!this.#log.writer.closed && seating().lacking > 0 && mayOpen(this.#log.decided))
+        fresh.push((await this.#openRoom()).code);
+      const { events } = seating();
+      if (events.length > 0) this.#log.append(null, () => events);
+    });
+  }
+
+  /** The class seats a room for its next battle first, and the room starts it once that is durable. */
+  async follow(room: Room, durable: ClassState): Promise<void> {
+    const { code, classControl, missions } = room;
+    const { decided } = this.#log;
+    if (!startsBattles(durable) || !startsBattles(decided) || room.playing) return;
+    const after = classControl.session;
+    const set = currentBattle(durable, code);
+    // A new step doesn't wait for the countdown after an earlier step's game.
+    if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
+    if (set?.after === after)
+      return classControl.beginBattle(settingsOfBattle(this.#outline, durable, set.earlier), set.number);
+    const isHere = (student: Student): boolean => this.#presence.whereabouts(student).is === 'here';
+    const events = decideNextBattle(this.#outline, decided, { room: code, after }, { ...this.#attendance, isHere });
+    if (events.length > 0) this.#log.append(null, () => events);
+  }
+
+  get #outline(): Outline {
+    return meetingProtocol(this.#deps.protocols, this.#log.decided).outline;
+  }
+
+  readonly #attendance = {
+    isAround: (student: Student): boolean => this.#presence.wasJustHere(student),
+    mayTake: (student: Student, { room, seat }: SeatPlace): boolean => {
+      const token = this.#log.decided.students.get(student)?.token ?? '';
+      return seat === null || this.#deps.rooms.running(room)?.classControl.mayTake(token, seat) !== false;
+    },
+  };
+}

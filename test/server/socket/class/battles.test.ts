@@ -1,0 +1,259 @@
+/** A class plays battles: who sits where, how the rooms go on by themselves, and what that does to the marks. */
+import { describe, expect, test } from 'vitest';
+import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
+import { BattleClass } from '../../../support/battle-class.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+
+async function started(students, step, seed = 'battles') {
+  const live = await BattleClass.open(seed, step);
+  await live.arrive(students);
+  await live.next();
+  return live;
+}
+
+const sizesOf = (live) => live.rooms.map(({ state }) => state.members.size - 1);
+const roleOf = (live, person) => live.placeOf(person).seat[0];
+
+describe('seating', () => {
+  test.each([
+    [1, [1]],
+    [6, [6]],
+    [7, [4, 3]],
+    [14, [5, 5, 4]],
+  ])('%i students play at once, in rooms of %j', async (students, sizes) => {
+    const live = await started(students);
+    expect(sizesOf(live)).toEqual(sizes);
+    for (const { state, game } of live.rooms) {
+      expect(state).toMatchObject({ phase: 'playing', series: 1 });
+      expect(game.header).toMatchObject({ battle: true, cunning: true, ambush: { opening: 'later-report' } });
+    }
+  });
+
+  test('three students get both roles and an army each, and swap roles for the second battle', async () => {
+    const live = await started(3);
+    expect(live.people.map((one) => live.placeOf(one).seat)).toEqual(['P1', 'A2', 'P3']);
+    expect(await live.play(1)).toBe(true);
+    expect(await live.pass(50, () => live.rooms[0].state.series === 2)).toBe(true);
+    expect(live.people.map((one) => roleOf(live, one))).toEqual(['A', 'P', 'A']);
+    await live.pass(1);
+    expect(live.desk.view.played.map(({ battle }) => battle)).toEqual([1, 2]);
+  });
+
+  test('the coach leaves those who have played both roles', async () => {
+    const live = await started(2);
+    await live.play(2);
+    await live.pass(50, () => live.rooms[0].state.series === 3);
+    expect(live.rooms[0].game.header.uncoached).toHaveLength(2);
+  });
+
+  test('a latecomer takes a bot’s seat at once, or gets a new room if there is none', async () => {
+    const live = await started(5);
+    await live.pass(10);
+    await live.arrive(1);
+    expect(sizesOf(live)).toEqual([6]);
+    await live.arrive(2);
+    expect(sizesOf(live)).toEqual([6, 2]);
+    expect(live.rooms[1].playing).toBe(true);
+  });
+
+  test('the story’s scenes come first, with a part for everybody', async () => {
+    const live = await started(6, { story: true });
+    expect(sizesOf(live)).toEqual([3, 3]);
+    const stories = new Map();
+    const isOver = await live.pass(1500, () => {
+      const [{ state, game }] = live.rooms;
+      stories.set(state.series, game.header.story);
+      if (game.header.story !== undefined) expect(state.chairs.get('P3').member).toBeNull();
+      return state.series === 4;
+    });
+    expect(isOver).toBe(true);
+    expect([...stories.values()]).toEqual(['one-after-another', 'crossing', 'stubborn-officer', undefined]);
+  });
+
+  test('a protocol without battles refuses the step', async () => {
+    const live = await BattleClass.open('other');
+    const settings = { room: defaultSettings(twoPhaseCommit), leftovers: 'bots' };
+    await expect(live.teach({ type: 'settle', settings })).rejects.toThrow('no-battles');
+  });
+
+  test.each(seedsFrom(1, 20))(
+    'with any arrivals and departures, nobody watches and no room stalls: seed %s',
+    async (seed) => {
+      const dice = new Dice(`${seed}`);
+      const live = await started(1 + dice.below(9), {}, `${seed}`);
+      const since = new Map();
+      const check = () => {
+        const now = live.server.clock.now();
+        for (const { state, playing } of live.rooms) {
+          const isWatched = live.people.some((one) => one.page && live.placeOf(one)?.room === state.code);
+          const key = `${state.session} ${playing}`;
+          if (!isWatched || since.get(state.code)?.key !== key) since.set(state.code, { key, now });
+          expect(now - since.get(state.code).now, key).toBeLessThan(playing ? 720_000 : 50_000);
+        }
+        return false;
+      };
+      for (let turn = 0; turn < 14; turn += 1) {
+        const person = dice.pick(live.people);
+        const change = dice.pick(['come', 'idle', 'line', 'line', 'line', 'restart']);
+        if (change === 'come' || change === 'idle')
+          await live.arrive(1 + dice.below(3), change === 'idle' ? 'idle' : 'correct');
+        else if (change === 'line') live[person.page ? 'disconnect' : 'connect'](person);
+        else {
+          // A countdown begins again after a restart.
+          since.clear();
+          await live.server.restart();
+          await live.openDesk();
+          for (const one of live.people) if (one.page) live.connect(one);
+        }
+        await live.pass(3);
+        for (const one of live.people.filter(({ page }) => page)) {
+          const { room, seat, role } = live.placeOf(one) ?? {};
+          expect(role, one.student).toBe('player');
+          expect(live.server.host.rooms.running(room).state.chairs.get(seat).member).not.toBeNull();
+        }
+        await live.pass(10 + dice.below(90), check);
+      }
+      expect(live.desk.view.played.length).toBeGreaterThan(2);
+    },
+  );
+});
+
+describe('nobody holds a room up', () => {
+  const isCovered = (live, person) => live.rooms[0].state.chairs.get(live.placeOf(person).seat).bot;
+
+  test('a bot covers a move that is left undone for 90 seconds, and the battle ends', async () => {
+    const live = await BattleClass.open('idle');
+    const [idle] = await live.arrive(1, 'idle');
+    await live.arrive(2);
+    await live.next();
+    await live.pass(85);
+    expect(isCovered(live, idle)).toBe(false);
+    expect(await live.pass(16, () => isCovered(live, idle))).toBe(true);
+    expect(await live.play(1)).toBe(true);
+  });
+
+  test('a student who is offline is covered after 30 seconds, and gets the seat back', async () => {
+    const live = await started(3);
+    const [gone] = live.people;
+    live.disconnect(gone);
+    expect(await live.pass(45, () => isCovered(live, gone))).toBe(true);
+    live.connect(gone);
+    await live.pass(2);
+    expect(isCovered(live, gone)).toBe(false);
+  });
+
+  test('a room whose network is down waits for its students', async () => {
+    const live = await started(2);
+    for (const one of live.people) live.disconnect(one);
+    await live.pass(200);
+    expect(live.rooms[0].state).toMatchObject({ phase: 'playing', series: 1 });
+    expect(live.people.map((one) => isCovered(live, one))).toEqual([false, false]);
+  });
+
+  test('the instructor can hold the next battles, and the next step ends the series', async () => {
+    const live = await started(2);
+    await live.teach({ type: 'hold-nights', on: true });
+    await live.play(1);
+    await live.pass(60);
+    expect(live.rooms[0].state).toMatchObject({ phase: 'over', series: 1 });
+    await live.teach({ type: 'hold-nights', on: false });
+    expect(live.rooms[0].state).toMatchObject({ phase: 'playing', series: 2 });
+    await live.next();
+    await live.pass(60);
+    expect(live.rooms[0].state).toMatchObject({ phase: 'over', series: undefined });
+  });
+});
+
+test('students get each battle’s record, but not during a vote', async () => {
+  const live = await started(2);
+  const [{ line }] = live.people;
+  expect(await line.ask('record', {})).toMatchObject({ ok: false });
+  await live.play(1);
+  const { session } = live.rooms[0].state;
+  expect(await line.ask('record', { session })).toMatchObject({ ok: true });
+  await live.next();
+  await live.teach({ type: 'discuss', after: 0 });
+  expect(await line.ask('record', { session })).toMatchObject({ ok: false });
+  await live.teach({ type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true });
+  expect(await line.ask('record', { session })).toMatchObject({ ok: true });
+});
+
+test('a student’s frames have only their own seat’s letters, and none of the red army’s secrets', async () => {
+  const live = await started(6);
+  await live.pass(400, () => live.rooms[0].game.state.referee.chosen.length > 0);
+  expect(live.rooms[0].playing).toBe(true);
+  for (const person of live.people) {
+    const { seat } = live.placeOf(person);
+    const text = person.received.map((one) => one.text).join('\n');
+    const letters = [...text.matchAll(/"from":"([AP]\d)","to":"([AP]\d)"/g)].map(([, ...ends]) => ends);
+    expect(letters.length).toBeGreaterThan(0);
+    expect(letters.filter((ends) => !ends.includes(seat))).toEqual([]);
+    expect(text).not.toMatch(/"(ambush|seed|wishes|departed|diverted)"/);
+  }
+});
+
+describe('marks', () => {
+  async function played(step) {
+    const live = await BattleClass.open('marks', step);
+    const [[idle], [keen]] = [await live.arrive(1, 'idle'), await live.arrive(2)];
+    await live.next();
+    await live.play(2);
+    return { live, idle, keen };
+  }
+  const count = (live, on) => live.teach({ type: 'count-activity', activity: live.desk.view.counting.activity, on });
+
+  test('the step is one activity, however many battles a room plays', async () => {
+    const { live, idle, keen } = await played({});
+    await live.next();
+    expect(await live.activitiesOf(keen)).toEqual(['play true']);
+    expect(await live.activitiesOf(idle)).toEqual(['play false']);
+  });
+
+  test('just playing counts only while the instructor says so', async () => {
+    const { live, idle, keen } = await played({ optional: true });
+    expect(live.desk.view.counting).toMatchObject({ counts: false, countsIn: null });
+    await count(live, true);
+    expect([await live.activitiesOf(keen), await live.activitiesOf(idle)]).toEqual([['play true'], ['play false']]);
+    await count(live, false);
+    await live.next();
+    await live.teach({ type: 'next-meeting', from: 1 });
+    expect(live.classroom.state.term.ended[0].marks).toEqual({});
+  });
+
+  test('just marching counts for nobody either', async () => {
+    const live = await started(3, { kind: 'missions', optional: true });
+    await live.pass(100);
+    await live.teach({ type: 'next-meeting', from: 1 });
+    expect(live.desk.view.played.length).toBeGreaterThan(0);
+    expect(live.classroom.state.term.ended[0].marks).toEqual({});
+  });
+
+  test('a general whom no letter has reached loses nothing', async () => {
+    const live = await BattleClass.open('no letters');
+    const [officer, general] = await live.arrive(2, 'idle');
+    await live.next();
+    await live.pass(60);
+    await live.next();
+    expect(await live.activitiesOf(officer)).toEqual(['play false']);
+    expect(live.classroom.state.turnout.flatMap(({ who }) => who)).not.toContain(general.student);
+  });
+
+  test.each(seedsFrom(1, 20))(
+    'nobody who makes their moves loses a mark, whatever the others do: seed %s',
+    async (seed) => {
+      const dice = new Dice(`${seed} marks`);
+      const live = await BattleClass.open(`${seed}`);
+      const some = () => live.arrive(1, dice.pick(['idle', 'idle', 'correct', 'promising', 'choosing']));
+      for (let count = 2 + dice.below(6); count > 0; count -= 1) await some();
+      await live.next();
+      await live.pass(46 + dice.below(200));
+      await some();
+      await live.pass(dice.below(60));
+      await live.next();
+      const missed = live.classroom.state.turnout.flatMap(({ who, done }) => (done ? [] : who));
+      expect(live.people.filter(({ student, habit }) => habit !== 'idle' && missed.includes(student))).toEqual([]);
+    },
+  );
+});
