@@ -4,12 +4,18 @@
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { provideClassReplays } from '../class/model/replays.ts';
-  import OwnLink from '../class/dashboard/OwnLink.svelte';
-  import PlanRail from '../class/dashboard/plan/PlanRail.svelte';
+  import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
+  import { leadsWithOffers } from '../class/dashboard/arrival/just-play.ts';
+  import PlanBar from '../class/dashboard/plan/PlanBar.svelte';
+  import PlanEditor from '../class/dashboard/plan/PlanEditor.svelte';
+  import PlanSheet from '../class/dashboard/plan/PlanSheet.svelte';
+  import SettingsTab from '../class/dashboard/settings/SettingsTab.svelte';
+  import { classProtocols, meetingProtocol } from '../class/model/class-protocols.ts';
   import TeachTab from '../class/dashboard/plan/TeachTab.svelte';
   import RoomFull from '../class/rooms/RoomFull.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
   import MarksTab from '../class/dashboard/term/MarksTab.svelte';
+  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
@@ -19,38 +25,29 @@
   import Notice from '../game/room/notices/Notice.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
-  import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
-  import Page from '../ui/parts/Page.svelte';
   import { startOf } from '../platform/net/debrief-follow.svelte.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import LimitWarnings from '../class/dashboard/LimitWarnings.svelte';
-  import DashboardTabs from '../class/dashboard/DashboardTabs.svelte';
-  import { forgetOwnClass } from '../platform/net/instructor-credentials.ts';
+  import { forgetOwnClass, isLinkSaved } from '../platform/net/instructor-credentials.ts';
   import { keptUntil, noteClass } from '../platform/net/class-notes.ts';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import ClaimList from '../class/dashboard/students/ClaimList.svelte';
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
   import type { Filter } from '../class/dashboard/students/student-list.ts';
-  import { attendanceOf } from '../ui/words/identities.ts';
   import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
   import { gameWords } from '../class/dashboard/games/session-words.ts';
   import { DashboardAddress } from '../class/dashboard/dashboard-address.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import { listed } from '../ui/words/text.ts';
   import LeadDebrief from './LeadDebrief.svelte';
-  import TeamCard from '../class/dashboard/team/TeamCard.svelte';
-  import DeleteClass from '../class/dashboard/DeleteClass.svelte';
-  import { positionWords, teacherName } from '../class/dashboard/team/team-words.ts';
   import { provideUpload } from '../platform/net/pictures.ts';
-  import { currentSittingWords } from '../ui/words/gradebook.ts';
-  import CurrentSitting from '../class/meetings/CurrentSitting.svelte';
   import NextSitting from '../class/meetings/NextSitting.svelte';
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
   import { ownSections } from '../class/meetings/sections.ts';
   import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
-  import { findMeeting } from '../../shared/class/state/meeting-list.ts';
+  import type { ShownMeeting } from '../../shared/wire/meeting-view.ts';
 
   interface Props {
     place: Credential;
@@ -78,11 +75,12 @@
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
-  const isBesideOtherPlan = $derived(
-    address.tab === 'meetings' &&
-      address.meeting !== null &&
-      findMeeting(view?.meetings ?? [], address.meeting)?.number !== view?.meeting,
-  );
+  const protocols = classProtocols();
+  const protocol = $derived(view && meetingProtocol(protocols, view.settings.room));
+  let edited = $state.raw<ShownMeeting>();
+  let readsPlan = $state(false);
+  let planHeight = $state(0);
+
   const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
   const presented = $derived(address.debrief);
   /** The debrief to present: the class's or one room's. */
@@ -104,6 +102,11 @@
 
   function leadClass(session: string, from?: DebriefPlace): void {
     lead(session, null, from);
+  }
+
+  function editPlan(): void {
+    const summary = view?.meetings[view.meeting - 1];
+    edited = summary && view ? { ...summary, steps: view.agenda.steps } : undefined;
   }
 
   function review(): void {
@@ -151,16 +154,18 @@
 <svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
 
 {#snippet access()}
-  {#if view !== null && rehearsalOf(view) === undefined && model.may('owner')}
-    <OwnLink {place} {view} {model} {onplace} />
+  {#if view && rehearsalOf(view) === undefined && model.may('owner') && !view.recoverable && !isLinkSaved(place)}
+    <p class="small muted">
+      {m.desk_unsecured()}
+      <a class="muted" href={withBase(`/desk/${view.code}?tab=settings`)}>{m.desk_secure()}</a>
+    </p>
   {/if}
 {/snippet}
 
 {#if trouble === 'removed' || trouble?.code === 'bad-token'}
   <NoLink code={place.code} replaced onrecovered={onplace} />
 {:else}
-  <Page {title}>
-    {#snippet bar()}<CodeAndStatus code={place.code} {model} />{/snippet}
+  <DashboardFrame {title} code={place.code} {model} view={trouble === null ? view : null} {address} panel="{uid}-panel">
     <NoticeBoard {model} offline={m.desk_reconnecting}>
       {#if unreadable.length > 0}
         <Notice icon="warn" kind="bad">
@@ -175,143 +180,104 @@
     </NoticeBoard>
     {#if trouble !== null}
       <RoomNote heading={m.desk_not_here({ code: formatCode(place.code) })} words={refusalWords(trouble)} />
-    {:else if view === null}
+    {:else if view === null || protocol === null}
       <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
     {:else}
+      {@const isPresenting = presented !== null && debrief !== undefined}
       <h1 class="hidden">{title}</h1>
       <SittingDialog {model} {view} />
-      <div class:desk={!view.otherSection}>
-        {#if !view.otherSection}<PlanRail
+      {#if rehearsalOf(view) !== undefined}
+        <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
+          {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
+        </Later>
+      {/if}
+      <DamagedRecords {model} damaged={view.damaged ?? []} />
+      <LimitWarnings warnings={view.warnings} />
+      {#if view.keeping.endsBeforeStart && keptDays !== undefined}
+        <Notice icon="warn">{m.material_too_early({ day: fullDayWords(keptUntil(keptDays)) })}</Notice>
+      {/if}
+      <ClaimList {model} {view} />
+      <RecordNotices {view} onreview={review} />
+      <div
+        class={['panel no-outline', !isPresenting && 'padded stack-4']}
+        id="{uid}-panel"
+        role="tabpanel"
+        tabindex="-1"
+        aria-labelledby="{uid}-panel-{tab}"
+        style:--foot="{planHeight}px"
+      >
+        {#if presented !== null && debrief !== undefined}
+          {#key debrief}
+            <LeadDebrief
+              {debrief}
+              session={presented.session}
+              name={nameOf(presented.session)}
+              onleave={() => address.leadNoMore()}
+            />
+          {/key}
+        {:else if tab === 'teach' && address.room !== null && view.rooms.includes(address.room)}
+          <RoomFull
             {model}
             {view}
-            {isBesideOtherPlan}
-            onnext={() => address.showStep()}
-            onresults={() => (address.tab = 'marks')}
-          />{/if}
-        <div class="board">
-          {#if rehearsalOf(view) !== undefined}
-            <Later part={() => import('../class/dashboard/rehearsal/Rehearsal.svelte')}>
-              {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
-            </Later>
-          {/if}
-          {#if view.you}<p class="you small muted breaks">
-              <bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}
-            </p>{/if}
-          <DamagedRecords {model} damaged={view.damaged ?? []} />
-          <LimitWarnings warnings={view.warnings} />
-          {#if view.keeping.endsBeforeStart && keptDays !== undefined}
-            <Notice icon="warn">{m.material_too_early({ day: fullDayWords(keptUntil(keptDays)) })}</Notice>
-          {/if}
-          <ClaimList {model} {view} />
-          <RecordNotices {view} onreview={review} />
-          {#if presented !== null && debrief !== undefined}
-            {#key debrief}
-              <LeadDebrief
-                {debrief}
-                session={presented.session}
-                name={nameOf(presented.session)}
-                onleave={() => address.leadNoMore()}
-              />
-            {/key}
-          {:else}
-            <div class="row spread">
-              <DashboardTabs bind:tab={address.tab} panel="{uid}-panel" />
-              <p class="counts muted breaks">
-                {#if view.name}<bdi>{view.name}</bdi>{/if}
-                <span>{m.now_here(attendanceOf(view))}</span>
-                <span>{currentSittingWords(view)}</span>
-              </p>
-            </div>
-            <!-- The content of the selected tab. -->
-            <div
-              class="panel stack-4 pad-4 no-outline"
-              id="{uid}-panel"
-              role="tabpanel"
-              tabindex="-1"
-              aria-labelledby="{uid}-panel-{address.tab}"
-            >
-              {#if address.tab === 'teach' && address.room !== null && view.rooms.includes(address.room)}
-                <RoomFull
-                  {model}
-                  {view}
-                  bind:opened={address.room}
-                  onlead={(session: string) => lead(session, address.room)}
-                />
-              {:else if address.tab === 'teach' && view.otherSection}
-                <p class="readable">{m.team_other_section()}</p>
-                {#if ownSections(view).length > 0}<NextSitting {model} {view} />{/if}
-              {:else if address.tab === 'teach'}
-                <CurrentSitting {model} {view} />
-                <TeachTab {model} {view} onroom={(code: string) => (address.room = code)} {access} />
-              {:else if address.tab === 'students'}
-                <StudentsTab {model} {view} bind:filter />
-                {#if model.may('owner') && rehearsalOf(view) === undefined}
-                  <TeamCard {model} {view} />
-                  {@render access()}
-                  <DeleteClass {model} code={view.code} />
-                {/if}
-              {:else if address.tab === 'meetings'}
-                <MeetingsTab
-                  {model}
-                  {view}
-                  opened={address.meeting}
-                  onopen={(key) => address.openMeeting(key)}
-                  onlead={leadClass}
-                  onstarted={() => address.showStep()}
-                />
-              {:else}<MarksTab {model} {view} />
-              {/if}
-            </div>
-          {/if}
-        </div>
+            bind:opened={address.room}
+            onlead={(session: string) => lead(session, address.room)}
+          />
+        {:else if tab === 'teach' && view.otherSection}
+          <p class="readable">{m.team_other_section()}</p>
+          {#if ownSections(view).length > 0}<NextSitting {model} {view} />{/if}
+        {:else if tab === 'teach'}
+          <TeachTab
+            {model}
+            {view}
+            {access}
+            onroom={(code: string) => (address.room = code)}
+            onedit={editPlan}
+            onread={() => (readsPlan = true)}
+          />
+        {:else if tab === 'meetings'}
+          <MeetingsTab
+            {model}
+            {view}
+            opened={address.meeting}
+            onopen={(key) => address.openMeeting(key)}
+            onlead={leadClass}
+            onstarted={() => address.showStep()}
+          />
+        {:else if tab === 'students'}<StudentsTab {model} {view} bind:filter />
+        {:else if tab === 'marks'}<MarksTab {model} {view} />
+        {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>
+      {#if !view.otherSection}
+        <PlanBar
+          {model}
+          {view}
+          isHidden={!isPresenting && (tab !== 'teach' || leadsWithOffers({ model, view, protocol }))}
+          bind:height={planHeight}
+          onnext={() => address.showStep()}
+          onresults={() => (address.tab = 'marks')}
+          onedit={editPlan}
+          onread={() => (readsPlan = true)}
+        />
+      {/if}
+      {#if edited}<PlanEditor {model} {view} meeting={edited} onclose={() => (edited = undefined)} />{/if}
+      {#if readsPlan && protocol.lecture}
+        <PlanSheet {view} lecture={protocol.lecture} onclose={() => (readsPlan = false)} />
+      {/if}
     {/if}
-  </Page>
+  </DashboardFrame>
 {/if}
 
 <style>
-  .desk {
-    display: grid;
-    grid-template-columns: 19rem minmax(0, 1fr);
+  .panel {
+    flex: 1;
+    align-content: start;
   }
-  .board {
-    min-width: 0;
+  .padded {
+    padding: var(--s-3) var(--s-5);
   }
-  @media (max-width: 60rem) {
-    .desk {
-      grid-template-columns: minmax(0, 1fr);
-    }
-  }
-  @media (max-width: 60rem) and (min-height: 501px) {
-    /* The Next button covers the bottom of the page. */
-    .board {
-      --foot: 6.5rem;
-      /* Its text is longest during a question. */
-      padding-bottom: 12rem;
-    }
-  }
-  .row {
-    gap: 0 var(--s-4);
-    padding: 0 var(--s-4);
-    border-bottom: 1px solid var(--edge);
-  }
-  .you {
-    padding: var(--s-2) var(--s-4) 0;
-  }
-  .counts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--s-4);
-    padding: var(--s-2) 0;
-    font-weight: 600;
-  }
-  @media (max-width: 420px) {
-    .row,
-    .panel {
+  @media (max-width: 44rem) {
+    .padded {
       padding-inline: var(--s-2);
-    }
-    .counts {
-      display: none;
     }
   }
 </style>

@@ -11,6 +11,7 @@
     students: m.desk_tab_students,
     meetings: m.desk_tab_meetings,
     marks: m.desk_tab_marks,
+    settings: m.desk_tab_settings,
   };
 
   /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */
@@ -50,9 +51,11 @@
   }
   button {
     min-height: var(--touch);
-    padding: 0 var(--s-4);
+    padding: 3px var(--s-3) 0;
     border-bottom: 3px solid transparent;
     font-weight: 600;
+    white-space: nowrap;
+    outline-offset: -3px;
   }
   button:hover {
     background: var(--sunk);
@@ -61,13 +64,14 @@
     border-bottom-color: var(--action);
     color: var(--ink);
   }
-  @media (max-width: 420px) {
+  @media (max-width: 32rem) {
     .tabs {
       width: 100%;
     }
     button {
       flex: 1 1 auto;
-      padding: 0 var(--s-1);
+      padding-inline: 2px;
+      font-size: 0.875rem;
     }
   }
   @media (forced-colors: active) {

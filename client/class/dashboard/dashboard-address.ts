@@ -2,7 +2,7 @@
 import { goBack, searchOf, showAtDesk } from '../../platform/browser/navigation.ts';
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 
-export const TABS = ['teach', 'students', 'meetings', 'marks'] as const;
+export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
 export type Tab = (typeof TABS)[number];
 
 /** Tabs of earlier releases, which bookmarks may still name. The others are now part of the first tab. */

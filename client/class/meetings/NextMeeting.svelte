@@ -32,7 +32,7 @@
         </b>{/if}
     </p>
     <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
-      {m.term_next()}
+      {m.term_end()}
     </SureButton>
   </div>
 {/if}

@@ -2,6 +2,7 @@
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
+import { traitsAt } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -24,6 +25,11 @@ export function isUnbegun({ agenda: { at, finished, games } }: DeskView): boolea
   return at === 0 && finished.length === 0 && games === 'none';
 }
 
+/** Whether the current meeting has begun, and hasn't reached its wrap-up. */
+export function isLive(view: DeskView): boolean {
+  return !view.otherSection && !isUnbegun(view) && !traitsAt(view.agenda).isWrapUp;
+}
+
 /** The protocol's prepared plans for a meeting that follows these. */
 export function plansAfter(outline: Outline, earlier: readonly MeetingSummary[]): readonly (readonly Step[])[] {
   return preparedPlans(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
@@ -39,6 +45,10 @@ export function nearestPlan(outline: Outline, minutes: number, earlier: readonly
 
 export const contentOf = (step: Step): string => digestOf({ ...step, id: undefined, minutes: undefined });
 export const hasStep = (plan: readonly Step[], step: Step): boolean => plan.map(contentOf).includes(contentOf(step));
+
+export const isSamePlan = (one: readonly Step[], other: readonly Step[]): boolean =>
+  one.length === other.length &&
+  other.every((step, i) => step.minutes === one[i]?.minutes && contentOf(step) === contentOf(one[i]));
 
 /** Whether a plan has a step that comes only from its protocol's sequel, such as Multi-Paxos. */
 export function followsSequel(

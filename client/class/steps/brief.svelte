@@ -3,6 +3,8 @@
   import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
   import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+  import StepLayout from '../rooms/StepLayout.svelte';
+  import SlideButtons from './SlideButtons.svelte';
   import BriefSlide from './BriefSlide.svelte';
   import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
 
@@ -45,9 +47,13 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol }: DashboardProps<'brief'> = $props();
+  let { model, view, protocol, step, onroom, notes }: DashboardProps<'brief'> = $props();
 
-  const slides = $derived(protocol.lecture?.slides);
+  const titles = $derived(SLIDES.map((name) => protocol.lecture?.slides[name].title() ?? ''));
+  /** Going back to an arrival after which nobody has done anything reopens the choice of plan. */
+  const mayChange = $derived(
+    view.agenda.at === 1 && view.agenda.finished.length === 1 && view.rooms.length === 0 && model.may('co-instructor'),
+  );
   const next = $derived(placeBeside({ view, protocol }, 1));
 </script>
 
@@ -58,25 +64,19 @@
   </figure>
 {/snippet}
 
-<div class="previews">
+<StepLayout {model} {view} heading={step.title ?? m.plan_brief()} {onroom}>
+  {#snippet actions()}
+    {#if mayChange}<button class="button plain" onclick={() => void model.teach({ type: 'go', from: 1, to: 0 })}>
+        {m.plan_choose_again()}
+      </button>{/if}
+    <SlideButtons {model} label={m.plan_wall_brief()} {titles} current={view.agenda.slide} />
+  {/snippet}
+  {#snippet aside()}
+    {#if next !== undefined}{@render preview(m.plan_slide_coming(), next)}{/if}
+    {@render notes()}
+  {/snippet}
   {@render preview(m.plan_wall(), view.agenda)}
-  {#if next !== undefined}{@render preview(m.plan_slide_coming(), next)}{/if}
-</div>
-<div class="wrap-2" role="group" aria-label={m.plan_wall_brief()}>
-  {#each SLIDES as name, slide (name)}
-    {@const title = slides?.[name].title() ?? ''}
-    <button
-      class="button square"
-      class:primary={slide === view.agenda.slide}
-      aria-pressed={slide === view.agenda.slide}
-      aria-label={m.plan_slide({ number: slide + 1, title })}
-      {title}
-      onclick={() => void model.teach({ type: 'slide', slide })}
-    >
-      {slide + 1}
-    </button>
-  {/each}
-</div>
+</StepLayout>
 
 {#snippet contents({ view, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>)}
   <WithAnyProtocol of={view.settings.room}>
@@ -91,17 +91,3 @@
 {#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}
   <SlideCanvas><BriefSlide {protocol} place={view.agenda} /></SlideCanvas>
 {/snippet}
-
-<style>
-  .previews {
-    display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    align-items: start;
-    gap: var(--s-4);
-  }
-  @media (max-width: 40rem) {
-    .previews {
-      grid-template-columns: minmax(0, 1fr);
-    }
-  }
-</style>

@@ -2,6 +2,7 @@
   import { isTaking } from '../../../shared/class/state/assignments.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import NextMeeting from '../meetings/NextMeeting.svelte';
+  import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
   import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
@@ -35,16 +36,23 @@
 </script>
 
 <script lang="ts">
-  let { model, view, access }: DashboardProps<'end'> = $props();
+  let { model, view, step, onroom, access }: DashboardProps<'end'> = $props();
 </script>
 
-{#if finishing(view) > 0}
-  {@const { finished, students } = view.ticket}
-  <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>
-{/if}
-{@render ticketResults(model, view)}
-<NextMeeting {model} {view} />
-{@render access()}
+<StepLayout {model} {view} heading={step.title ?? m.plan_end()} {onroom}>
+  {#snippet aside()}
+    <section class="stack-2" aria-label={m.end_meeting()}>
+      <h3 class="heading-4">{m.end_meeting()}</h3>
+      <NextMeeting {model} {view} />
+      {@render access()}
+    </section>
+  {/snippet}
+  {#if finishing(view) > 0}
+    {@const { finished, students } = view.ticket}
+    <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>
+  {/if}
+  {@render ticketResults(model, view)}
+</StepLayout>
 
 {#snippet projector({ model, view, protocol }: ProjectorProps<'end'>)}
   {#if finishing(view) > 0}

@@ -1,7 +1,9 @@
 <script lang="ts" module>
   import { m } from '../../platform/i18n/generated/messages.js';
   import { firstLine } from '../../ui/words/first-line.ts';
+  import StepLayout from '../rooms/StepLayout.svelte';
   import OwnSlide from './OwnSlide.svelte';
+  import SlideButtons from './SlideButtons.svelte';
   import SlidesEditor from './SlidesEditor.svelte';
   import type { AtStep, DashboardProps, EditorProps, Press, ProjectorProps, StepInfo } from './step-views.ts';
 
@@ -30,26 +32,15 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step }: DashboardProps<'slides'> = $props();
+  let { model, view, step, onroom, notes }: DashboardProps<'slides'> = $props();
 </script>
 
-<div class="stack-2 readable">
+<StepLayout {model} {view} heading={step.title ?? m.plan_slides()} {onroom} aside={notes}>
+  {#snippet actions()}
+    <SlideButtons {model} label={m.plan_slides()} titles={step.slides.map(firstLine)} current={view.agenda.slide} />
+  {/snippet}
   <OwnSlide preview text={step.slides[view.agenda.slide] ?? ''} rich={step.rich} />
-  <div class="line-1" role="group" aria-label={m.plan_slides()}>
-    {#each step.slides.length > 1 ? step.slides : [] as text, slide (slide)}
-      <button
-        class="button square"
-        class:primary={slide === view.agenda.slide}
-        type="button"
-        aria-pressed={slide === view.agenda.slide}
-        aria-label={m.plan_slide({ number: slide + 1, title: firstLine(text) })}
-        onclick={() => void model.teach({ type: 'slide', slide })}
-      >
-        {slide + 1}
-      </button>
-    {/each}
-  </div>
-</div>
+</StepLayout>
 
 {#snippet projector({ view, step }: ProjectorProps<'slides'>)}
   <h1 class="hidden">{step.title ?? m.slides_heading()}</h1>

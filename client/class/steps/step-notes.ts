@@ -56,3 +56,9 @@ export function notesOf<Of extends Step>(step: Of, lecture: Lecture, view: DeskV
   });
   return step.notes === undefined ? slides : [whole(null), ...slides];
 }
+
+/** The notes of the step that the class is at, and of its slide. */
+export function currentNotes(view: DeskView, lecture: Lecture): readonly StepNotes[] {
+  const { steps, at, slide } = view.agenda;
+  return steps[at] ? notesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];
+}

@@ -9,8 +9,10 @@
     code: string;
     model: { readonly status: Status; readonly isSlow: boolean };
     crowded?: boolean;
+    /** A good connection shows only as an icon. */
+    terse?: boolean;
   }
-  let { code, model, crowded = false }: Props = $props();
+  let { code, model, crowded = false, terse = false }: Props = $props();
 
   const SIGNS = {
     online: { icon: 'online', words: m.room_online },
@@ -24,7 +26,7 @@
 
 <b class="code" class:crowded translate="no">{formatCode(code)}</b>
 <span class="state small" class:online={icon === 'online'}>
-  <Icon name={icon} /><span class="words">{words()}</span>
+  <Icon name={icon} /><span class="words" class:hidden={terse && icon === 'online'}>{words()}</span>
 </span>
 
 <style>

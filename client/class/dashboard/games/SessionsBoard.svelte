@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { KEEP_DAYS } from '../../../../shared/class/model/commands.ts';
   import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
   import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
@@ -9,7 +8,6 @@
   import { playedProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import Choice from '../../../ui/parts/Choice.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { byAlias } from '../gradebook/students.ts';
@@ -110,25 +108,6 @@
     const count = await each(some, erase, m.keep_not_deleted);
     said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
-
-  /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */
-  let wanted = $state.raw<number | null | undefined>(undefined);
-  let saved = $state(false);
-
-  const { keeping } = $derived(view);
-  const period = $derived(wanted === undefined ? keeping.chosen : wanted);
-  const days = $derived(period === null ? keeping.byItself : Math.min(period, keeping.most));
-  function choosePeriod(chosen: number | null): void {
-    wanted = chosen === keeping.chosen ? undefined : chosen;
-    saved = false;
-  }
-
-  async function savePeriod(): Promise<void> {
-    if (wanted === undefined) return;
-    const refusal = await model.teach({ type: 'keep', days: wanted });
-    saved = refusal === null;
-    if (refusal === null) wanted = undefined;
-  }
 </script>
 
 <div class="stack-2">
@@ -204,29 +183,5 @@
     {#if expired.length + unlisted > 0}<p class="small muted">
         {m.keep_expired_words({ count: expired.length + unlisted })}
       </p>{/if}
-  {:else if model.may('co-instructor')}<section class="stack-2 ruled" aria-labelledby="keep-long-heading">
-      <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
-      <Choice
-        legend={m.keep_long_legend()}
-        options={[
-          [null, m.keep_long_default({ days: keeping.byItself })],
-          ...KEEP_DAYS.filter((days) => days <= keeping.most).map(
-            (days) => [days, m.keep_long_days({ days })] as const,
-          ),
-        ]}
-        value={period}
-        onchange={choosePeriod}
-      />
-      {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
-      <ul class="small quiet">
-        <li>{m.keep_long_over({ days })}</li>
-        <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
-        <li>{m.keep_long_whole({ days: Math.max(keeping.scheduled ?? keeping.whole, days) })}</li>
-      </ul>
-      {#if wanted !== undefined}
-        {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
-        <p><button class="button primary" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
-      {/if}
-      <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
-    </section>{/if}
+  {/if}
 </div>

@@ -33,33 +33,37 @@
 
 <svelte:window onkeydown={press} onclickcapture={dropStrayClick} />
 
-<div class="next">
-  <p id="{uid}-back">{back?.warning}</p>
+<div class="pace">
   <button
     class="back"
     class:off={back === null}
+    class:undo={held !== null}
+    aria-label={held === null ? `${m.plan_back()} ${back?.name ?? ''}`.trim() : undefined}
     aria-disabled={!pace.accepts(back)}
     aria-describedby="{uid}-back"
+    title={back?.name}
     onclick={({ detail }) => pace.take(back, detail)}
   >
-    <Icon name="back" />
-    {#if held === null}<b>{m.plan_back()}</b> <small data-cuts>{back?.name}</small>{:else}<b>{back?.name}</b>{/if}
+    {held === null ? m.plan_back() : back?.name}
   </button>
+  <p class="floating small" id="{uid}-back">{back?.warning}</p>
   <button
-    class="go"
+    class="go row-2"
     aria-disabled={held !== null || !pace.accepts(next)}
     onclick={({ detail }) => held === null && pace.take(next, detail)}
   >
-    <i>{m.plan_next()}</i>
-    {#if held === null}
-      <b data-cuts>{next.name}</b>
-      {#if pace.isWaiting}<small class="bold">{m.plan_waiting()}</small>
-      {:else if next.warning}<small class="bold">{next.warning}</small>{:else}<small data-cuts>
-          <StepLine step={pace.next?.about} text={next.hint ?? ''} />
-        </small>{/if}
-    {:else}
-      <b role="timer">{m.plan_next_held({ seconds: held.seconds })}</b>
-    {/if}
+    <span class="words">
+      {#if held === null}
+        <b data-cuts>{m.plan_next({ name: next.name })}</b>
+        {#if pace.isWaiting}<small class="warning">{m.plan_waiting()}</small>
+        {:else if next.warning}<small class="warning">{next.warning}</small>{:else}<small data-cuts>
+            <StepLine step={pace.next?.about} text={next.hint ?? ''} />
+          </small>{/if}
+      {:else}
+        <b role="timer">{m.plan_next_held({ seconds: held.seconds })}</b>
+      {/if}
+    </span>
+    <Icon name="forward" />
   </button>
   <span class="hidden" role="alert">
     {pace.isWaiting ? m.plan_waiting() : held === null ? '' : m.plan_held_words()}
@@ -67,97 +71,85 @@
 </div>
 
 <style>
-  .next {
-    display: grid;
+  .pace {
+    position: relative;
+    display: flex;
     gap: var(--s-2);
   }
+  /* Back loses nothing, so what it does is only shown on the way to it. */
   p {
-    color: var(--on-valley-2);
-  }
-  p:empty {
+    position: absolute;
+    bottom: calc(100% + var(--s-1));
     display: none;
+    padding: var(--s-2) var(--s-3);
+    pointer-events: none;
   }
-  p,
-  small {
-    font-size: 0.875rem;
-    line-height: 1.3;
+  .back:is(:hover, :focus) + p:not(:empty) {
+    display: block;
   }
   button {
-    min-width: 0;
-    border: 1px solid var(--on-valley-2);
+    padding: 0 var(--s-3);
+    border: 1px solid transparent;
     border-radius: var(--r-control);
-    text-align: start;
+    background: none;
     cursor: pointer;
+  }
+  button:hover {
+    background: rgb(255 255 255 / 12%);
   }
   /* The labels change by themselves, and a press that began on a removed element would be lost. */
   button > :global(*) {
     pointer-events: none;
   }
   [data-cuts] {
-    max-width: 100%;
-    /* Room for descenders, which would be cut off too. */
-    margin-bottom: -0.2em;
-    padding-bottom: 0.2em;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
   .back {
-    display: flex;
-    align-items: center;
-    gap: 0 var(--s-2);
-    min-height: var(--touch);
-    padding: 0 var(--s-2);
-    background: none;
-    color: inherit;
-    white-space: nowrap;
+    flex: none;
+    min-width: 4.5rem;
+    border-color: var(--valley-line);
+    font-weight: 600;
   }
-  .off {
+  .back.undo {
+    background: var(--on-valley);
+    color: var(--valley);
+  }
+  .back.off {
+    background: none;
     opacity: 0.5;
     cursor: default;
   }
+  /* Its width is fixed, so that Back and Next stay under the pointer from step to step. */
   .go {
+    width: 19rem;
+    min-width: 0;
+    min-height: 3.375rem;
+    padding-right: var(--s-2);
+    border-color: var(--on-valley);
+    text-align: start;
+  }
+  .words {
     display: grid;
-    align-content: center;
-    min-height: 6.25rem;
-    padding: var(--s-1) var(--s-3);
-    background: #fdf9f0;
-    color: #241d14;
+    flex: 1;
+    min-width: 0;
   }
-  i {
-    font: var(--slanted) 400 0.9375rem / 1.2 var(--font-display);
+  b {
+    line-height: 1.3;
   }
-  .go b {
-    font: 700 1.5rem / 1.25 var(--font-display);
+  small {
+    color: var(--on-valley-2);
+    font-size: 0.75rem;
+    line-height: 1.25;
+  }
+  .warning {
+    color: var(--lantern);
   }
   @media (max-width: 60rem) {
-    .next {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
-    }
-    p {
-      grid-column: 1 / -1;
-    }
-    .back {
-      flex-wrap: wrap;
-      align-content: center;
-    }
-    .back small {
-      width: 100%;
-    }
     .go {
-      min-height: 4.5rem;
-    }
-    .go b {
-      font-size: 1.25rem;
-    }
-  }
-  @media (max-width: 60rem) and (min-height: 501px) {
-    .next {
-      position: fixed;
-      z-index: 3;
-      inset: auto 0 0;
-      padding: var(--s-2) var(--s-2) calc(var(--s-2) + env(safe-area-inset-bottom));
-      background: var(--valley);
+      flex: 1;
+      width: auto;
     }
   }
 </style>

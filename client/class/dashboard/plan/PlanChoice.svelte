@@ -9,16 +9,16 @@
   import { newId } from '../../../platform/net/new-id.ts';
   import ReplacePlan from './ReplacePlan.svelte';
   import {
-    contentOf,
     currentKey,
     followsSequel,
     hasStep,
+    isSamePlan,
     nearestPlan,
     plansAfter,
   } from '../../meetings/meeting-list.ts';
 
   /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
-  let { model, view, look = 'toggle' }: { model: ClassModel; view: DeskView; look?: 'toggle' | 'button' } = $props();
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const protocols = classProtocols();
   const { steps } = $derived(view.agenda);
@@ -30,13 +30,10 @@
   const isSequel = $derived(followsSequel(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
   const plans = $derived(isSequel ? [sequel] : usual);
-  const longest = $derived(Math.max(...plans.map(minutesOf)));
   /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
-  const isCurrent = (plan: readonly Step[]): boolean =>
-    plan.length === steps.length &&
-    steps.every((step, i) => step.minutes === plan[i]?.minutes && contentOf(step) === contentOf(plan[i]));
+  const isCurrent = (plan: readonly Step[]): boolean => isSamePlan(plan, steps);
 
   function choose(plan: readonly Step[], id = protocol): void {
     if (id === protocol && isCurrent(plan)) return;
@@ -75,7 +72,7 @@
 </script>
 
 <select
-  class="select wide-select"
+  class="select"
   aria-label={m.plan_protocol()}
   value={subject}
   onchange={({ currentTarget }) => chooseProtocol(currentTarget)}
@@ -85,12 +82,11 @@
     {#if lecture?.sequel}<option value="{id} sequel">{lecture.sequel.title()}</option>{/if}
   {/each}
 </select>
-<div class={look === 'toggle' ? 'wrap-0-3' : 'wrap-2'} role="group" aria-label={m.plan_length()}>
+<div class="lengths" role="group" aria-label={m.plan_length()}>
   {#each plans as plan (plan)}
-    {@const length = minutesOf(plan)}
-    {@const minutes = look === 'button' || length === longest ? m.lesson_minutes({ minutes: length }) : `${length}`}
-    <button class={look} aria-pressed={isCurrent(plan)} onclick={() => choose(plan)}>
-      {length === 0 ? m.plan_free() : minutes}
+    {@const minutes = minutesOf(plan)}
+    <button class="button" aria-pressed={isCurrent(plan)} onclick={() => choose(plan)}>
+      {minutes === 0 ? m.plan_free() : m.lesson_minutes({ minutes })}
     </button>
   {/each}
 </div>
@@ -102,6 +98,19 @@
 {/if}
 
 <style>
+  select {
+    width: 100%;
+  }
+  .lengths {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s-1);
+  }
+  .button {
+    flex: auto;
+    padding: 0 var(--s-1);
+    font-size: var(--text-1);
+  }
   .button[aria-pressed='true'] {
     background: var(--sunk);
     box-shadow: inset 0 -3px var(--action);

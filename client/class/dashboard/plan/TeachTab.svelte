@@ -1,63 +1,43 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { StepKind } from '../../../../shared/class/model/plan.ts';
-  import { tabMemory } from '../../../platform/browser/storage.ts';
-  import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isDemo } from '../../../platform/net/demo-class.ts';
-  import Fold from '../../../ui/parts/Fold.svelte';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
-  import { listed } from '../../../ui/words/text.ts';
-  import { nameWords } from '../../rooms/seat-options.ts';
+  import CurrentSitting from '../../meetings/CurrentSitting.svelte';
+  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import { currentNotes } from '../../steps/step-notes.ts';
   import type { DashboardProps } from '../../steps/step-views.ts';
-  import { titleOf, viewsOf } from '../../steps/table.ts';
-  import RehearseButton from '../rehearsal/RehearseButton.svelte';
-  import HelpFirst from '../../rooms/HelpFirst.svelte';
-  import { needsHelp, peopleOf } from '../../rooms/people.ts';
-  import CountsBox from '../../meetings/CountsBox.svelte';
-  import NotesEditor from './NotesEditor.svelte';
-  import PlanSheet from './PlanSheet.svelte';
-  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
+  import { viewsOf } from '../../steps/table.ts';
+  import { isGathering } from '../arrival/just-play.ts';
+  import NewMeeting from '../arrival/NewMeeting.svelte';
+  import NoteList from './NoteList.svelte';
 
-  /** The current step: its notes, who needs help, and its kind's view. */
-  let props: Omit<DashboardProps<StepKind>, 'protocol' | 'step'> = $props();
+  /** The current step, which has the whole area between the top bar and the plan. */
+  interface Props extends Omit<DashboardProps<StepKind>, 'protocol' | 'step' | 'notes'> {
+    onedit: () => void;
+    /** Shows the whole plan with its notes. */
+    onread: () => void;
+  }
+  let { model, view, onroom, access, onedit, onread }: Props = $props();
 
   const protocols = classProtocols();
-  const { model, view } = $derived(props);
   const protocol = $derived(meetingProtocol(protocols, view.settings.room));
-  const { lecture } = $derived(protocol);
   const step = $derived(view.agenda.steps[view.agenda.at]);
-  const during = $derived(traitsOf(step).hasPuzzle || traitsOf(step).games !== null ? 'games' : 'talk');
-  /** A step with games or a puzzle has its own list. Hiding the outcomes there hides it here too. */
-  const listsHelp = $derived(during === 'talk' && tabMemory.recall('outcomes') !== 'hidden');
-  const people = $derived(listsHelp ? peopleOf(view, []) : []);
-  const offline = $derived(view.students.filter(({ is }) => is !== 'here').map(nameWords));
-  /** The notes start folded where they would push the boards off the screen. */
-  const open = $state({ games: false, talk: untrack(() => !isDemo(view.code)) });
-  let readsAll = $state(false);
 </script>
 
-{#if step !== undefined}
-  {@const { Dashboard, showsCode } = viewsOf(step)}
-  {#if showsCode}<RehearseButton {view} />{/if}
-  <Fold level={2} heading={m.notes_heading()} beside={titleOf(step)} bind:open={open[during]}>
-    {#if lecture}<NotesEditor {model} {view} {lecture}>
-        {#if view.agenda.at === 0}<button class="button plain" onclick={() => (readsAll = true)}>
-            {m.notes_all()}
-          </button>{/if}
-      </NotesEditor>{/if}
-  </Fold>
-  {#if view.counting}
-    <CountsBox {model} counting={view.counting} />
-    <p class={['small breaks', offline.length === 0 ? 'muted' : 'bold']}>
-      {offline.length === 0 ? m.people_all_online() : m.people_offline_names({ names: listed(offline) })}
-    </p>
-  {/if}
+{#snippet notes()}
+  {#each protocol.lecture ? currentNotes(view, protocol.lecture) : [] as { slide, builtIn, own } (slide)}
+    {#if own ?? builtIn}<div class="card pad-4 small" role="note" aria-label={m.notes_heading()}>
+        <NoteList notes={builtIn} {own} />
+      </div>{/if}
+  {/each}
+{/snippet}
+
+<CurrentSitting {model} {view} />
+{#if isGathering(view)}
+  <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
+{:else if step !== undefined}
+  {@const { Dashboard } = viewsOf(step)}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
-      {#if people.some(needsHelp)}<HelpFirst {model} {people} onroom={props.onroom} />{/if}
-      <Dashboard {...props} {protocol} {step} />
+      <Dashboard {model} {view} {protocol} {step} {onroom} {access} {notes} />
     </WithAnyProtocol>{/key}
-{/if}
-{#if readsAll && lecture}
-  <PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />
 {/if}

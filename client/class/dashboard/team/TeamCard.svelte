@@ -2,7 +2,6 @@
   import type { ColleagueView, DeskView } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import Fold from '../../../ui/parts/Fold.svelte';
   import ColleagueDialog from './ColleagueDialog.svelte';
   import { positionWords, teacherName } from './team-words.ts';
 
@@ -11,27 +10,22 @@
 
   const uid = $props.id();
   const team = $derived(view.team?.filter(({ name, revoked }) => name !== null || !revoked) ?? []);
-  const active = $derived(team.filter(({ revoked }) => !revoked).length);
   let opened = $state.raw<ColleagueView | 'new' | null>(null);
 </script>
 
-<Fold heading={m.team_heading()} beside={active === 0 ? '' : String(active)}>
-  <div class="stack-2">
-    <p class="readable muted">{m.team_words()}</p>
-    {#each team as one (one.id)}
-      <div class="spread ruled">
-        <p class="breaks" id="{uid}-{one.id}">
-          <bdi class="bold" translate="no">{teacherName(view, one.id)}</bdi><br />
-          <span class="small muted">{one.revoked ? m.team_revoked() : positionWords(one)}</span>
-        </p>
-        <button class="button" aria-haspopup="dialog" aria-describedby="{uid}-{one.id}" onclick={() => (opened = one)}>
-          {m.team_manage()}
-        </button>
-      </div>
-    {/each}
-    <p><button class="button" aria-haspopup="dialog" onclick={() => (opened = 'new')}>{m.team_add()}</button></p>
+<p class="readable muted">{m.team_words()}</p>
+{#each team as one (one.id)}
+  <div class="spread ruled">
+    <p class="breaks" id="{uid}-{one.id}">
+      <bdi class="bold" translate="no">{teacherName(view, one.id)}</bdi><br />
+      <span class="small muted">{one.revoked ? m.team_revoked() : positionWords(one)}</span>
+    </p>
+    <button class="button" aria-haspopup="dialog" aria-describedby="{uid}-{one.id}" onclick={() => (opened = one)}>
+      {m.team_manage()}
+    </button>
   </div>
-</Fold>
+{/each}
+<p><button class="button" aria-haspopup="dialog" onclick={() => (opened = 'new')}>{m.team_add()}</button></p>
 {#if opened !== null}
   <ColleagueDialog {model} {view} colleague={opened === 'new' ? null : opened} onclose={() => (opened = null)} />
 {/if}

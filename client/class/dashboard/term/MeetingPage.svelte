@@ -103,7 +103,7 @@
       {#if mayEdit && number === null}
         <section class="card pad-4 stack-2">
           <h3 class="small muted">{m.meetings_prepared_plan()}</h3>
-          <PlanChoice {model} view={watched.view} look="button" />
+          <PlanChoice {model} view={watched.view} />
         </section>
       {:else}<p class="bold">
           {sequel && followsSequel(steps, sequel.steps(), plansAfter(outline, [])) ? sequel.title() : cast.title()}

@@ -5,7 +5,6 @@
 
 <script lang="ts">
   import { tick } from 'svelte';
-  import { KEEP_DAYS } from '../../../../shared/class/model/commands.ts';
   import type { MeetingKey, MeetingSummary } from '../../../../shared/class/model/meetings.ts';
   import { minutesOf } from '../../../../shared/class/model/plan.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
@@ -26,7 +25,6 @@
   import NextTerm from '../../material/NextTerm.svelte';
   import SessionsBoard from '../games/SessionsBoard.svelte';
   import MeetingPage from './MeetingPage.svelte';
-  import NameField from './NameField.svelte';
   import { hasHeld } from '../../meetings/sections.ts';
 
   /** The class's meetings in order, or the one that is open. */
@@ -42,8 +40,6 @@
   }
   let { model, view, opened, onopen, onlead, onstarted }: Props = $props();
 
-  const TERM_DAYS = 120;
-  const ALL_TERM = KEEP_DAYS.find((days) => days >= TERM_DAYS) ?? null;
   const uid = $props.id();
   const protocols = classProtocols();
 
@@ -109,11 +105,6 @@
 {#if opened !== null}
   {#key opened}<MeetingPage {model} {view} key={opened} {onlead} onback={() => void showList()} />{/key}
 {:else}
-  {#if mayEdit}<NameField
-      label={m.meetings_class_name()}
-      value={view.name ?? null}
-      onsave={(name: string | null, seen: string | null) => model.teach({ type: 'name-class', name, seen })}
-    />{/if}
   <div class="lists">
     <section class="stack-2" aria-labelledby="{uid}/held">
       <h2 class="heading-5" id="{uid}/held">{m.meetings_so_far()}</h2>
@@ -147,14 +138,6 @@
       {#if mayEdit}<AddUnit {model} meetings={view.meetings} />{/if}
     </section>
   </div>
-  <p class="line-2">
-    <span class="muted" role="status">{m.meetings_kept({ days: view.keeping.over })}</span>
-    {#if mayEdit && view.keeping.over < TERM_DAYS && view.keeping.most >= TERM_DAYS}
-      <button class="button" onclick={() => void model.teach({ type: 'keep', days: ALL_TERM })}>
-        {m.meetings_keep()}
-      </button>
-    {/if}
-  </p>
   <Fold
     level={2}
     heading={m.keep_heading()}

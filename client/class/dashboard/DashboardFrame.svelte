@@ -1,0 +1,165 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
+  import Emblem from '../../ui/parts/Emblem.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import Page from '../../ui/parts/Page.svelte';
+  import { currentSittingWords } from '../../ui/words/gradebook.ts';
+  import { attendanceOf } from '../../ui/words/identities.ts';
+  import { isLive } from '../meetings/meeting-list.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DashboardAddress } from './dashboard-address.ts';
+  import DashboardTabs from './DashboardTabs.svelte';
+
+  /** The dashboard's page, with its top bar. It fills the window, so that the plan's bar can lie along the bottom. */
+  interface Props {
+    title: string;
+    code: string;
+    model: ClassModel;
+    /** Null until the class has opened. */
+    view: DeskView | null;
+    address: DashboardAddress;
+    /** The id of the tab panel. */
+    panel: string;
+    children: Snippet;
+  }
+  let { title, code, model, view, address, panel, children }: Props = $props();
+</script>
+
+{#snippet top()}
+  <a class="home tap-line" href={withBase('/')} aria-label={m.title()}>
+    <Emblem army={1} /><Emblem army={2} /><Emblem army={3} />
+  </a>
+  <p class="name heading-3" title={view?.name} data-cuts>
+    {#if view?.name !== undefined}<bdi>{view.name}</bdi>
+    {:else if view !== null && view.rehearsal === undefined && model.may('co-instructor')}
+      <button class="bare-button muted" onclick={() => (address.tab = 'settings')}>{m.desk_name_class()}</button>
+    {:else}{m.title()}{/if}
+  </p>
+  {#if view !== null}
+    <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} /></div>
+    {@const { here, all } = attendanceOf(view)}
+    {#if address.tab !== 'teach' && isLive(view)}
+      <button class="live bare-button" onclick={() => address.showStep()}>
+        <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>
+      </button>
+    {:else}
+      <p class="online muted" data-cuts>
+        {#if view.meeting > 1 || view.sittings}<span>{currentSittingWords(view)}</span> ·{/if}
+        <span>{here === all ? m.desk_online_all({ here }) : m.desk_online({ here, all })}</span>
+      </p>
+    {/if}
+  {/if}
+  <div class="code row-2"><CodeAndStatus {code} {model} terse /></div>
+  {#if view !== null && !view.otherSection}
+    <a class="button wall" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
+      <Icon name="tabs" /><span>{m.desk_projector()}</span>
+    </a>
+  {/if}
+{/snippet}
+
+<div class="frame"><Page {title} seat={top} footer={address.tab === 'settings'}>{@render children()}</Page></div>
+
+<style>
+  .frame,
+  .frame > :global(main) {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+  }
+  .frame {
+    min-height: 100vh;
+    min-height: 100dvh;
+  }
+  .frame > :global(header.seated.row-2) {
+    gap: 0 var(--s-3);
+    padding: 0 var(--s-2) 0 var(--s-5);
+    background: var(--raised);
+    box-shadow: 0 1px var(--edge);
+  }
+  .frame > :global(header.seated > button.button.square) {
+    margin-left: calc(-1 * var(--s-2));
+  }
+  .home {
+    gap: 2px;
+  }
+  .home :global(.emblem) {
+    width: 1.05rem;
+    height: 1.05rem;
+  }
+  [data-cuts] {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .name {
+    max-width: 18rem;
+  }
+  .name button {
+    min-height: var(--touch);
+    padding: 0;
+    outline-offset: -3px;
+    text-decoration: underline dotted;
+    text-underline-offset: 0.25em;
+  }
+  .tabs {
+    display: flex;
+    flex: 1 0 auto;
+    align-self: stretch;
+  }
+  .live {
+    min-height: var(--touch);
+    padding: 0;
+  }
+  .live:hover {
+    text-decoration: underline;
+  }
+  .code {
+    margin-left: auto;
+  }
+  .wall {
+    flex: none;
+    padding: 0 var(--s-3);
+  }
+  @media (pointer: fine) {
+    .wall {
+      min-height: 2.25rem;
+    }
+  }
+  @media (max-width: 70rem) {
+    .frame > :global(header.seated.row-2) {
+      flex-wrap: wrap;
+    }
+    .name {
+      flex: 1 1 0;
+      max-width: none;
+    }
+    .tabs {
+      flex: 1 1 100%;
+      order: 1;
+      min-width: 0;
+    }
+  }
+  @media (max-width: 44rem) {
+    .frame > :global(header.seated.row-2) {
+      gap: 0 var(--s-2);
+      padding: 0 var(--s-1) 0 var(--s-3);
+    }
+    .home,
+    .online,
+    .wall span {
+      display: none;
+    }
+    .wall {
+      border-color: transparent;
+    }
+    .live {
+      flex-basis: 100%;
+      order: 2;
+    }
+  }
+</style>

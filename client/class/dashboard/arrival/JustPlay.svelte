@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { digestOf } from '../../../../shared/class/plan-edits.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { newId } from '../../../platform/net/new-id.ts';
+  import { attendanceOf } from '../../../ui/words/identities.ts';
+  import { sentences } from '../../../ui/words/text.ts';
+  import { currentKey } from '../../meetings/meeting-list.ts';
+  import type { Meeting } from '../plan/next-press.ts';
+  import { gamesOf, planWith, roomsFor, type Game } from './just-play.ts';
+
+  /** Starts a game for everyone in one press. */
+  let { model, view, protocol }: Meeting = $props();
+
+  const uid = $props.id();
+  const { outline } = $derived(protocol);
+  const [first, ...others] = $derived(gamesOf(outline));
+  const { here } = $derived(attendanceOf(view));
+  let starting = $state<Game | null>(null);
+
+  const NAMES: Readonly<Record<Game, () => string>> = {
+    battle: m.just_battle,
+    story: m.just_story,
+    campaign: () => (outline.hasCunning ? m.just_march() : m.just_campaign()),
+    game: m.just_game,
+    puzzle: m.just_puzzle,
+  };
+
+  function seating(game: Game): string {
+    if (game === 'puzzle') return m.just_puzzle_words();
+    const { size, rooms } = roomsFor(game, outline, here);
+    return here === 0 ? m.just_rooms_of({ size }) : m.just_rooms({ rooms, size });
+  }
+
+  async function start(game: Game): Promise<void> {
+    if (starting !== null) return;
+    starting = game;
+    const [before, steps] = [view.agenda.steps, planWith(game, { view, protocol }, newId)];
+    const refusal =
+      steps === before
+        ? null
+        : await model.teach({ type: 'set-steps', meeting: currentKey(view), steps, replaces: digestOf(before) });
+    if (refusal === null)
+      await model.teach({ type: 'go', from: 0, to: 1, ...(game === 'campaign' && { preview: true }) });
+    starting = null;
+  }
+</script>
+
+<section class="card pad-4 stack-2" aria-labelledby={uid}>
+  <h2 class="heading-5" id={uid}>{m.just_heading()}</h2>
+  <p class="muted" id="{uid}-words">{sentences([seating(first), first === 'battle' && m.just_battle_words()])}</p>
+  <button
+    class="button primary large"
+    aria-describedby="{uid}-words"
+    aria-busy={starting === first}
+    onclick={() => void start(first)}
+  >
+    {NAMES[first]()}
+  </button>
+  <div class="others wrap-2 no-gap">
+    {#each others as game (game)}
+      <button
+        class="button small"
+        title={game === 'story' ? seating(game) : undefined}
+        aria-busy={starting === game}
+        onclick={() => void start(game)}
+      >
+        {NAMES[game]()}
+      </button>
+    {/each}
+  </div>
+</section>
+
+<style>
+  .primary {
+    min-height: 3.25rem;
+  }
+  .others .button {
+    flex: auto;
+    padding: 0 var(--s-2);
+  }
+</style>

@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { meetingTitle } from '../../meetings/meeting-list.ts';
+  import JoinPanel from '../../steps/arrive/JoinPanel.svelte';
+  import WhoIsHere from '../../steps/arrive/WhoIsHere.svelte';
+  import { titleOf } from '../../steps/table.ts';
+  import { nextPress, type Meeting } from '../plan/next-press.ts';
+  import PlanChoice from '../plan/PlanChoice.svelte';
+  import RehearseButton from '../rehearsal/RehearseButton.svelte';
+  import JustPlay from './JustPlay.svelte';
+
+  /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
+  interface Props extends Meeting {
+    access: Snippet;
+    onedit: () => void;
+    onread: () => void;
+  }
+  let { model, view, protocol, access, onedit, onread }: Props = $props();
+
+  const uid = $props.id();
+  const mayEdit = $derived(model.may('co-instructor'));
+  const summary = $derived(view.meetings[view.meeting - 1]);
+  const next = $derived(nextPress({ model, view, protocol }));
+
+  function begin({ detail }: MouseEvent): void {
+    if (detail < 2 && typeof next?.command === 'object') void model.teach(next.command);
+  }
+</script>
+
+<div class="meeting">
+  <div class="join"><JoinPanel {view} /></div>
+  <div class="offers stack-3">
+    {#if mayEdit}<JustPlay {model} {view} {protocol} />{/if}
+    <section class="card pad-4 stack-2" aria-labelledby={uid}>
+      <h2 class="heading-5" id={uid}>{m.teach_heading()}</h2>
+      {#if summary && (view.meeting > 1 || summary.topic !== null)}
+        <p class="bold breaks">{meetingTitle(view, summary)}</p>
+      {/if}
+      <p class="small muted breaks">{view.agenda.steps.slice(1).map(titleOf).join(' · ')}</p>
+      {#if view.revisit.length > 0}
+        <p class="small">{m.term_revisit({ concepts: view.revisit.map(conceptWords).join(m.list_comma()) })}</p>
+      {/if}
+      {#if mayEdit}<PlanChoice {model} {view} />{:else}<p class="small muted">{m.teach_assistant()}</p>{/if}
+      {#if next !== null}
+        <button class="button large breaks" class:primary={!mayEdit} onclick={begin}>{next.name}</button>
+      {/if}
+      <p class="wrap-0-3">
+        <button class="link bare-button muted" onclick={onread}>{m.teach_read()}</button>
+        {#if mayEdit}<button class="link bare-button muted" onclick={onedit}>{m.teach_edit()}</button>{/if}
+      </p>
+    </section>
+    {@render access()}
+  </div>
+  <div class="here stack-3">
+    <WhoIsHere {model} {view} />
+    <RehearseButton {view} />
+  </div>
+</div>
+
+<style>
+  .meeting {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-3) var(--s-4);
+  }
+  .offers {
+    align-content: start;
+  }
+  .here {
+    grid-template-rows: 1fr auto;
+  }
+  .large {
+    min-height: 3rem;
+  }
+  .link {
+    min-height: 2rem;
+    padding: 0;
+    text-decoration: underline;
+  }
+  @media (min-width: 50rem) {
+    .meeting {
+      grid-template: auto 1fr / minmax(0, 1fr) 22rem;
+    }
+    .offers {
+      grid-row: span 2;
+    }
+  }
+</style>

@@ -1,0 +1,80 @@
+/** Starts a game from a meeting's arrival, without the instructor having to edit a plan. */
+import { preparedPlans, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
+import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
+import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/meeting-list.ts';
+import { viewsOf } from '../../steps/table.ts';
+import type { Meeting } from '../plan/next-press.ts';
+
+const GAMES = {
+  battle: { kind: 'battles', minutes: null, optional: true },
+  story: { kind: 'battles', minutes: null, optional: true, story: true },
+  campaign: { kind: 'missions', minutes: null, optional: true },
+  game: { kind: 'play', minutes: null, lesson: null },
+  puzzle: { kind: 'warm-up', minutes: null },
+} as const satisfies Readonly<Record<string, Step>>;
+
+export type Game = keyof typeof GAMES;
+
+/** What a class can play of this protocol. The first is the one to begin with. */
+export function gamesOf(outline: Outline): readonly [Game, ...Game[]] {
+  if (!hasSeats(outline)) return ['puzzle'];
+  const campaign = outline.nights ? (['campaign'] as const) : [];
+  return outline.hasCunning
+    ? ['battle', ...(outline.story ? (['story'] as const) : []), ...campaign]
+    : ['game', ...campaign];
+}
+
+const untimed = (kind: 'arrive' | 'discuss' | 'ticket' | 'end'): Step => ({ kind, minutes: null });
+const shortPlan = (game: Step): readonly Step[] => [
+  untimed('arrive'),
+  game,
+  ...(['discuss', 'ticket', 'end'] as const).map(untimed),
+];
+
+export const isShortPlan = (steps: readonly Step[]): boolean =>
+  Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
+
+/** Whether the class is at the game of a short plan, from where the other steps are only possibilities. */
+export const isJustPlaying = ({ steps, at }: Agenda): boolean => at === 1 && isShortPlan(steps);
+
+/** Whether students are arriving for a meeting that hasn't begun. */
+export function isGathering(view: DeskView): boolean {
+  const [first] = view.agenda.steps;
+  return isUnbegun(view) && first !== undefined && viewsOf(first).showsCode === true;
+}
+
+/** Whether replacing the plan loses nothing: it is as it was prepared, and no other section has been taught from it. */
+function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeting, 'model'>): boolean {
+  const { steps } = view.agenda;
+  if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
+  const prepared = [
+    ...preparedPlans(outline),
+    ...plansAfter(outline, view.meetings.slice(0, view.meeting - 1)),
+    lecture?.sequel?.steps() ?? [],
+  ];
+  return isShortPlan(steps) || prepared.some((plan) => isSamePlan(plan, steps));
+}
+
+/** Until the instructor has chosen between playing and teaching, or has made the plan their own, its bar stays away. */
+export const leadsWithOffers = (meeting: Meeting): boolean =>
+  isGathering(meeting.view) && meeting.model.may('co-instructor') && isUntouched(meeting);
+
+/** The plan in which this game follows the arrival. */
+export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly Step[] {
+  const { steps } = meeting.view.agenda;
+  const [arrival, second] = steps;
+  if (arrival === undefined || (second && contentOf(second) === contentOf(GAMES[game]))) return steps;
+  if (isUntouched(meeting))
+    return shortPlan(GAMES[game]).map((step, at) => ({ ...step, id: at === 0 ? arrival.id : newId() }));
+  return [arrival, { ...GAMES[game], id: newId() }, ...steps.slice(1)];
+}
+
+/** The seats in a room of this game, and the rooms that this many students need. */
+export function roomsFor(game: Game, outline: Outline, students: number): { size: number; rooms: number } {
+  const size = (
+    game === 'story' && outline.story ? outline.story.seats : outline.seats(defaultSettings(outline).armies)
+  ).length;
+  return { size, rooms: Math.ceil(students / size) };
+}

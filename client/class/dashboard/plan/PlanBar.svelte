@@ -1,0 +1,254 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { HELD_SCENES, type Agenda } from '../../../../shared/class/model/plan.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { rootClass } from '../../../platform/browser/root-class.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { currentKey } from '../../meetings/meeting-list.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import { formatMinutes, timeLeft } from '../../model/step-times.ts';
+  import { adoptEarlierDraft, storedEdits } from '../../model/unsaved-plan.ts';
+  import { currentNotes } from '../../steps/step-notes.ts';
+  import { titleOf } from '../../steps/table.ts';
+  import { isJustPlaying } from '../arrival/just-play.ts';
+  import NotesEditor from './NotesEditor.svelte';
+  import { Pace } from './pace.svelte.ts';
+  import PaceButtons from './PaceButtons.svelte';
+  import PlanSteps from './PlanSteps.svelte';
+
+  /** The plan along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** A hidden bar still takes the clicker's keys, and it appears while a press can be undone. */
+    isHidden?: boolean;
+    /** In pixels, for other bars that stick to the bottom. */
+    height?: number;
+    onnext: () => void;
+    onresults: () => void;
+    onedit: () => void;
+    onread: () => void;
+  }
+  let { model, view, isHidden = false, height = $bindable(), onnext, onresults, onedit, onread }: Props = $props();
+
+  const uid = $props.id();
+  const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
+
+  const protocols = classProtocols();
+  const meeting = $derived({ model, view, protocol: meetingProtocol(protocols, view.settings.room) });
+  const { lecture } = $derived(meeting.protocol);
+  const draft = $derived(storedEdits(view.code, currentKey(view)));
+  onMount(() => adoptEarlierDraft(view.code, currentKey(view)));
+  let unfolded = $state(false);
+  let showsNotes = $state(false);
+
+  // svelte-ignore state_referenced_locally (another class makes another page)
+  const pace = new Pace(model, () => meeting, showStep);
+  const clock = new Ticking(() => performance.now());
+  const since = $derived(Math.max(0, clock.now - model.seenAt));
+  const { steps, at, elapsed } = $derived(view.agenda);
+  const title = $derived(steps[at] === undefined ? '' : titleOf(steps[at]));
+  const isShown = $derived(!isHidden || pace.held !== null);
+  const isPresenting = $derived(model.debrief.cursor !== null);
+  const isOverridden = $derived(isPresenting || view.agenda.held !== null);
+
+  /** The time that is left, or the time so far in a step that has no limit. */
+  const time = $derived.by(() => {
+    const left = timeLeft(view.agenda, since);
+    if (left === null) return elapsed === null || elapsed > 3_600_000 ? '' : formatMinutes(elapsed + since);
+    return left >= 0 ? formatMinutes(left) : m.plan_over({ minutes: Math.ceil(-left / 60_000) });
+  });
+
+  const line = $derived.by(() => {
+    if (draft.value !== null) return m.plan_edit_unsaved();
+    const notes = lecture && currentNotes(view, lecture).at(-1);
+    return notes?.own ?? (isJustPlaying(view.agenda) ? m.plan_any_order() : notes?.builtIn?.say());
+  });
+
+  /** Puts the join code or the seats on the projector until the class moves on. */
+  function show(scene: Agenda['held']): void {
+    if (isPresenting) model.debrief.finish();
+    void model.teach({ type: 'hold-wall', scene });
+  }
+
+  function showStep(): void {
+    unfolded = false;
+    onnext();
+  }
+</script>
+
+{#snippet timer()}{#if time !== ''}<span class="time" role="timer">{time}</span>{/if}{/snippet}
+
+<section
+  class="screen-only"
+  aria-label={m.plan_title()}
+  hidden={!isShown}
+  bind:offsetHeight={height}
+  {@attach isShown && rootClass('above-plan')}
+>
+  {#if showsNotes && lecture}
+    <div class="notes" id="{uid}-notes" role="group" aria-label={m.notes_heading()}>
+      <NotesEditor {model} {view} {lecture}>
+        <button class="button plain" onclick={onread}>{m.notes_all()}</button>
+      </NotesEditor>
+    </div>
+  {/if}
+  <div class="bar" class:unfolded>
+    <p class="hidden" role="status">{m.plan_position({ number: at + 1, count: steps.length, title })}</p>
+    <button class="strip row-2 bare-button" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
+      <b data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
+        name={unfolded ? 'down' : 'up'}
+      />
+    </button>
+    <div class="tools folds">
+      <button
+        class="say row-2 bare-button"
+        aria-label={m.notes_heading()}
+        aria-describedby="{uid}-line"
+        aria-expanded={showsNotes}
+        onclick={() => (showsNotes = !showsNotes)}
+      >
+        <span class="link">{m.notes_short()}</span><Icon name={showsNotes ? 'down' : 'up'} />
+        <span id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
+      </button>
+      <div class="row-2" role="group" aria-labelledby="{uid}-wall">
+        <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
+        {#each [...HELD_SCENES, null] as scene (scene)}
+          {#if scene === null ? isOverridden : scene !== 'seats' || view.rooms.length > 0}
+            <button
+              class="link bare-button"
+              aria-pressed={!isPresenting && scene === view.agenda.held}
+              onclick={() => show(scene === view.agenda.held ? null : scene)}
+            >
+              {scene === null ? m.plan_wall_follow() : SCENES[scene]()}
+            </button>
+          {/if}
+        {/each}
+      </div>
+      {#if model.may('co-instructor')}<button class="link bare-button" onclick={onedit}>{m.plan_edit()}</button>{/if}
+    </div>
+    <div class="steps folds"><PlanSteps {meeting} {pace} {since} {timer} /></div>
+    <PaceButtons {pace} {onresults} />
+  </div>
+</section>
+
+<style>
+  section {
+    z-index: 3;
+    bottom: 0;
+  }
+  @media (min-height: 501px) {
+    section {
+      position: sticky;
+    }
+    /* The bar never covers the control that has the focus. */
+    :global(html.above-plan) {
+      scroll-padding-bottom: 8rem;
+    }
+  }
+  .notes {
+    max-height: 40vh;
+    padding: var(--s-3) var(--s-5);
+    overflow-y: auto;
+    border-top: 1px solid var(--line);
+    background: var(--raised);
+    box-shadow: var(--lift-sheet);
+  }
+  .bar {
+    --focus: var(--lantern);
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0 var(--s-4);
+    padding: 0 var(--s-5) calc(var(--s-2) + env(safe-area-inset-bottom));
+    background: var(--valley);
+    color: var(--on-valley);
+  }
+  .tools {
+    display: flex;
+    grid-column: 1 / -1;
+    gap: 0 var(--s-5);
+    font-size: 0.875rem;
+    white-space: nowrap;
+  }
+  .tools button {
+    min-height: 2.125rem;
+    padding: 0;
+    outline-offset: -2px;
+  }
+  .say {
+    flex: 1;
+    min-width: 0;
+    gap: var(--s-1);
+  }
+  [data-cuts] {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .label {
+    color: var(--on-valley-2);
+  }
+  .link {
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+  }
+  .link[aria-pressed='true'] {
+    color: var(--lantern);
+    text-decoration-thickness: 3px;
+  }
+  .time {
+    color: var(--lantern);
+    font-weight: 700;
+    white-space: nowrap;
+  }
+  .strip {
+    min-height: var(--touch);
+    padding: 0;
+    outline-offset: -3px;
+  }
+  .more {
+    flex: none;
+    margin-left: auto;
+    color: var(--on-valley-2);
+  }
+  @media (min-width: 60.01rem) {
+    .strip {
+      display: none;
+    }
+  }
+  @media (max-width: 60rem) {
+    .notes,
+    .bar {
+      padding-inline: var(--s-3);
+    }
+    .notes {
+      max-height: 25vh;
+    }
+    .bar {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .bar:not(.unfolded) .folds {
+      display: none;
+    }
+    .tools {
+      flex-wrap: wrap;
+      justify-content: space-between;
+      column-gap: var(--s-2);
+    }
+    .tools button {
+      min-height: var(--touch);
+    }
+    .say {
+      flex-basis: 100%;
+    }
+    .steps {
+      margin-bottom: var(--s-2);
+    }
+  }
+</style>

@@ -1,0 +1,176 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { keyOf } from '../../../platform/browser/keyboard.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { language } from '../../../platform/i18n/language.svelte.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { startTimes } from '../../model/step-times.ts';
+  import { titleOf, viewsOf } from '../../steps/table.ts';
+  import { pressTo, type Meeting } from './next-press.ts';
+  import type { Pace } from './pace.svelte.ts';
+  import StepLine from './StepLine.svelte';
+
+  /** The plan's steps in a row. Pressing one offers to go there, because one click must never move the whole class. */
+  interface Props {
+    meeting: Meeting;
+    pace: Pace;
+    /** Milliseconds since the view arrived. */
+    since: number;
+    /** The current step's time. */
+    timer: Snippet;
+  }
+  let { meeting, pace, since, timer }: Props = $props();
+
+  const { view, protocol } = $derived(meeting);
+  const { steps, at, finished, gamesAt } = $derived(view.agenda);
+  const hours = $derived(new Intl.DateTimeFormat(language.locale, { timeStyle: 'short', hourCycle: 'h23' }));
+  const starts = $derived(startTimes(view.agenda, since, Date.now()));
+
+  /** The button of the step that offers to go there. The offer closes when the class moves. */
+  let opener = $state.raw<HTMLElement | null>(null);
+  $effect(() => {
+    void at;
+    opener = null;
+  });
+
+  function closeOutside({ target }: Event): void {
+    if (target instanceof Node && !opener?.parentElement?.contains(target)) opener = null;
+  }
+
+  function close(): void {
+    opener?.focus();
+    opener = null;
+  }
+
+  function keepInView(item: HTMLElement): (() => void) | undefined {
+    const list = item.parentElement;
+    if (list === null) return undefined;
+    // The list has no size while the bar is hidden or folded.
+    const observer = new ResizeObserver(() => {
+      list.scrollLeft += item.getBoundingClientRect().left - list.getBoundingClientRect().left - list.clientWidth / 4;
+    });
+    observer.observe(list);
+    return () => observer.disconnect();
+  }
+</script>
+
+<svelte:window
+  onpointerdown={closeOutside}
+  onfocusin={closeOutside}
+  onkeydown={(event) => keyOf(event) === 'Escape' && close()}
+/>
+
+<ol>
+  {#each steps as step, i (step.id)}
+    {@const jump = opener?.dataset['step'] === step.id ? pressTo(meeting, i) : null}
+    {@const isDone = i !== at && finished.includes(step.id)}
+    <li class:done={isDone} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
+      <button
+        class="step"
+        data-step={step.id}
+        aria-expanded={i === at ? undefined : jump !== null}
+        aria-disabled={i === at}
+        onclick={({ detail, currentTarget }) => detail < 2 && (opener = jump === null ? currentTarget : null)}
+      >
+        {#if isDone}<Icon name="check" /><span class="hidden">{m.plan_done()}</span>{/if}
+        <bdi data-cuts>{titleOf(step)}</bdi>
+        {#if i === at}{@render timer()}{:else if i === gamesAt}<small>{m.board_paused()}</small>{/if}
+      </button>
+      {#if jump !== null}
+        {@const start = starts[i] ?? null}
+        <div class="jump floating stack-2 breaks" style:--left="{opener?.getBoundingClientRect().left ?? 0}px">
+          <p class="spread line-2">
+            <b class="heading-3"><bdi>{titleOf(step)}</bdi></b>
+            <span class="small muted">
+              {[start && hours.format(start), step.minutes && m.lesson_minutes({ minutes: step.minutes })]
+                .filter(Boolean)
+                .join(' · ')}
+            </span>
+          </p>
+          <p class="muted no-gap"><StepLine {step} text={viewsOf(step).summary(step, view, protocol)} /></p>
+          {#if jump.warning}<p class="bold">{jump.warning}</p>{/if}
+          <button
+            class="button primary"
+            aria-disabled={!pace.accepts(jump)}
+            onclick={({ detail }) => {
+              if (detail === 2 || !pace.accepts(jump)) return;
+              pace.take(jump, detail);
+              close();
+            }}
+          >
+            {m.plan_jump()}
+          </button>
+        </div>
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  /* It isn't positioned, so it doesn't clip an offer, which is placed against the whole bar. */
+  ol {
+    display: flex;
+    gap: var(--s-1);
+    overflow-x: auto;
+    scrollbar-color: var(--on-valley-2) transparent;
+    scrollbar-width: thin;
+  }
+  .step {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    height: var(--touch);
+    padding: 0 0.6rem;
+    border: 0;
+    border-top: 3px solid var(--valley-line);
+    border-radius: 0 0 var(--r-control) var(--r-control);
+    background: rgb(255 255 255 / 7%);
+    font-size: 0.875rem;
+    white-space: nowrap;
+    outline-offset: -3px;
+    cursor: pointer;
+  }
+  .step:hover,
+  .step[aria-expanded='true'] {
+    background: rgb(255 255 255 / 18%);
+  }
+  .step :global(.icon) {
+    width: 1rem;
+    height: 1rem;
+  }
+  [data-cuts] {
+    max-width: 10rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .done .step {
+    color: var(--on-valley-2);
+  }
+  [aria-current] .step {
+    gap: var(--s-2);
+    border-color: var(--lantern);
+    background: var(--valley-deep);
+    font-weight: 700;
+    cursor: default;
+  }
+  .jump {
+    --focus: var(--ink);
+    --width: min(19rem, 100vw - 1.5rem);
+    position: absolute;
+    z-index: 1;
+    bottom: 4rem;
+    left: clamp(0.75rem, var(--left), 100% - var(--width) - 0.75rem);
+    width: var(--width);
+    padding: var(--s-3);
+  }
+  @media (max-width: 60rem) {
+    ol {
+      flex-wrap: wrap;
+      max-height: 9rem;
+    }
+    .jump {
+      bottom: calc(100% - 5rem);
+    }
+  }
+</style>

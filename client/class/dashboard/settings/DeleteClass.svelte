@@ -1,0 +1,41 @@
+<script lang="ts">
+  import { goHome } from '../../../platform/browser/navigation.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { codeFrom, formatCode } from '../../../platform/net/credentials.ts';
+  import { forgetOwnClass } from '../../../platform/net/instructor-credentials.ts';
+  import TextField from '../../../ui/parts/TextField.svelte';
+
+  let { model, code }: { model: ClassModel; code: string } = $props();
+
+  const uid = $props.id();
+  let typed = $state('');
+  let isWrong = $state(false);
+  let isBusy = $state(false);
+
+  async function remove(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const confirmed = codeFrom(typed);
+    isWrong = confirmed !== code;
+    if (confirmed !== code || isBusy) return;
+    isBusy = true;
+    const refusal = await model.ask('deleteClass', { code: confirmed });
+    isBusy = false;
+    if (refusal !== null) return;
+    forgetOwnClass(confirmed);
+    await goHome();
+  }
+</script>
+
+<form class="stack-2 readable" onsubmit={(event) => void remove(event)}>
+  <p id="{uid}-words">{m.delete_class_words()}</p>
+  <TextField
+    id={uid}
+    label={m.delete_class_code({ code: formatCode(code) })}
+    note="{uid}-words"
+    bind:value={typed}
+    error={isWrong ? m.delete_class_wrong() : null}
+    autocomplete="off"
+  />
+  <p><button class="button" aria-disabled={isBusy}>{m.delete_class_button()}</button></p>
+</form>

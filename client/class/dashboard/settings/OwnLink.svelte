@@ -1,0 +1,132 @@
+<script lang="ts">
+  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../../shared/class/model/people.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Credential } from '../../../platform/net/credentials.ts';
+  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import {
+    downloadLink,
+    isLinkSaved,
+    linkOf,
+    nextToken,
+    noteLinkSaved,
+    takeNext,
+  } from '../../../platform/net/instructor-credentials.ts';
+  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import QrCode from '../../../ui/parts/QrCode.svelte';
+  import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TextField from '../../../ui/parts/TextField.svelte';
+
+  /** The instructor's ways into the class. */
+  interface Props {
+    place: Credential;
+    view: DeskView;
+    model: ClassModel;
+    /** Called after the link is replaced. */
+    onplace: (place: Credential) => void;
+  }
+  let { place, view, model, onplace }: Props = $props();
+
+  const uid = $props.id();
+  const copying = new Copying();
+  let field = $state<HTMLInputElement>();
+
+  const host = $derived(chosenHost(hostsFor(location, view.lan)));
+  const link = $derived(linkOf(place, host));
+  let isSaved = $derived(isLinkSaved(place));
+  const isSecure = $derived(isSaved || view.recoverable);
+  /** Whether the QR code is shown. Students who see the screen could scan the link. */
+  let pictured = $state(false);
+  let passphrase = $state('');
+  let isShort = $state(false);
+  let status = $state<(() => string) | null>(null);
+
+  function download(): void {
+    downloadLink(place, host);
+    noteLinkSaved(place);
+    isSaved = true;
+    status = m.desk_link_downloaded;
+  }
+
+  /** The clipboard is soon overwritten, so a copied link doesn't count as saved. */
+  async function copy(): Promise<void> {
+    await copying.copy(link, () => field);
+    status = copying.done === 'yes' ? m.desk_link_copied : m.room_copy_by_hand;
+  }
+
+  async function setPassphrase(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    status = null;
+    isShort = !isLongPassphrase(passphrase);
+    if (isShort || (await model.ask('passphrase', { passphrase })) !== null) return;
+    passphrase = '';
+    status = () => m.desk_passphrase_saved({ address: `${host}/desk`, code: place.code });
+  }
+
+  async function replace(): Promise<void> {
+    const done = (await model.ask('relink', { token: nextToken(place.code) })) === null;
+    const next = done ? takeNext(place.code) : null;
+    if (next !== null) onplace(next);
+  }
+</script>
+
+<p>
+  <span class={['chip', isSecure ? 'soft-good' : 'soft-away']}>
+    {isSecure ? m.desk_access_secure() : m.desk_access_insecure()}
+  </span>
+</p>
+<p class="readable">
+  {view.recoverable ? m.desk_link_recoverable() : isSaved ? m.desk_link_saved() : m.desk_link_lost()}
+</p>
+<form class="wrap-2" novalidate onsubmit={(event) => void setPassphrase(event)}>
+  <!-- A password manager stores the passphrase under the class code. -->
+  <input hidden readonly autocomplete="username" value={place.code} />
+  <TextField
+    id="{uid}-passphrase"
+    type="password"
+    label={m.desk_passphrase_new({ least: LEAST_PASSPHRASE })}
+    bind:value={passphrase}
+    error={isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
+    maxlength={200}
+    autocomplete="new-password"
+  />
+  <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>
+  <button class="button" type="button" onclick={download}><Icon name="save" />{m.desk_link_download()}</button>
+</form>
+<p class="breaks" role="status">{status?.() ?? ''}</p>
+<p class="readable small quiet">{m.desk_link_words()}</p>
+<div class="wrap-2">
+  <button class="button" onclick={() => void copy()}><Icon name="copy" />{m.desk_link_copy()}</button>
+  <button class="button" aria-expanded={pictured} onclick={() => (pictured = !pictured)}>
+    {pictured ? m.desk_link_hide() : m.desk_link_phone()}
+  </button>
+  <SureButton sure={m.desk_link_replace_sure()} onsure={() => void replace()}>{m.desk_link_replace()}</SureButton>
+</div>
+{#if pictured}
+  <p>{m.desk_link_scan()}</p>
+  <div style:width="12rem"><QrCode text={link} label={m.desk_link()} /></div>
+{/if}
+{#if copying.done === 'no'}<input
+    class="link-text"
+    bind:this={field}
+    readonly
+    value={link}
+    aria-label={m.desk_link()}
+  />{/if}
+
+<style>
+  form {
+    align-items: end;
+  }
+  form > :global(.text-field) {
+    flex: 0 1 20rem;
+  }
+  form .button {
+    min-height: 3rem;
+  }
+  .link-text {
+    width: 100%;
+  }
+</style>

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Credential } from '../../../platform/net/credentials.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { rehearsalOf } from '../rehearsal/rehearsal.ts';
+  import { positionWords, teacherName } from '../team/team-words.ts';
+  import TeamCard from '../team/TeamCard.svelte';
+  import NameField from '../term/NameField.svelte';
+  import DeleteClass from './DeleteClass.svelte';
+  import OwnLink from './OwnLink.svelte';
+  import Retention from './Retention.svelte';
+
+  /** What is set once for a whole class. Each colleague sees the parts that their role may change. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    place: Credential;
+    /** Called when the instructor's link is replaced. */
+    onplace: (place: Credential) => void;
+  }
+  let { model, view, place, onplace }: Props = $props();
+
+  const owns = $derived(model.may('owner') && rehearsalOf(view) === undefined);
+</script>
+
+{#snippet part(heading: string, content: Snippet)}
+  <section class="card pad-4-5">
+    <h2 class="heading-4">{heading}</h2>
+    <div class="stack-2">{@render content()}</div>
+  </section>
+{/snippet}
+
+{#snippet role()}
+  {#if view.you}<p class="bold breaks"><bdi>{teacherName(view, view.you.id)}</bdi> · {positionWords(view.you)}</p>{/if}
+  {#if !model.may('owner')}<p class="muted">{m.settings_owner_only()}</p>{/if}
+{/snippet}
+{#snippet name()}
+  <NameField
+    label={m.meetings_class_name()}
+    value={view.name ?? null}
+    onsave={(text: string | null, seen: string | null) => model.teach({ type: 'name-class', name: text, seen })}
+  />
+  <p class="small muted">{m.settings_name_words()}</p>
+{/snippet}
+{#snippet link()}<OwnLink {place} {view} {model} {onplace} />{/snippet}
+{#snippet team()}<TeamCard {model} {view} />{/snippet}
+{#snippet retention()}<Retention {model} {view} />{/snippet}
+{#snippet deletion()}<DeleteClass {model} code={view.code} />{/snippet}
+
+<div class="settings stack-3">
+  {#if view.you}{@render part(m.settings_role(), role)}{/if}
+  {#if model.may('co-instructor')}{@render part(m.settings_name(), name)}{/if}
+  {#if owns}
+    {@render part(m.desk_access(), link)}
+    {@render part(m.team_heading(), team)}
+  {/if}
+  {#if model.may('co-instructor')}{@render part(m.keep_long_heading(), retention)}{/if}
+  {#if owns}{@render part(m.delete_class_heading(), deletion)}{/if}
+</div>
+
+<style>
+  .settings {
+    width: min(100%, 68rem);
+    margin: 0 auto;
+  }
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--s-3) var(--s-6);
+  }
+  @media (min-width: 50rem) {
+    section {
+      grid-template-columns: 14rem minmax(0, 1fr);
+    }
+  }
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+
+  /** A numbered button for each slide of the current step. */
+  interface Props {
+    model: ClassModel;
+    label: string;
+    titles: readonly string[];
+    current: number;
+  }
+  let { model, label, titles, current }: Props = $props();
+</script>
+
+<div class="line-1" role="group" aria-label={label}>
+  {#each titles.length > 1 ? titles : [] as title, slide (slide)}
+    <button
+      class="button square"
+      class:primary={slide === current}
+      aria-pressed={slide === current}
+      aria-label={m.plan_slide({ number: slide + 1, title })}
+      {title}
+      onclick={() => void model.teach({ type: 'slide', slide })}
+    >
+      {slide + 1}
+    </button>
+  {/each}
+</div>
