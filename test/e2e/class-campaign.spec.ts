@@ -135,7 +135,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await instructor.button('Another moment').click();
   // No debrief opens while a question's answer is hidden.
   await instructor.button('End the discussion').click();
-  await expect(instructor.rail.locator('[aria-current=step]')).toContainText('Exit ticket');
+  await expect(instructor.plan.locator('[aria-current=step]')).toContainText('Exit ticket');
 
   await page.getByRole('tab', { name: 'Meetings' }).click();
   await page.getByRole('button', { name: /^Meeting 1/ }).click();

@@ -71,7 +71,7 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await first.until(() => first.room?.game?.running === true, 'the game');
   await press(instructor.next('Wrap up'));
   await first.until(() => first.room?.phase === 'over', 'the end of the game');
-  await press(instructor.rail.getByRole('button', { name: 'View results' }));
+  await press(instructor.plan.getByRole('button', { name: 'View results' }));
   await expect(instructor.page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
 }
 
@@ -79,8 +79,8 @@ test('the plan by keyboard: its length, and each step', async ({ page, baseURL }
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
-  await byKeyboard(page, instructor.rail.getByRole('button', { name: '20', exact: true }));
-  await expect(instructor.rail.getByRole('listitem')).toHaveCount(7);
+  await byKeyboard(page, instructor.plan.getByRole('button', { name: '20', exact: true }));
+  await expect(instructor.plan.getByRole('listitem')).toHaveCount(7);
   await planOneGame(page);
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });
@@ -92,13 +92,13 @@ test.describe('on a phone', () => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');
-    const strip = instructor.rail.getByRole('button', { name: /^Arrival/ });
+    const strip = instructor.plan.getByRole('button', { name: /^Arrival/ });
     await strip.tap();
-    await instructor.rail.getByRole('button', { name: '20', exact: true }).tap();
-    await expect(instructor.rail.getByRole('listitem')).toHaveCount(7);
+    await instructor.plan.getByRole('button', { name: '20', exact: true }).tap();
+    await expect(instructor.plan.getByRole('listitem')).toHaveCount(7);
     await planOneGame(page);
     await strip.tap();
-    await expect(instructor.rail.getByRole('listitem')).toHaveCount(0);
+    await expect(instructor.plan.getByRole('listitem')).toHaveCount(0);
     await leadOn(instructor, first, async (next) => {
       await expect(next).toBeVisible();
       await page.evaluate(() => window.scrollTo(0, 0));

@@ -130,7 +130,7 @@ test('a double click takes one step, and a clicker leads both ways @journey', as
     await expect(page.locator('.slide ol[aria-live]').first().locator('li')).toHaveCount(moves);
   }
 
-  await instructor.rail.getByRole('button', { name: /Nights$/ }).click();
+  await instructor.plan.getByRole('button', { name: /Nights$/ }).click();
   await instructor.button('Go to this step').click();
   await student.enterRoom();
   await student.until(() => student.room?.game?.running === true, 'the game');

@@ -61,8 +61,8 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   const { page: phone } = await attend(browser, instructor.code, 'Ada', { viewport: PHONE });
   const wall = await page.context().newPage();
   await wall.goto(`/desk/${instructor.code}/wall`);
-  const expectStep = (name = '') => expect(instructor.rail.locator('[aria-current=step]')).toContainText(name);
-  const back = instructor.rail.getByRole('button', { name: /^Back/ });
+  const expectStep = (name = '') => expect(instructor.plan.locator('[aria-current=step]')).toContainText(name);
+  const back = instructor.plan.getByRole('button', { name: /^Back/ });
   /** Goes on to this step, back from it, and on again. */
   async function reach(name: string, expectKept = () => Promise.resolve()): Promise<void> {
     await instructor.next('').click();
@@ -104,7 +104,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   if (await instructor.button('Skip to the vote').isVisible()) await instructor.button('Skip to the vote').click();
   await vote(phone.locator('[data-option]').first());
   await expectTally();
-  await instructor.rail.getByRole('button', { name: /Exit ticket$/ }).click();
+  await instructor.plan.getByRole('button', { name: /Exit ticket$/ }).click();
   await instructor.button('Go to this step').click();
   await expectStep('Exit ticket');
 
@@ -118,7 +118,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
     if (question === 2) {
       await back.click();
       await expectTally();
-      await instructor.rail.getByRole('button', { name: /Exit ticket$/ }).click();
+      await instructor.plan.getByRole('button', { name: /Exit ticket$/ }).click();
       await instructor.button('Go to this step').click();
       await expect(phone.getByText('Question 2 of 9')).toBeVisible();
     }
@@ -137,7 +137,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await editor.locator('input[type=file]').setInputFiles(file);
   await expect(editor).toContainText('This is the file’s plan');
   await instructor.button('Save plan').click();
-  await expect(instructor.rail.getByRole('listitem')).toContainText(STEPS);
+  await expect(instructor.plan.getByRole('listitem')).toContainText(STEPS);
   await instructor.next('Show your slides').click();
   await expect(page.getByText('Draw two circles.')).toBeVisible();
   await instructor.next('Ask your question').click();

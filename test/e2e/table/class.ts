@@ -18,7 +18,7 @@ export class Instructor extends Person {
     return this.code;
   }
 
-  async tab(name: 'Teach' | 'Students' | 'Meetings' | 'Marks'): Promise<void> {
+  async tab(name: 'Teach' | 'Meetings' | 'Students' | 'Marks' | 'Settings'): Promise<void> {
     await this.page.getByRole('tab', { name, exact: true }).click();
   }
 
@@ -27,14 +27,24 @@ export class Instructor extends Person {
     await this.page.getByRole('heading', { name: 'Games played' }).click();
   }
 
-  /** The plan of the class, with the one button that leads on. */
-  get rail(): Locator {
+  /** The bar along the bottom of Teach. A new class has none until it has begun or has a plan of its own. */
+  get plan(): Locator {
     return this.page.getByRole('region', { name: 'Class plan' });
   }
 
-  /** That button, once it says so. */
+  /** The button that leads on, once it says this: the bar's Next, or a new class's offer to teach its prepared plan. */
   next(does: string): Locator {
-    return this.rail.getByRole('button', { name: new RegExp(`^Next ${does}`) });
+    const offer = this.page.getByRole('region', { name: 'Teach a meeting' });
+    return this.plan
+      .getByRole('button', { name: new RegExp(`^Next: ${does}`) })
+      .or(offer.getByRole('button', { name: new RegExp(`^${does}`) }))
+      .last();
+  }
+
+  /** Goes straight to a step of the plan, from the bar. */
+  async jumpTo(step: string): Promise<void> {
+    await this.plan.getByRole('listitem').getByRole('button', { name: step }).first().click();
+    await this.button('Go to this step').click();
   }
 
   /** All of them by hand, where the plan is not followed. */
