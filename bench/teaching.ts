@@ -37,9 +37,7 @@ function figuresOf(students: readonly StudentResult[]) {
   const listed = (habits: readonly Behaviour[]): number =>
     rounded(
       mean(
-        students
-          .filter(({ habit }) => habits.includes(habit))
-          .map(({ helpPlace }) => Number(helpPlace.missions !== -1)),
+        students.filter(({ habit }) => habits.includes(habit)).map(({ helpPlace }) => Number(helpPlace.battles !== -1)),
       ),
       2,
     );

@@ -11,7 +11,7 @@ import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { PLANS, type StepKind } from '../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';
@@ -44,7 +44,7 @@ export interface StudentResult {
   readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
   /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
   readonly helpPlace: Readonly<Partial<Record<StepKind, number>>>;
-  /** The longest stretch of the missions with nothing to do, and the longest with no move to make. */
+  /** The longest stretch of the battles with nothing to do, and the longest with no move to make. */
   readonly idle: { readonly seconds: number; readonly withoutPredictions: number };
 }
 
@@ -120,7 +120,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   const teach = (command: Requests['teach']['command']) => ask('teach', { id: `command-${(commands += 1)}`, command });
 
   const token = tokenOf('instructor');
-  const { code } = await ask('openClass', { token, plan: [...PLANS[minutes]] });
+  const { code } = await ask('openClass', { token, plan: [...BATTLE_PLANS[minutes]] });
   const view = async (): Promise<DeskView> => (await ask('enterClass', { code, token })).class as DeskView;
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
@@ -179,7 +179,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       }
       if (index > 0) await teach({ type: 'go', from: index - 1, to: index });
       const seconds = 60 * (length ?? 0);
-      await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
+      await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'battles'));
       await afterStep?.(kind);
     }
   }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { PLANS, type Step } from '../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
@@ -84,7 +84,9 @@ export class SimulatedTerm {
 
   /** Opens the class and uploads its roster. */
   async open(): Promise<void> {
-    const opened = await this.server.connect().ask('openClass', { token: this.#place.token, plan: [...PLANS[50]] });
+    const opened = await this.server
+      .connect()
+      .ask('openClass', { token: this.#place.token, plan: [...BATTLE_PLANS[50]] });
     if (!opened.ok) throw new Error(`The class could not be opened: ${opened.code}`);
     this.#code = opened.code;
     await this.openDashboard();
@@ -187,7 +189,7 @@ export class SimulatedTerm {
       slides.push(`![Figure ${i}](picture:${id})`);
     }
     const own = { kind: 'slides', minutes: SLIDES.minutes, slides, rich: true } as const;
-    const steps = PLANS[50].flatMap((step): Step[] =>
+    const steps = BATTLE_PLANS[50].flatMap((step): Step[] =>
       step.kind === 'brief' ? [{ ...step, minutes: (step.minutes ?? 0) - own.minutes }, own] : [step],
     );
     await this.#teach({ type: 'set-steps', steps: steps.map((step) => ({ ...step, id: step.kind })) });

@@ -25,6 +25,7 @@
   import LeaveButton from '../game/room/LeaveButton.svelte';
   import LinkedVerdict from '../game/room/LinkedVerdict.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
+  import NextBattle from '../game/room/NextBattle.svelte';
   import OwnVerdict from '../game/room/OwnVerdict.svelte';
   import RecordButtons from '../game/room/RecordButtons.svelte';
   import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
@@ -62,8 +63,8 @@
     view.game?.header.battle && view.class === null && view.campaign === null ? view.game.header : null,
   );
 
-  /** Everyone may replay a battle among friends, so its details are there. */
-  const isBrief = $derived(view.game?.header.battle === true && view.class === null);
+  /** Everyone may replay a battle among friends or in a series, so its details are there. */
+  const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== undefined));
 
   /** Null if this member may not have the record. Undefined while it loads. */
   let game = $state.raw<ReplayedGame<FullSession> | null>();
@@ -115,6 +116,7 @@
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
   {:else if view.mission?.finished === true}<NextMission {model} {view} mission={view.mission} />
+  {:else if view.series && !view.you.host}<NextBattle {model} {view} series={view.series} />
   {:else if battle !== null}<AfterBattle {model} {view} played={battle} />
   {:else if view.you.host}<HostDesk {model} {view} main={view.lesson === null} />
   {:else if view.class !== null}<SeatedHere {view} {more} />

@@ -23,6 +23,7 @@ import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
+import { stepsForVersion } from '../../shared/compat/wire/battles.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
@@ -51,6 +52,22 @@ export const OLDER_CLIENTS = {
         await classroom.older.seat([subscriber.who]);
       await entering;
     };
+  },
+
+  meeting: async (session, request) => {
+    const answer = await INSTRUCTOR_ONLY.meeting(session, request);
+    if (!answer.ok) return answer;
+    return { ...answer, meeting: { ...answer.meeting, steps: stepsForVersion(answer.meeting.steps, session.version) } };
+  },
+
+  material: (session, request) => {
+    const answer = INSTRUCTOR_ONLY.material(session, request);
+    if (!answer.ok) return answer;
+    const meetings = answer.material.meetings.map((one) => ({
+      ...one,
+      steps: stepsForVersion(one.steps, session.version),
+    }));
+    return { ...answer, material: { ...answer.material, meetings } };
   },
 
   roster: (session, request) => {

@@ -9,9 +9,19 @@ import { protocolOfTopic, conceptOfRule, type Concept } from '../learning/questi
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
  * help before every move, and guesses where there is none. The other two guess their moves. A concept stands for a
- * student who misunderstands it. One who `slips` understands everything, but is careless.
+ * student who misunderstands it. One who `slips` understands everything, but is careless. One who is `stubborn` breaks every
+ * rule that they can, whatever the coach says, and one who is `stuck` keeps trying a wrong move until they are sent a hint.
  */
-export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | 'slips' | (Concept & {});
+export type Habit =
+  | 'correct'
+  | 'guesser'
+  | 'cannot-tell'
+  | 'help-only'
+  | 'idle'
+  | 'slips'
+  | 'stubborn'
+  | 'stuck'
+  | (Concept & {});
 
 /** How often a student with a misconception errs on that concept, and on any other, in percent. */
 const ERRS = { misunderstood: 80, other: 5 };
@@ -56,6 +66,13 @@ export function moveFor(protocols: ClassProtocols, habit: Habit, view: PlayerVie
   const concept = tested === null ? undefined : marking.testOf(tested.view, tested.move)?.concept;
   if (concept === undefined || asksForHelp(habit, view)) return right;
   const wrong = playing.variantsOf(view, right).filter((move) => playing.warningOn(view, move) !== null);
+  if (habit === 'stuck') return wrong[0] ?? right;
+  if (habit === 'stubborn') {
+    const { rules } = playedIn(protocols, view.header).outline;
+    const isUnsafe = (move: Move) =>
+      rules.find(({ id }) => id === playing.warningOn(view, move))?.severity === 'unsafe';
+    return wrong.find(isUnsafe) ?? right;
+  }
   if (isGuessing(habit) || habit === 'help-only') return dice.pick([right, ...wrong]);
   if (habit === 'slips') return wrong.length > 0 && dice.below(100) < SLIPS.moves ? dice.pick(wrong) : right;
   const typical = wrong.filter((move) => {

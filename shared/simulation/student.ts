@@ -248,12 +248,13 @@ export class SimulatedStudent {
     const { playing } = playedIn(this.#protocols, view.header).teaching;
     const level = playing.isGuided?.(view) === true ? 'guided' : view.header.level;
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
-    const command = this.#stopped === key ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
+    const command =
+      this.#stopped === key && habit !== 'stuck' ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
     const isWrong = command !== right && playing.warningOn(view, command) !== null;
     if (isWrong && level !== 'exam') {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });
-      if (level === 'guided' || this.#dice.below(4) > 0) return;
+      if (habit === 'stuck' || level === 'guided' || (habit !== 'stubborn' && this.#dice.below(4) > 0)) return;
     }
     await this.#act(command);
   }

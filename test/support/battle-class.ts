@@ -50,10 +50,10 @@ export class BattleClass {
     return this.teach({ type: 'go', from: at, to: at + 1 });
   }
 
-  async arrive(count, habit = 'correct', version = undefined) {
+  async arrive(count, habit = 'correct', { version, pace = [2000, 6000] } = {}) {
     const come = Array.from({ length: count }, () => {
       const student = `s${this.people.length + 1}`;
-      const person = { student, name: `Student ${student}`, token: newToken(), habit, version };
+      const person = { student, name: `Student ${student}`, token: newToken(), habit, version, pace };
       this.people.push(person);
       this.connect(person);
       return person;
@@ -63,8 +63,8 @@ export class BattleClass {
   }
 
   connect(person) {
-    const { name, token, habit, student, version } = person;
-    const options = { code: this.code, token, name, habit, seed: `${this.seed} ${student}`, pace: () => [2000, 6000] };
+    const { name, token, habit, student, version, pace } = person;
+    const options = { code: this.code, token, name, habit, seed: `${this.seed} ${student}`, pace: () => pace };
     person.line = this.server.connect(version);
     person.line.received = person.received ??= [];
     person.page = new SimulatedStudent(PROTOCOLS.filter(isTeachable), person.line, options);

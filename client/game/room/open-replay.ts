@@ -10,12 +10,12 @@ import { isSameStage, type RoomModel } from '../model/room-model.svelte.ts';
 type Go = (id: string) => Promise<unknown>;
 
 /**
- * A campaign, or a room of friends, goes on without those who leave its page, so its replays open inside the room. Other
+ * A campaign, a class's battles or a room of friends goes on without those who leave its page, so its replays open inside the room. Other
  * replays open with `elsewhere`. A replay that is ready only after the next game has begun stays closed.
  */
 export function replayOpener(model: RoomModel, elsewhere: Go, seq = 0): Go {
   const asked = model.view;
-  if (asked === null || (asked.campaign === null && !(asked.battle && hasCompany(asked)))) return elsewhere;
+  if (asked === null || (!(asked.campaign ?? asked.series) && !(asked.battle && hasCompany(asked)))) return elsewhere;
   return (id) => {
     if (isSameStage(asked, model.view)) model.replay = { id, seq };
     return Promise.resolve();

@@ -22,6 +22,7 @@ import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from '
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
 import { anyInstruction } from './instructions.ts';
 import { forHost, forLog } from './log.ts';
+import { withoutBattles } from '../wire/battles.ts';
 
 export class MixedClassroom extends Classroom {
   readonly older: OlderStudents;
@@ -52,7 +53,7 @@ export class MixedClassroom extends Classroom {
 
   override viewFor(viewer: ClassViewer): ClassView | null {
     const [view, { version }] = [super.viewFor(viewer), viewer];
-    const known = view && this.older.withoutMarch(withoutAbsence(view, version), version);
+    const known = view && this.older.withoutMarch(withoutAbsence(withoutBattles(view, version), version), version);
     return known && viewForVersion(withOldFields(known, this.state), version);
   }
 

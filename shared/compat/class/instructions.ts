@@ -25,6 +25,7 @@ import { withoutRounds } from '../rounds/stored-plans.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
+import { withBattles } from '../wire/battles.ts';
 
 /** What the release that has this wire version did. */
 function policyOf(version: number): Policy {
@@ -63,7 +64,11 @@ export function anyInstruction(
   // `hold-wall` once had more scenes, and a plan stores any scene's name.
   const command = sent as ClassCommand;
   const today = (state: ClassState, { playing }: DecisionContext): Instruction =>
-    instructionFor(protocols, command, policyIn(state, command, version, playing.size > 0));
+    instructionFor(
+      protocols,
+      withBattles(state, command, version),
+      policyIn(state, command, version, playing.size > 0),
+    );
   return {
     ...instructionFor(protocols, command),
     newRooms: (state, context) => today(state, context).newRooms(state, context),

@@ -5,7 +5,8 @@
 import { isOwn, type PosedClassQuestion } from '../../class/model/questions.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { WorkView } from '../../wire/marks-view.ts';
-import { MARK_DETAILS_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, MARK_DETAILS_SINCE } from '../../wire/wire.ts';
+import type { ActivityView } from '../../class/marks/activities.ts';
 
 const OWN_QUESTIONS_SINCE = 4;
 
@@ -27,9 +28,11 @@ export function viewForVersion(view: ClassView, version: number): ClassView {
 
 /** The outcome of each answer stays, so that the marks still add up. */
 export function workForVersion({ marks, evidence, activities }: WorkView, version: number): WorkView {
+  const known = (one: ActivityView): ActivityView =>
+    one.kind === 'play' && version < CLASS_BATTLES_SINCE ? { ...one, kind: 'game', at: null } : one;
   return {
     marks,
-    ...(version >= MARK_DETAILS_SINCE && activities && { activities }),
+    ...(version >= MARK_DETAILS_SINCE && activities && { activities: activities.map(known) }),
     evidence: evidence.map((one) => {
       const { source } = one;
       const isHidden = source.kind !== 'move' && isTooNew(source.answered, version);

@@ -153,6 +153,7 @@ function oldStudentView(state: StoredClass, student: Student): OldStudentView {
 
 /** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
 function oldKind(step: StoredStep | undefined): OldKind {
+  if (step?.kind === 'battles') return 'play';
   return OLD_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
 }
 

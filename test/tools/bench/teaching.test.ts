@@ -18,6 +18,6 @@ test('the marks tell understanding from guessing, help and idleness', async () =
 test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
   const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help', 20);
   const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpPlace);
-  expect(placesOf('guesser')).toMatchObject([{ arrive: -1, missions: 0, ticket: 0 }]);
+  expect(placesOf('guesser')).toMatchObject([{ arrive: -1, battles: 0, ticket: 0 }]);
   expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
 });

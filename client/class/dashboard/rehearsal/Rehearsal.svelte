@@ -3,7 +3,6 @@
   import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
   import { isTeachable } from '../../../../shared/class/protocol.ts';
   import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
-  import type { Habit } from '../../../../shared/simulation/habits.ts';
   import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../../platform/browser/navigation.ts';
@@ -18,32 +17,33 @@
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
   import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
+  import { DEMO, habitOf, isOffline, REHEARSAL, type Part } from '../../../../shared/simulation/casts.ts';
+  import { traitsAt } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const [played, protocols] = [playedProtocols(), classProtocols()];
 
-  /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
-  const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;
   /** Several times faster than people, so that an hour takes ten minutes. */
   const FAST = [1000, 3000] as const;
   /** Leaves time to play once the instructor has joined as a student. */
   const SLOW = [5000, 12_000] as const;
-  const TICK_MS = 200;
+  const TICK_MS = 100;
 
   const code = untrack(() => view.code);
   const real = rehearsedIn(code);
+  const demo = isDemo(code);
+  const cast = demo ? DEMO : REHEARSAL;
   const isOn = $derived(view.rehearsal !== 'ended');
   const protocol = $derived(protocolIdOf(view.settings.room));
-  const pace = (): readonly [number, number] => (view.students.length > HABITS.length ? SLOW : FAST);
+  const pace = (): readonly [number, number] => (view.students.length > cast.length ? SLOW : FAST);
 
   $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
 
-  const demo = isDemo(code);
   /** Where a demo goes once its students are in. Null after the first step has been taken. */
   const skipsTo = $derived(demo && isOn && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null);
-  const isFull = $derived(view.students.length >= HABITS.length);
+  const isFull = $derived(view.students.length >= cast.length);
   $effect(() => {
     if (isFull && skipsTo !== null) untrack(() => void model.teach({ type: 'go', from: view.agenda.at, to: skipsTo }));
   });
@@ -66,14 +66,11 @@
     const taught = meetingProtocol(protocols, { protocol });
     if (!isOn || !isTeachable(taught)) return undefined;
     const concepts = conceptsOf(taught.outline);
-    const habits = HABITS.map((one): Habit =>
-      typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
-    );
     const known = [taught, ...played.filter(isTeachable)];
     const sockets: ClientSocket[] = [];
     const students: SimulatedStudent[] = [];
 
-    function arrive(habit: Habit): void {
+    function arrive(part: Part): void {
       const number = students.length + 1;
       const socket = openSocket(code);
       // The same token after a reload brings the same student back.
@@ -83,19 +80,26 @@
         new SimulatedStudent(known, socket, {
           code,
           token,
-          name: m.rehearsal_student({ number }),
-          habit,
+          name: demo ? (m.rehearsal_names().split(' ')[number - 1] ?? '') : m.rehearsal_student({ number }),
+          habit: habitOf(part, concepts),
           seed: token,
-          pace,
+          pace: () => (view.agenda.games === 'on' ? part.pace : undefined) ?? pace(),
         }),
       );
     }
 
     // Students arrive one at a time, because a browser allows only a few connections until they become WebSockets.
     const timer = setInterval(() => {
-      const habit = habits[students.length];
-      if (habit !== undefined && sockets.at(-1)?.connected !== false) arrive(habit);
-      for (const [index, student] of students.entries()) if (sockets[index]?.connected) void student.tick(Date.now());
+      const next = cast[students.length];
+      if (next !== undefined && sockets.at(-1)?.connected !== false) arrive(next);
+      const { games, elapsed } = view.agenda;
+      const played = games === 'on' ? (elapsed ?? 0) + performance.now() - model.seenAt : 0;
+      for (const [index, student] of students.entries()) {
+        const [socket, part] = [sockets[index], cast[index]];
+        if (part && isOffline(part, played)) socket?.disconnect();
+        else if (socket?.connected) void student.tick(Date.now());
+        else if (socket?.active === false) socket.connect();
+      }
     }, TICK_MS);
     return () => {
       clearInterval(timer);
@@ -110,7 +114,7 @@
     <p>
       <b>{m.rehearsal_heading()}</b>{sentenceGap()}{skipsTo !== null
         ? m.rehearsal_demo_soon()
-        : view.agenda.games === 'on' && view.marching
+        : traitsAt(view.agenda).games === 'battles'
           ? m.rehearsal_demo_words()
           : m.rehearsal_words()}
     </p>
