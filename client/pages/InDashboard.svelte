@@ -199,7 +199,7 @@
       <ClaimList {model} {view} />
       <RecordNotices {view} onreview={review} />
       <div
-        class={['panel no-outline', !isPresenting && 'padded stack-4']}
+        class={['panel no-outline', !isPresenting && 'padded']}
         id="{uid}-panel"
         role="tabpanel"
         tabindex="-1"
@@ -270,9 +270,11 @@
 <style>
   .panel {
     flex: 1;
-    align-content: start;
   }
   .padded {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-4);
     padding: var(--s-3) var(--s-5);
   }
   @media (max-width: 44rem) {

@@ -1,8 +1,9 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
+import { PLANS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt, setSpeed, openInstructorLink } from './table/class.ts';
+import { besideDesk, attend, instructorAt, setSpeed, openInstructorLink } from './table/class.ts';
 import { look, lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
@@ -96,9 +97,11 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   context,
 }) => {
   const instructor = await instructorAt(page);
+  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps: PLANS[50] }));
+  await expect(page.getByRole('region', { name: 'Teach a meeting' })).toContainText('Nights');
   await instructor.button(/^Rehearse$/).click();
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
-  await instructor.button(/^Edit$/).click();
+  await instructor.editPlan();
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /Nights/ })
@@ -107,7 +110,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await page.getByText('No clock', { exact: true }).click();
   await look(page, 'march', 'pace');
   await instructor.button('Save plan').click();
-  await instructor.button('Skip to the nights').click();
+  await instructor.jumpTo('Nights');
   const card = page.getByRole('listitem', { name: 'Room 1' });
   await expect(card).toContainText('of 4 forts');
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -124,7 +127,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await expect(wall.getByRole('heading', { name: /^Take the forts/ })).toBeVisible();
   await expect(wall.getByRole('figure', { name: /leads/ }).getByRole('img', { name: /^Ash/ })).toBeInViewport();
 
-  const next = page.locator('.next').getByRole('button').last();
+  const next = instructor.next('');
   await next.click();
   await expect(page.getByText(/night 1, fort \d/).first()).toBeVisible();
   await look(page, 'march', 'shortlist');

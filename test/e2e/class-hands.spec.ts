@@ -35,6 +35,7 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   const [first] = students;
   const tab = (name: string) => page.getByRole('tab', { name });
   await byKeyboard(page, tab('Teach'), 'ArrowRight');
+  await byKeyboard(page, tab('Meetings'), 'ArrowRight');
   await byKeyboard(page, instructor.button('Seat waiting students (7)'));
   await first?.enterRoom();
   const { room = '', seat } = first?.desk.place ?? {};
@@ -49,7 +50,7 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   // A student who hasn't entered their room is soon listed as offline.
   for (const student of students) await student.enterRoom();
 
-  await byKeyboard(page, tab('Students'), 'ArrowLeft');
+  await byKeyboard(page, tab('Students'), 'Home');
   await planOneGame(page);
   await byKeyboard(page, instructor.next('Start games'));
   await expect(instructor.card(2)).toContainText('undecided');
@@ -79,8 +80,8 @@ test('the plan by keyboard: its length, and each step', async ({ page, baseURL }
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
-  await byKeyboard(page, instructor.plan.getByRole('button', { name: '20', exact: true }));
-  await expect(instructor.plan.getByRole('listitem')).toHaveCount(7);
+  await byKeyboard(page, instructor.button('20 min'));
+  await expect(instructor.button('20 min')).toHaveAttribute('aria-pressed', 'true');
   await planOneGame(page);
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });
@@ -92,11 +93,10 @@ test.describe('on a phone', () => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');
-    const strip = instructor.plan.getByRole('button', { name: /^Arrival/ });
-    await strip.tap();
-    await instructor.plan.getByRole('button', { name: '20', exact: true }).tap();
-    await expect(instructor.plan.getByRole('listitem')).toHaveCount(7);
     await planOneGame(page);
+    const strip = instructor.plan.getByRole('button', { name: /Class plan$/ });
+    await strip.tap();
+    await expect(instructor.plan.getByRole('listitem')).toHaveCount(3);
     await strip.tap();
     await expect(instructor.plan.getByRole('listitem')).toHaveCount(0);
     await leadOn(instructor, first, async (next) => {

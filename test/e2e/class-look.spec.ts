@@ -188,22 +188,21 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   };
   await onWall('empty', 'No one has joined yet.');
   await lookAround(page, 'class-now-empty', LOOKS);
-  const strip = page.getByRole('button', { name: /^(Arrival|进场)/ });
+  await planOneGame(page);
+  const strip = page.locator('.strip');
   await strip.click();
-  await press(page, /^20$/);
   await lookAround(page, 'class-plan-unfolded', LOOKS);
-  await press(page, /^(Edit|修改)$/);
+  await press(page, /^(Edit plan|修改计划)$/);
   await lookAround(page, 'class-plan-editor', LOOKS);
   await page.keyboard.press('Escape');
   await strip.click();
-  await planOneGame(page);
 
   const [ann] = await enterByName(origin, code);
   if (!ann) throw new Error('nobody came');
   await onWall('code', '3 students have joined');
   await lookAround(page, 'class-now-arrive', LOOKS);
 
-  await press(page, /Start games|开始对局/);
+  await press(page, /Next: Start games|下一步：开始对局/);
   await ann.enterRoom();
   await ann.until(() => ann.room?.game?.running === true, 'the game');
   await onWall('game', 'Agree on one attack time.');
@@ -246,14 +245,17 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
   const current = page.locator('.strip b');
   for (const [state, name] of [
     ['warm-up', /Warm-up|热身/],
-    ['missions', /Nights|夜战/],
+    ['battles', /Battles|战斗/],
     ['discuss', /Discussion|讨论/],
   ] as const) {
     await expect(current).toHaveText(name);
-    if (state === 'warm-up') await page.getByRole('heading', { name: /Your notes|教学提示/ }).click();
+    if (state === 'warm-up') {
+      await page.locator('.strip').click();
+      await press(page, /Your notes|教学提示/);
+    }
     await expect(page.getByText(/^(Say:|可以这样讲：)$/)).toBeVisible();
     await lookAround(page, `class-now-${state}`, LOOKS);
-    if (state === 'missions') await setSpeed(page, 8);
+    if (state === 'battles') await setSpeed(page, 8);
     // A discussion takes several presses.
     await expect(async () => {
       if (name.test(await current.innerText())) await wall.keyboard.press('PageDown');

@@ -61,7 +61,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   await test.step('everybody is on the wall', async () => {
     await expect(wall.getByRole('heading', { name: '42 students have joined' })).toBeVisible();
     await lookAtWall(wall, '1-code');
-    await expect(desk.getByRole('heading', { name: '42 of 42 present' })).toBeVisible();
+    await expect(desk.getByRole('heading', { name: '42 students are here' })).toBeVisible();
   });
 
   await test.step('the phone starts all games, and the laptop puts the seats on the wall', async () => {
@@ -71,7 +71,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
     await expect(wall.locator('footer')).toContainText('Find your name');
     await expect(wall.getByRole('listitem').filter({ hasText: 'Room 1' })).toContainText('Browser 1');
     await lookAtWall(wall, '2-seats');
-    await desk.getByRole('button', { name: 'This step' }).click();
+    await desk.getByRole('button', { name: 'This step', exact: true }).click();
     await expect(wall.getByText('Agree on one attack time.')).toBeVisible();
   });
 
@@ -94,7 +94,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   await test.step('Back pauses the games, and Next resumes them', async () => {
     await phone.getByRole('button', { name: 'Back Arrival' }).click();
     await expect(first.page.getByText(/so your game is paused/)).toBeVisible();
-    await desk.getByRole('button', { name: /^Next Resume games/ }).click();
+    await desk.getByRole('button', { name: /^Next: Resume games/ }).click();
     await expect(first.page.getByText(/so your game is paused/)).toBeHidden();
   });
 
@@ -130,11 +130,9 @@ test('a double click takes one step, and a clicker leads both ways @journey', as
     await expect(page.locator('.slide ol[aria-live]').first().locator('li')).toHaveCount(moves);
   }
 
-  await instructor.plan.getByRole('button', { name: /Nights$/ }).click();
-  await instructor.button('Go to this step').click();
+  await instructor.jumpTo('Battles');
   await student.enterRoom();
   await student.until(() => student.room?.game?.running === true, 'the game');
-  expect(student.room?.campaign?.night).toBe(1);
   await expect(instructor.next('Start discussion Ends')).toBeEnabled();
   await page.keyboard.press('PageUp');
   await student.until(() => student.room?.game?.running === false, 'the pause');
@@ -148,10 +146,10 @@ for (const locale of variantsFor('longest plan', ['en-US', 'zh-CN'])) {
     await page.goto('/');
     await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
     await page.getByRole('button', { name: /90 (min|分钟)/ }).click();
-    await page.getByRole('button', { name: /print the whole plan|打印完整教案/ }).click();
+    await page.getByRole('button', { name: /^(Read the plan|查看教案)$/ }).click();
     await expect(page.getByRole('dialog')).toContainText('85–90');
     await page.emulateMedia({ media: 'print' });
-    await expect(page.locator('.rail')).toBeHidden();
+    await expect(page.getByRole('tablist')).toBeHidden();
     const pdf = await page.pdf({ format: 'Letter' });
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
     // A dialog that is too long may be cut off rather than continued.

@@ -70,7 +70,7 @@ test('an own lesson, from a faulty file to the rooms of a class @picture', async
   await page.waitForURL(/\/desk\//);
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
   await planOneGame(page);
-  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByRole('button', { name: 'Edit plan', exact: true }).click();
   await page.getByRole('button', { name: /^2\. Everyone plays/ }).click();
   await page.getByRole('heading', { name: 'Lessons saved in this class' }).click();
   await page.getByRole('button', { name: 'Save to class: Our own lesson' }).click();
@@ -79,7 +79,7 @@ test('an own lesson, from a faulty file to the rooms of a class @picture', async
 
   const student = new LiveStudent(baseURL ?? '', 'Ann');
   expect(await student.attend(code, 'Ann')).toMatchObject({ ok: true });
-  await page.getByRole('button', { name: /^Next Start games.*Our own lesson/ }).click();
+  await page.getByRole('button', { name: /^Next: Start games.*Our own lesson/ }).click();
   await student.enterRoom();
   expect(student.room?.lesson).toMatchObject({ id: 'our-own', own: { title: OWN.title } });
   student.close();

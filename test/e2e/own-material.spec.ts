@@ -11,7 +11,7 @@ const STEPS = [
   'Vote',
   'Briefing',
   'Warm-up',
-  'Nights',
+  'Battles',
   'Discussion',
   'Exit ticket',
   'Wrap-up',
@@ -50,7 +50,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const editor = page.getByRole('dialog', { name: 'Edit plan' });
-  await instructor.button(/^Edit$/).click();
+  await instructor.editPlan();
   await addMaterial(editor);
   const saved = page.waitForEvent('download');
   await instructor.button('Save to a file').click();
@@ -82,7 +82,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
 
   await expect(back).toBeDisabled();
   await reach('Your slides');
-  await expect(page.getByText('Draw two circles.')).toBeVisible();
+  await expect(page.getByRole('note').getByText('Draw two circles.')).toBeVisible();
   for (const screen of [wall, phone]) {
     await expect(screen.getByText('Quorums <b>overlap</b>')).toBeVisible();
     await expect(screen.locator('pre')).toHaveText('if (n < promised && x) reject<T>();');
@@ -95,7 +95,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await page.getByRole('button', { name: /^Slide 6 / }).click();
   await expect(instructor.next('Start warm-up')).toBeVisible();
   await reach('Warm-up');
-  await reach('Nights');
+  await reach('Battles');
   await reach('Discussion', () => expect(instructor.button('Play on')).toBeVisible());
   await expect(back).toHaveAccessibleDescription('Back can’t resume the games that have ended.');
   await instructor.next('Discuss this one').click();
@@ -104,8 +104,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   if (await instructor.button('Skip to the vote').isVisible()) await instructor.button('Skip to the vote').click();
   await vote(phone.locator('[data-option]').first());
   await expectTally();
-  await instructor.plan.getByRole('button', { name: /Exit ticket$/ }).click();
-  await instructor.button('Go to this step').click();
+  await instructor.jumpTo('Exit ticket');
   await expectStep('Exit ticket');
 
   const answer = async (option: Locator): Promise<void> => {
@@ -118,8 +117,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
     if (question === 2) {
       await back.click();
       await expectTally();
-      await instructor.plan.getByRole('button', { name: /Exit ticket$/ }).click();
-      await instructor.button('Go to this step').click();
+      await instructor.jumpTo('Exit ticket');
       await expect(phone.getByText('Question 2 of 9')).toBeVisible();
     }
     await phone.getByRole('button', { name: 'Next question' }).click();
@@ -133,13 +131,13 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   expect(await marksOf(page)).toEqual(marks);
 
   await instructor.openClass();
-  await instructor.button(/^Edit$/).click();
+  await instructor.editPlan();
   await editor.locator('input[type=file]').setInputFiles(file);
   await expect(editor).toContainText('This is the file’s plan');
   await instructor.button('Save plan').click();
   await expect(instructor.plan.getByRole('listitem')).toContainText(STEPS);
   await instructor.next('Show your slides').click();
-  await expect(page.getByText('Draw two circles.')).toBeVisible();
+  await expect(page.getByRole('note').getByText('Draw two circles.')).toBeVisible();
   await instructor.next('Ask your question').click();
   await expect(page.getByText('How many of five make a majority?').first()).toBeVisible();
 });

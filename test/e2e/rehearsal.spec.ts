@@ -34,18 +34,22 @@ test('a rehearsal has its own students and says what it is, and the projector fo
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
   await expect(page.getByText('Student 1 (2)')).toHaveCount(0);
 
+  await instructor.next('Start briefing').click();
+  await instructor.button('Your notes').click();
   await instructor.button('Edit notes').click();
   await page.getByRole('textbox', { name: /^Notes/ }).fill('Open the windows.');
   await instructor.button('Save notes').click();
   await expect(instructor.button('Edit notes')).toBeVisible();
-  await expect(page.getByText('Open the windows.')).toBeVisible();
+  await expect(instructor.plan.getByText('Open the windows.')).toBeVisible();
 
   await instructor.button('End rehearsal').press('Enter');
   await expect(page).toHaveURL(`/desk/${real}`);
-  await expect(page.getByText('The editor has changes that you haven’t saved.')).toBeVisible();
-  await instructor.button(/^Edit$/).click();
+  await expect(page.getByText('The editor has changes that you haven’t saved.').first()).toBeVisible();
+  await instructor.editPlan();
   await instructor.button('Save plan').click();
-  await expect(page.getByText('Open the windows.')).toBeVisible();
+  await instructor.button('Read the plan').click();
+  await expect(page.getByRole('dialog')).toContainText('Open the windows.');
+  await page.keyboard.press('Escape');
   await expect(instructor.button(/^Rehearse$/)).toBeVisible();
   await expect(page.getByText('Student 1', { exact: true })).toHaveCount(0);
   await expect(wall).toHaveTitle(titleWith(real));

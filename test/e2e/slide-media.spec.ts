@@ -51,7 +51,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   page.on('request', (request) => fetched.push(request.url()));
   const instructor = await instructorAt(page);
   const editor = page.getByRole('dialog', { name: 'Edit plan' });
-  await instructor.button(/^Edit$/).click();
+  await instructor.editPlan();
   await instructor.button('Add a step').click();
   await editor.getByRole('button', { name: /^Your slides/ }).click();
   const slide = editor.getByRole('textbox', { name: 'Slide 1' });
@@ -116,7 +116,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   await editor.getByLabel('Describe the picture').fill('Not yet inserted');
   await instructor.button('Save plan').click();
   await expect(editor).toBeHidden();
-  await instructor.button(/^Edit$/).click();
+  await instructor.editPlan();
   await step.click();
   await expect(slide).toHaveValue(/Not yet inserted/);
   await page.keyboard.press('Escape');

@@ -22,8 +22,7 @@ test('an assistant marks their own section until the link is revoked @picture', 
     });
   });
   const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
-  await page.getByRole('tab', { name: 'Students' }).click();
-  await page.getByText('Teaching team').click();
+  await page.getByRole('tab', { name: 'Settings' }).click();
   await press('Add a colleague');
   await page.getByLabel('Colleague’s name').fill('Tam');
   await page.getByLabel('May change marks').check();
@@ -39,7 +38,9 @@ test('an assistant marks their own section until the link is revoked @picture', 
   await openInstructorLink(tam, link);
   await tam.getByRole('tab', { name: 'Students' }).click();
   await expect(tam.getByText('Ada')).toBeVisible();
-  await expect(tam.getByText(/Zeb|Teaching team|Delete this class|Personal links/)).toHaveCount(0);
+  await expect(tam.getByText(/Zeb|Personal links/)).toHaveCount(0);
+  await tam.getByRole('tab', { name: 'Settings' }).click();
+  await expect(tam.getByRole('heading', { level: 2 })).toHaveText(['Your role']);
   await tam.getByRole('tab', { name: 'Marks' }).click();
   const cell = tam.getByRole('grid').locator('td button');
   await cell.click();
@@ -54,7 +55,6 @@ test('an assistant marks their own section until the link is revoked @picture', 
   await press(/^Revoke it/);
   await expect(tam.getByText('This link no longer works')).toBeVisible();
 
-  await page.getByText('Delete this class').click();
   await page.getByLabel(/to confirm/).fill(code);
   await press('Delete permanently');
   await expect(page).toHaveURL('/');

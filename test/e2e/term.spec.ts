@@ -36,12 +36,14 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   };
 
   await test.step('the instructor secures a way back in', async () => {
-    await expect(page.getByText('Not secured yet')).toBeVisible();
-    await look(page, 'term-secure', 'laptop');
+    await expect(page.getByText('Only this browser can open the class.')).toBeVisible();
     await picture('new-class', page);
+    await page.getByRole('link', { name: 'Set a passphrase' }).click();
+    await look(page, 'term-secure', 'laptop');
     await page.getByLabel(/^New passphrase/).fill('three blue armies');
     await instructor.button('Set passphrase').click();
     await expect(page.getByText(/^Passphrase saved/)).toBeVisible();
+    await instructor.tab('Teach');
   });
 
   const { page: ada } = await attend(browser, code, 'Ada', PHONE);
@@ -68,12 +70,12 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   });
 
   await test.step('only Bo comes to the second meeting, on a new phone', async () => {
-    await expect(page.getByText('0 of 2 present')).toBeVisible();
+    await expect(page.getByText('0 of 2 online')).toBeVisible();
     await instructor.tab('Teach');
     await look(page, 'term-end', 'laptop');
-    await instructor.button('Start next meeting').press('Enter');
+    await instructor.button('End meeting and go on').press('Enter');
     await instructor.button('Yes, end meeting 1').press('Enter');
-    await expect(page.getByText('Students join with the same code as before.')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Teach a meeting' }).getByText('Meeting 2')).toBeVisible();
     await expect(page.locator('main :focus')).toBeVisible();
     const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });
     await phone.goto(new URL(`/class/${code}`, page.url()).href);

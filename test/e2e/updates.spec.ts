@@ -162,7 +162,7 @@ test('a dashboard and its projector view reload after a server upgrade', async (
   const old = await startServer(options);
   await page.goto(old.origin);
   await page.getByRole('button', { name: 'Start a class' }).click();
-  await expect(page.getByRole('region', { name: 'Class plan' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Just play' })).toBeVisible();
   const wall = await context.newPage();
   await wall.goto(`${page.url()}/wall`);
   await expectVersion(wall, 'v1');
@@ -172,7 +172,7 @@ test('a dashboard and its projector view reload after a server upgrade', async (
   const upgraded = await startServer({ ...options, port: Number(new URL(old.origin).port) });
   await expectVersion(page, 'v2');
   await expectVersion(wall, 'v2');
-  await expect(page.getByRole('region', { name: 'Class plan' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Just play' })).toBeVisible();
   await expect(notice(page)).toBeHidden();
   await upgraded.close();
 });

@@ -56,7 +56,7 @@
   <div class="code row-2"><CodeAndStatus {code} {model} terse /></div>
   {#if view !== null && !view.otherSection}
     <a class="button wall" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
-      <Icon name="tabs" /><span>{m.desk_projector()}</span>
+      <Icon name="screen" /><span>{m.desk_projector()}</span>
     </a>
   {/if}
 {/snippet}

@@ -71,7 +71,7 @@
     button {
       flex: 1 1 auto;
       padding-inline: 2px;
-      font-size: 0.875rem;
+      font-size: var(--text-1);
     }
   }
   @media (forced-colors: active) {

@@ -66,7 +66,7 @@
 
 <StepLayout {model} {view} heading={step.title ?? m.plan_brief()} {onroom}>
   {#snippet actions()}
-    {#if mayChange}<button class="button plain" onclick={() => void model.teach({ type: 'go', from: 1, to: 0 })}>
+    {#if mayChange}<button class="button" onclick={() => void model.teach({ type: 'go', from: 1, to: 0 })}>
         {m.plan_choose_again()}
       </button>{/if}
     <SlideButtons {model} label={m.plan_wall_brief()} {titles} current={view.agenda.slide} />

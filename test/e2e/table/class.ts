@@ -41,6 +41,12 @@ export class Instructor extends Person {
       .last();
   }
 
+  async editPlan(): Promise<void> {
+    await this.button(/^Edit (the )?plan$/)
+      .first()
+      .click();
+  }
+
   /** Goes straight to a step of the plan, from the bar. */
   async jumpTo(step: string): Promise<void> {
     await this.plan.getByRole('listitem').getByRole('button', { name: step }).first().click();

@@ -56,26 +56,39 @@
   >
     {NAMES[first]()}
   </button>
-  <div class="others wrap-2 no-gap">
-    {#each others as game (game)}
-      <button
-        class="button small"
-        title={game === 'story' ? seating(game) : undefined}
-        aria-busy={starting === game}
-        onclick={() => void start(game)}
-      >
-        {NAMES[game]()}
-      </button>
-    {/each}
-  </div>
+  {#if others.length > 0}
+    <div class="others">
+      {#each others as game (game)}
+        <button class="button" aria-busy={starting === game} onclick={() => void start(game)}>
+          {NAMES[game]()}
+          <small class="muted">
+            {game === 'story'
+              ? m.just_story_words({ size: roomsFor(game, outline, here).size })
+              : m.just_campaign_words()}
+          </small>
+        </button>
+      {/each}
+    </div>
+  {/if}
 </section>
 
 <style>
   .primary {
     min-height: 3.25rem;
   }
+  .others {
+    display: grid;
+    grid-auto-columns: 1fr;
+    grid-auto-flow: column;
+    gap: var(--s-2);
+  }
   .others .button {
-    flex: auto;
-    padding: 0 var(--s-2);
+    flex-direction: column;
+    gap: 0;
+    padding: var(--s-1);
+  }
+  small {
+    font-size: 0.75rem;
+    font-weight: 400;
   }
 </style>

@@ -2,7 +2,9 @@
   import type { Snippet } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../../ui/words/by-id.ts';
-  import { meetingTitle } from '../../meetings/meeting-list.ts';
+  import { listed } from '../../../ui/words/text.ts';
+  import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
+  import { storedEdits } from '../../model/unsaved-plan.ts';
   import JoinPanel from '../../steps/arrive/JoinPanel.svelte';
   import WhoIsHere from '../../steps/arrive/WhoIsHere.svelte';
   import { titleOf } from '../../steps/table.ts';
@@ -38,7 +40,7 @@
       {#if summary && (view.meeting > 1 || summary.topic !== null)}
         <p class="bold breaks">{meetingTitle(view, summary)}</p>
       {/if}
-      <p class="small muted breaks">{view.agenda.steps.slice(1).map(titleOf).join(' · ')}</p>
+      <p class="small muted breaks">{listed([...new Set(view.agenda.steps.slice(1).map(titleOf))])}</p>
       {#if view.revisit.length > 0}
         <p class="small">{m.term_revisit({ concepts: view.revisit.map(conceptWords).join(m.list_comma()) })}</p>
       {/if}
@@ -50,6 +52,9 @@
         <button class="link bare-button muted" onclick={onread}>{m.teach_read()}</button>
         {#if mayEdit}<button class="link bare-button muted" onclick={onedit}>{m.teach_edit()}</button>{/if}
       </p>
+      {#if storedEdits(view.code, currentKey(view)).value !== null}<p class="small bold">
+          {m.plan_edit_unsaved()}
+        </p>{/if}
     </section>
     {@render access()}
   </div>
@@ -62,6 +67,7 @@
 <style>
   .meeting {
     display: grid;
+    flex: 1;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s-3) var(--s-4);
   }

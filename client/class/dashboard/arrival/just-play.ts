@@ -1,5 +1,5 @@
 /** Starts a game from a meeting's arrival, without the instructor having to edit a plan. */
-import { preparedPlans, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, PLANS, preparedPlans, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -33,7 +33,7 @@ const shortPlan = (game: Step): readonly Step[] => [
   ...(['discuss', 'ticket', 'end'] as const).map(untimed),
 ];
 
-export const isShortPlan = (steps: readonly Step[]): boolean =>
+const isShortPlan = (steps: readonly Step[]): boolean =>
   Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
 
 /** Whether the class is at the game of a short plan, from where the other steps are only possibilities. */
@@ -50,6 +50,7 @@ function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeting, 'mo
   const { steps } = view.agenda;
   if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
   const prepared = [
+    ...[PLANS, BATTLE_PLANS].flatMap((plans) => Object.values(plans)),
     ...preparedPlans(outline),
     ...plansAfter(outline, view.meetings.slice(0, view.meeting - 1)),
     lecture?.sequel?.steps() ?? [],

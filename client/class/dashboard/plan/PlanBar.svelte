@@ -78,6 +78,15 @@
     unfolded = false;
     onnext();
   }
+
+  /** The button that begins a meeting leaves the page with the arrival, and Next then takes over its focus. */
+  let section = $state<HTMLElement>();
+  let wasAtStart = false;
+  $effect(() => {
+    if (wasAtStart && at > 0 && document.activeElement === document.body)
+      section?.querySelector<HTMLElement>('.go')?.focus({ preventScroll: true });
+    wasAtStart = at === 0;
+  });
 </script>
 
 {#snippet timer()}{#if time !== ''}<span class="time" role="timer">{time}</span>{/if}{/snippet}
@@ -86,6 +95,7 @@
   class="screen-only"
   aria-label={m.plan_title()}
   hidden={!isShown}
+  bind:this={section}
   bind:offsetHeight={height}
   {@attach isShown && rootClass('above-plan')}
 >
@@ -98,7 +108,11 @@
   {/if}
   <div class="bar" class:unfolded>
     <p class="hidden" role="status">{m.plan_position({ number: at + 1, count: steps.length, title })}</p>
-    <button class="strip row-2 bare-button" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
+    <button
+      class="strip row-2 bare-button"
+      aria-expanded={unfolded}
+      onclick={() => ([unfolded, showsNotes] = [!unfolded, false])}
+    >
       <b data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
         name={unfolded ? 'down' : 'up'}
       />

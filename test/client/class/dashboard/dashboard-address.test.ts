@@ -1,4 +1,4 @@
-import { cleanup, render, screen, waitFor } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../../../shared/wire/refusal.ts';
@@ -9,6 +9,7 @@ import { PAGES } from '../../../../client/pages/pages.ts';
 import { settled, type FakeLine } from '../../support/fake-socket.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
 import { deskView, student } from '../../support/dashboard.ts';
+import { agenda } from '../../support/plan.ts';
 
 const lines = fakeLines();
 let line: FakeLine;
@@ -40,11 +41,23 @@ async function enter(): Promise<void> {
   await tick();
 }
 
-test('the dashboard says who is here, and which round it is', async () => {
+test('the top bar says who is online', async () => {
   await enter();
-  expect(screen.getAllByText('1 of 2 present')).not.toEqual([]);
-  expect(screen.getByText('Meeting 1')).toBeTruthy();
+  expect(screen.getByRole('banner').textContent).toContain('1 of 2 online');
   expect(onlost).not.toHaveBeenCalled();
+});
+
+test('a class without a name leads to Settings, where a live meeting offers the way back', async () => {
+  await enter();
+  expect(screen.queryByRole('region', { name: 'Class plan' })).toBeNull();
+  await fireEvent.click(screen.getByRole('button', { name: 'Name this class' }));
+  await screen.findByLabelText('Class name');
+  expect(screen.queryByRole('button', { name: /is live/ })).toBeNull();
+  line.send('class', { ...EMPTY, agenda: agenda({ at: 1, elapsed: 0 }) });
+  await line.flush();
+  expect(screen.queryByRole('region', { name: 'Class plan' })).toBeNull();
+  await fireEvent.click(screen.getByRole('button', { name: 'Meeting 1 is live · Return' }));
+  await screen.findByRole('region', { name: 'Class plan' });
 });
 
 test('a server that cannot write, and no connection, are said', async () => {

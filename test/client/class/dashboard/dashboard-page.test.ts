@@ -2,12 +2,13 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../../../client/platform/net/invite-address.ts';
-import Arrive from '../../../../client/class/steps/arrive.svelte';
+import JoinPanel from '../../../../client/class/steps/arrive/JoinPanel.svelte';
+import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
 import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
 import CodePlate from '../../../../client/game/room/joining/CodePlate.svelte';
 import { recallOwnClass, rememberOwnClass, takeNext } from '../../../../client/platform/net/instructor-credentials.ts';
-import OwnLink from '../../../../client/class/dashboard/OwnLink.svelte';
+import OwnLink from '../../../../client/class/dashboard/settings/OwnLink.svelte';
 import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
 import WallCode from '../../../../client/class/projector/WallCode.svelte';
 import { withRoster } from '../../../../shared/class/students/identify.ts';
@@ -51,7 +52,7 @@ test('the address that was chosen counts, as long as there is one like it', () =
 });
 
 test('the address to type and the QR code lead to the same place', () => {
-  render(Arrive, { model: { may: () => true }, view: deskView(), access: () => undefined });
+  render(JoinPanel, { view: deskView() });
   const link = joinLink(location.host, 'K7Q4MX');
   expect(link).toMatch(/\/class\/K7Q4MX$/);
   expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();
@@ -65,7 +66,7 @@ test('those who have arrived are listed in natural order', () => {
     record: `r${n}`,
     name: `Student ${n}`,
   }));
-  render(Arrive, { model: { may: () => true }, view: deskView({ students }), access: () => undefined });
+  render(WhoIsHere, { model: { may: () => true }, view: deskView({ students }) });
   expect(document.body.textContent.match(/(?<=Student )\d+/g)).toEqual(['1', '2', '10', '11']);
 });
 
@@ -85,10 +86,10 @@ test('arrows go from tab to tab, and round', async () => {
   const chosen = () => screen.getAllByRole('tab').filter((one) => one.getAttribute('aria-selected') === 'true');
   tab('Teach').focus();
   for (const [key, name] of [
-    ['ArrowRight', 'Students'],
-    ['End', 'Marks'],
+    ['ArrowRight', 'Meetings'],
+    ['End', 'Settings'],
     ['ArrowRight', 'Teach'],
-    ['ArrowLeft', 'Marks'],
+    ['ArrowLeft', 'Settings'],
     ['Home', 'Teach'],
   ] as const) {
     await fireEvent.keyDown(document.activeElement ?? document.body, { key });
@@ -189,21 +190,22 @@ test('no empty roster is handed in by mistake; it is taken away when asked twice
   expect(request).toHaveBeenCalledWith('roster', { students: [], only: false, mode: 'replace' });
 });
 
-test('the way back in stays unfolded until this link has been downloaded', async () => {
+test('the class isn’t secured until this link has been downloaded', async () => {
   vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:link');
   // A real click would take the page, which later test files share, to the blob's address.
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   const view = deskView({ recoverable: false });
   const { model } = fakeModel(view);
-  const isUnfolded = (place: typeof PLACE) => {
+  const isAtRisk = (place: typeof PLACE) => {
     cleanup();
-    return render(OwnLink, { place, view, model, onplace: vi.fn() }).container.querySelector('details')?.open;
+    render(OwnLink, { place, view, model, onplace: vi.fn() });
+    return screen.queryByText('Not secured yet') !== null;
   };
-  expect(isUnfolded(PLACE)).toBe(true);
+  expect(isAtRisk(PLACE)).toBe(true);
   await press('Download link');
   expect(screen.getByText('Secured')).toBeTruthy();
-  expect(isUnfolded(PLACE)).toBe(false);
-  expect(isUnfolded({ ...PLACE, token: 'replaced' })).toBe(true);
+  expect(isAtRisk(PLACE)).toBe(false);
+  expect(isAtRisk({ ...PLACE, token: 'replaced' })).toBe(true);
 });
 
 test('a passphrase is sent only once it is long enough', async () => {
@@ -267,13 +269,7 @@ test('the wrap-up gives the projector’s count, and tells it apart from those w
   const view = deskView({ ticket: { ...deskView().ticket, students: 3, finished: 1, finishing: 1 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, marks: {}, diagnosis: [] });
-  render(End, { model, view, access });
+  render(End, { model, view, step: { kind: 'end' }, access });
   screen.getByText(/^1 of 3 finished the exit ticket, and 1 is still answering/);
   expect(endInfo.next({ view }).warning).toBe('Ends the exit ticket for 1 student who is still answering.');
-});
-
-test.each([undefined, 'CS 440'])('the first step says where to name a class that has no name: %s', (name) => {
-  const view = deskView({ name });
-  render(Arrive, { model: fakeModel(view).model, view, access });
-  expect(screen.queryByText(/name the class on the Meetings tab/) !== null).toBe(name === undefined);
 });

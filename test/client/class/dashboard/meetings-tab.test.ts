@@ -191,12 +191,11 @@ test('the unit is offered until the class has it', async () => {
   expect(screen.queryByText('Add the five-week unit')).toBeNull();
 });
 
-test('the list adds and moves meetings, and offers to keep games all term', async () => {
+test('the list adds and moves meetings', async () => {
   const { state } = await open(null, [add('a')]);
   await press('Add a meeting');
   await press(/Meeting 3.* up|up.*Meeting 3/);
-  await press('Keep games all term');
-  expect(state()).toMatchObject({ keepDays: 365, upcoming: [{ topic: null }, { topic: 'a' }] });
+  expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
 });
 
 test('an earlier release’s draft goes to the current meeting, and a rehearsal’s to the one rehearsed', () => {

@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import PlanRail from '../../../../client/class/dashboard/plan/PlanRail.svelte';
+import PlanBar from '../../../../client/class/dashboard/plan/PlanBar.svelte';
 import { startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import { PLANS, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
+import { PLANS, SLIDES, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
 import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
 
@@ -14,14 +14,14 @@ afterEach(() => {
 
 const MISSIONS = { at: 3, games: 'on', gamesAt: 3 } as const;
 
-function railAt(position: Partial<Agenda>, steps: readonly Step[] = PLANS[50], phase = 'playing') {
+function barAt(position: Partial<Agenda>, steps: readonly Step[] = PLANS[50], phase = 'playing') {
   const view = deskView({ agenda: agenda(position, steps) });
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
   const props = { model, view, onnext: vi.fn(), onresults: vi.fn() };
-  const { rerender } = render(PlanRail, props);
+  const { rerender } = render(PlanBar, props);
   const moveTo = (next: Partial<Agenda>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
-  return { ...props, taught, moveTo };
+  return { ...props, taught, moveTo, rerender };
 }
 
 const button = (name: RegExp | string) => screen.getByRole('button', { name });
@@ -32,7 +32,7 @@ const go = (from: number, to: number) => ({ type: 'go', from, to });
 
 describe('Back', () => {
   test('is shown at the very start, but does nothing', async () => {
-    const { taught } = railAt({});
+    const { taught } = barAt({});
     await click('Back');
     expect([button('Back').getAttribute('aria-disabled'), taught]).toEqual(['true', []]);
   });
@@ -45,16 +45,16 @@ describe('Back', () => {
     [5, 'Discussion'],
     [6, 'Exit ticket'],
   ])('leads from step %i to "%s"', async (at, name) => {
-    const { taught } = railAt({ at });
+    const { taught } = barAt({ at });
     await click(`Back ${name}`);
     expect(taught).toEqual([go(at, at - 1)]);
   });
 
   test('says that it pauses the games, and Next then resumes them without a delay', async () => {
-    const { taught, moveTo } = railAt(MISSIONS);
+    const { taught, moveTo } = barAt(MISSIONS);
     expect(screen.getByRole('button', { description: /pauses the games/ }).textContent).toContain('Back');
     await moveTo({ at: 2, games: 'paused', gamesAt: 3 });
-    await click(/^Next Resume games/);
+    await click(/^Next: Resume games/);
     expect(taught).toEqual([{ ...go(2, 3), preview: true }]);
   });
 });
@@ -67,14 +67,14 @@ test.each([
   ['PageUp', { slide: 3, beat: 1 }, { type: 'slide', slide: 3 }],
   ['PageUp', { slide: 3, beat: 0 }, { type: 'slide', slide: 2, beat: 3 }],
 ])('in the briefing, %s at %j sends %j', async (name, place, command) => {
-  const { taught } = railAt({ at: 1, ...place });
+  const { taught } = barAt({ at: 1, ...place });
   await key(name);
   expect(taught).toEqual([command]);
 });
 
 describe('two presses in a row', () => {
   test('a double click takes one step, however slow it is', async () => {
-    const { taught, moveTo } = railAt({ at: 5 });
+    const { taught, moveTo } = barAt({ at: 5 });
     await click(/^Back/);
     await moveTo({ at: 4 });
     await wait(900);
@@ -83,14 +83,14 @@ describe('two presses in a row', () => {
   });
 
   test('its second half does not press another button', async () => {
-    const { taught } = railAt({ at: 2 });
+    const { taught } = barAt({ at: 2 });
     await click(/^Next/);
     await click('Join code', 2);
     expect(taught).toEqual([{ ...go(2, 3), preview: true }]);
   });
 
   test('a bouncing or held key takes one step, although the view has changed', async () => {
-    const { taught, moveTo } = railAt({ at: 0 });
+    const { taught, moveTo } = barAt({ at: 0 });
     await key('PageDown');
     await moveTo({ at: 1 });
     await wait(450);
@@ -101,7 +101,7 @@ describe('two presses in a row', () => {
   });
 
   test('a press is ignored until a moment after a slow answer', async () => {
-    const { model, moveTo } = railAt({ at: 0 });
+    const { model, moveTo } = barAt({ at: 0 });
     const teach = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 2000, null)));
     Object.assign(model, { teach });
     await key('PageDown');
@@ -112,7 +112,7 @@ describe('two presses in a row', () => {
   });
 
   test('slides can be turned three times a second, but that does not run on into the next step', async () => {
-    const { taught, moveTo } = railAt({ at: 1 });
+    const { taught, moveTo } = barAt({ at: 1 });
     for (const slide of [1, 5, 5]) {
       await key('PageDown');
       await moveTo({ at: 1, slide });
@@ -124,8 +124,8 @@ describe('two presses in a row', () => {
 
 describe('ending the games', () => {
   test('Next says so, waits for five seconds, and can be undone until then', async () => {
-    const { taught } = railAt(MISSIONS);
-    await click(/^Next Start discussion Ends the/);
+    const { taught } = barAt(MISSIONS);
+    await click(/^Next: Start discussion Ends the/);
     await wait(4000);
     await key('PageDown');
     await click('Undo');
@@ -138,7 +138,7 @@ describe('ending the games', () => {
   });
 
   test('the delayed press is dropped if another page moves the class', async () => {
-    const { taught, moveTo } = railAt(MISSIONS);
+    const { taught, moveTo } = barAt(MISSIONS);
     await click(/^Next/);
     await moveTo({ at: 4 });
     await wait(9000);
@@ -146,14 +146,14 @@ describe('ending the games', () => {
   });
 
   test('there is no warning or delay once they are over', async () => {
-    const { taught } = railAt(MISSIONS, PLANS[50], 'over');
+    const { taught } = barAt(MISSIONS, PLANS[50], 'over');
     expect(button(/^Next/).textContent).not.toContain('Ends');
     await click(/^Next/);
     expect(taught).toEqual([go(3, 4)]);
   });
 
   test('a jump past paused games has the same warning and delay', async () => {
-    const { taught } = railAt({ at: 1, games: 'paused', gamesAt: 3 });
+    const { taught } = barAt({ at: 1, games: 'paused', gamesAt: 3 });
     await click(/Exit ticket$/);
     expect(screen.getByText(/^Ends the games/)).toBeTruthy();
     await click('Go to this step');
@@ -165,7 +165,7 @@ describe('ending the games', () => {
 
 describe('while a game is presented', () => {
   async function presenting(halts: unknown) {
-    const { model, taught, moveTo } = railAt({ at: 2 });
+    const { model, taught, moveTo } = barAt({ at: 2 });
     const debrief = { cursor: startOf('a'), goesOn: true, leading: false, halts, step: vi.fn(), finish: vi.fn() };
     Object.assign(model, { debrief });
     await moveTo({ at: 2 });
@@ -174,7 +174,7 @@ describe('while a game is presented', () => {
 
   test('Next goes to its next turning point, and Back from the first one ends it', async () => {
     const { debrief, taught } = await presenting({ session: 'a', places: [{ seq: 9, at: 0 }] });
-    await click(/^Next Next turning point/);
+    await click(/^Next: Next turning point/);
     expect(debrief.step).toHaveBeenCalledExactlyOnceWith(1);
     await wait(1000);
     await click('Back End debrief');
@@ -189,7 +189,7 @@ describe('while a game is presented', () => {
 });
 
 test('Page Down is left to a text field', async () => {
-  const { taught } = railAt({});
+  const { taught } = barAt({});
   const field = document.body.appendChild(document.createElement('textarea'));
   field.focus();
   await key('PageDown');
@@ -198,7 +198,7 @@ test('Page Down is left to a text field', async () => {
 });
 
 test('the same button leads to the results at the end, so it keeps the focus', async () => {
-  const { moveTo, onresults } = railAt({ at: 5 });
+  const { moveTo, onresults } = barAt({ at: 5 });
   const next = button(/^Next/);
   await moveTo({ at: 6 });
   expect(button(/View results/)).toBe(next);
@@ -206,29 +206,41 @@ test('the same button leads to the results at the end, so it keeps the focus', a
   expect(onresults).toHaveBeenCalledOnce();
 });
 
-describe('choosing a plan', () => {
-  const OWN: readonly Step[] = [...PLANS[20], { kind: 'slides', minutes: 2, title: '<b>Raft</b>', slides: ['Hi'] }];
-
-  test('another protocol comes with a plan that is prepared for it, under new ids', async () => {
-    const { taught, view } = railAt({});
-    expect(button('50').getAttribute('aria-pressed')).toBe('true');
-    await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'two-phase-commit' } });
-    expect(taught).toMatchObject([{ type: 'set-steps', protocol: 'two-phase-commit', steps: PLANS[20] }]);
-    expect(JSON.stringify(taught)).not.toContain(`"id":"${view.agenda.steps[1]?.id}"`);
+describe('the steps', () => {
+  test('an offer to jump closes on Escape, and nothing is sent', async () => {
+    const { taught } = barAt({ at: 1 });
+    await click('Exit ticket');
+    button('Go to this step').focus();
+    await key('Escape');
+    expect(screen.queryByRole('button', { name: 'Go to this step' })).toBeNull();
+    expect([document.activeElement, taught]).toEqual([button('Exit ticket'), []]);
   });
 
-  test('own material is discarded only after a warning', async () => {
-    const { taught } = railAt({}, OWN);
+  test('a step with a limit counts down, and one without counts up', () => {
+    barAt({ at: 1, elapsed: 60_000 });
+    expect(screen.getByRole('button', { name: /^Briefing 6:00$/ })).toBeTruthy();
+    cleanup();
+    barAt({ at: 2, elapsed: 60_000 }, PLANS.free);
+    expect(screen.getByRole('button', { name: /^Discussion 1:0[01]$/ })).toBeTruthy();
+  });
+
+  test('an instructor’s title stays text', () => {
+    barAt({}, [...PLANS[20], { kind: 'slides', minutes: 2, title: '<b>Raft</b>', slides: ['Hi'] }]);
     expect(within(screen.getByRole('list')).getByText('<b>Raft</b>')).toBeTruthy();
-    await click('90 min');
-    await key('PageDown');
-    expect(taught).toEqual([]);
-    await click('Replace plan');
-    expect(taught).toMatchObject([{ steps: PLANS[90] }]);
   });
+});
 
-  test('is no longer offered once students have finished a step', () => {
-    railAt({ finished: ['0'] });
-    expect(screen.queryByRole('button', { name: '90 min' })).toBeNull();
-  });
+test('a hidden bar takes the clicker’s keys, and appears while their press can be undone', async () => {
+  const { rerender } = barAt(MISSIONS);
+  await rerender({ isHidden: true });
+  expect(screen.queryByRole('region')).toBeNull();
+  await key('PageDown');
+  await click('Undo');
+  expect(screen.queryByRole('region')).toBeNull();
+});
+
+test('the notes follow the slide, and open in full from their line', async () => {
+  barAt({ at: 1, slide: SLIDES.indexOf('failure') });
+  await click('Your notes');
+  expect(screen.getByRole('group', { name: 'Your notes' }).textContent).toMatch(/why a later officer can’t change/);
 });

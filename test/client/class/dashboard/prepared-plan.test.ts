@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
+import PlanBar from '../../../../client/class/dashboard/plan/PlanBar.svelte';
 import PlanChoice from '../../../../client/class/dashboard/plan/PlanChoice.svelte';
 import TeachTab from '../../../../client/class/dashboard/plan/TeachTab.svelte';
 import SlidePicture from '../../../../client/protocols/paxos/class/SlidePicture.svelte';
@@ -34,12 +35,6 @@ test('the notes follow the slide, and any slide is one press away', async () => 
   expect(taught).toEqual([{ type: 'slide', slide: 1 }]);
 });
 
-test('the arrival offers to skip to the first missions', async () => {
-  const taught = teachAt(0, 0, PLANS[90]);
-  await fireEvent.click(await screen.findByRole('button', { name: 'Skip to the nights' }));
-  expect(taught).toEqual([{ type: 'go', from: 0, to: 3, preview: true }]);
-});
-
 test('the meeting on Multi-Paxos begins at night 4, which has notes of its own', async () => {
   const view = viewAt(0);
   const { model, taught } = fakeModel(view);
@@ -57,11 +52,9 @@ test('the meeting on Multi-Paxos begins at night 4, which has notes of its own',
   await screen.findByRole('option', { name: 'Multi-Paxos', selected: true });
   expect(screen.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual(['50 min']);
   cleanup();
-  teachAt(2, 0, steps);
-  const notes = screen.getByText('Your notes').closest('details');
-  expect(notes.open).toBe(false);
-  notes.open = true;
-  await fireEvent(notes, new Event('toggle'));
+  const playing = viewAt(2, 0, steps);
+  render(PlanBar, { model: fakeModel(playing).model, view: playing });
+  await fireEvent.click(screen.getByRole('button', { name: 'Your notes' }));
   await screen.findByText(/when a leader may skip phase 1/);
 });
 

@@ -25,33 +25,6 @@ beforeEach(begin);
 afterEach(end);
 
 describe('how long games are kept', () => {
-  const choose = (label: string) => fireEvent.click(screen.getByLabelText(label));
-
-  test('says what goes when, and offers nothing that the server would not do', () => {
-    open(desk({ keeping: { ...KEEPING, most: 100 } }));
-    expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
-    expect(screen.getByText('An unfinished game is deleted once no one has played it for 7 days.')).toBeTruthy();
-    expect(screen.queryByLabelText('365 days')).toBeNull();
-    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
-  });
-
-  test('another choice says what it brings about, and counts once it is confirmed', async () => {
-    open(desk());
-    await choose('90 days');
-    expect(screen.getByText(/^Nothing has changed yet/)).toBeTruthy();
-    expect(screen.getByText(/^A finished game is deleted 90 days after it ends/)).toBeTruthy();
-    expect(screen.queryByText(/within an hour/)).toBeNull();
-    await choose('7 days');
-    expect(
-      screen.getByText(/^Games that are already more than 7 days old will be permanently deleted within an hour/),
-    ).toBeTruthy();
-    expect(taught).toEqual([]);
-    await press('Store games for 7 days');
-    expect(taught).toEqual([{ type: 'keep', days: 7 }]);
-    await settled();
-    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
-  });
-
   test('a game that is gone says so, is not asked for, and is in no file', async () => {
     const [one, two] = played(2);
     if (one === undefined || two === undefined) throw new Error('no game');

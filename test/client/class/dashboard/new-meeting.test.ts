@@ -1,0 +1,126 @@
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
+import { createRawSnippet } from 'svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import TeachTab from '../../../../client/class/dashboard/plan/TeachTab.svelte';
+import { BATTLE_PLANS, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
+import { refused } from '../../../../shared/wire/refusal.ts';
+import { deskView, fakeModel, student } from '../../support/dashboard.ts';
+import { agenda } from '../../support/plan.ts';
+
+afterEach(cleanup);
+
+const SLIDE: Step = { kind: 'slides', minutes: 2, slides: ['Hi'] };
+const OWN = [...BATTLE_PLANS[20], SLIDE];
+const BATTLE = { kind: 'battles', minutes: null, optional: true } as const;
+const GO = { type: 'go', from: 0, to: 1 };
+
+function arrive(steps: readonly Step[] = BATTLE_PLANS[50], rest = {}) {
+  const view = deskView({ agenda: agenda({}, steps), rooms: [], ...rest });
+  const fake = fakeModel(view);
+  const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
+  render(TeachTab, { model: fake.model, view, access, onroom: vi.fn(), onedit: vi.fn(), onread: vi.fn() });
+  return { ...fake, view };
+}
+
+const button = (name: RegExp | string) => screen.getByRole('button', { name });
+const click = (name: RegExp | string) => fireEvent.click(button(name));
+const kindsOf = ({ steps }) => steps.map(({ kind }) => kind);
+
+describe('just playing', () => {
+  test.each([
+    ['Start a battle', BATTLE],
+    [/^Play the story/, { ...BATTLE, story: true }],
+    [/^Play the march/, { ...BATTLE, kind: 'missions' }],
+  ])('%s replaces a prepared plan with a short one, and starts its game', async (name, game) => {
+    const { taught, view } = arrive();
+    await click(name);
+    await waitFor(() => expect(taught).toMatchObject([{ type: 'set-steps' }, GO]));
+    expect(kindsOf(taught[0])).toEqual(['arrive', game.kind, 'discuss', 'ticket', 'end']);
+    expect(taught[0].steps.slice(0, 2)).toEqual([
+      { kind: 'arrive', minutes: null, id: view.agenda.steps[0].id },
+      { ...game, id: expect.any(String) },
+    ]);
+  });
+
+  test.each([
+    ['has a step of the instructor’s own', OWN, {}],
+    ['has other times', BATTLE_PLANS[20].map((step) => ({ ...step, minutes: 9 })), {}],
+    [
+      'another section was taught from',
+      BATTLE_PLANS[20],
+      {
+        sittings: [
+          { meeting: 1, section: 'Mon', began: 1, held: true },
+          { meeting: 1, section: 'Thu', began: null, held: false },
+        ],
+      },
+    ],
+  ])('a plan that %s loses nothing', async (_, steps, rest) => {
+    const { taught, view } = arrive(steps, rest);
+    await click('Start a battle');
+    expect(taught[0].steps[1]).toMatchObject(BATTLE);
+    expect(taught[0].steps.toSpliced(1, 1)).toEqual(view.agenda.steps);
+  });
+
+  test('a game that already follows the arrival isn’t added again', async () => {
+    const { taught } = arrive([OWN[0], BATTLE, SLIDE]);
+    await click('Start a battle');
+    expect(taught).toEqual([GO]);
+  });
+
+  test('nothing starts if the plan is refused', async () => {
+    const { taught, refusals } = arrive();
+    refusals.push(refused('changed-meanwhile'));
+    await click('Start a battle');
+    await waitFor(() => expect(button('Start a battle').getAttribute('aria-busy')).toBe('false'));
+    expect(taught).toMatchObject([{ type: 'set-steps' }]);
+  });
+
+  test('the offer says how many rooms the students need', () => {
+    arrive(undefined, { students: Array.from({ length: 13 }, (_, i) => student(`s${i}`, `Student ${i}`)) });
+    expect(screen.getByRole('button', { description: /3 rooms of 6/ }).textContent).toContain('Start a battle');
+    expect(button(/^Play the story/).textContent).toContain('5 to a room');
+  });
+
+  test.each([
+    ['two-phase-commit', 'Start a game', 'play'],
+    ['raft', 'Start a puzzle', 'warm-up'],
+  ])('%s, which has no battles, offers "%s"', async (protocol, name, kind) => {
+    const { settings } = deskView();
+    const { taught } = arrive(PLANS[20], { settings: { ...settings, room: { ...settings.room, protocol } } });
+    expect(screen.queryByRole('button', { name: /battle|story|march/ })).toBeNull();
+    await click(name);
+    expect(kindsOf(taught[0])[1]).toBe(kind);
+  });
+});
+
+describe('teaching a meeting', () => {
+  test('another protocol comes with a plan that is prepared for it, under new ids', async () => {
+    const { taught, view } = arrive();
+    expect(button('50 min').getAttribute('aria-pressed')).toBe('true');
+    await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'two-phase-commit' } });
+    expect(taught).toMatchObject([{ type: 'set-steps', protocol: 'two-phase-commit', steps: PLANS[20] }]);
+    expect(JSON.stringify(taught)).not.toContain(`"id":"${view.agenda.steps[1]?.id}"`);
+  });
+
+  test('own material is discarded only after a warning', async () => {
+    const { taught } = arrive(OWN);
+    await click('90 min');
+    expect(taught).toEqual([]);
+    await click('Replace plan');
+    expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
+  });
+
+  test('an assistant can begin the plan, and is offered no change to it', async () => {
+    const { taught } = arrive(undefined, { you: { id: 't1', role: 'assistant', sections: null } });
+    expect(screen.queryByRole('button', { name: /battle|min$|Edit/ })).toBeNull();
+    await click('Start briefing');
+    expect(taught).toEqual([GO]);
+  });
+
+  test('the offers are gone once students have finished a step', async () => {
+    arrive(undefined, { agenda: agenda({ finished: ['0'] }) });
+    await screen.findByRole('heading', { name: 'Arrival' });
+    expect(screen.queryByRole('button', { name: /90 min|Start a battle/ })).toBeNull();
+  });
+});
