@@ -52,7 +52,7 @@
   const titles = $derived(SLIDES.map((name) => protocol.lecture?.slides[name].title() ?? ''));
   /** Going back to an arrival after which nobody has done anything reopens the choice of plan. */
   const mayChange = $derived(
-    view.agenda.at === 1 && view.agenda.finished.length === 1 && view.rooms.length === 0 && model.may('co-instructor'),
+    view.agenda.at === 1 && view.agenda.finished.length <= 1 && view.rooms.length === 0 && model.may('co-instructor'),
   );
   const next = $derived(placeBeside({ view, protocol }, 1));
 </script>

@@ -1,6 +1,7 @@
 <script lang="ts" module>
   import { isTaking } from '../../../shared/class/state/assignments.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import MeetingTotals from '../meetings/MeetingTotals.svelte';
   import NextMeeting from '../meetings/NextMeeting.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -41,12 +42,11 @@
 
 <StepLayout {model} {view} heading={step.title ?? m.plan_end()} {onroom}>
   {#snippet aside()}
-    <section class="stack-2" aria-label={m.end_meeting()}>
-      <h3 class="heading-4">{m.end_meeting()}</h3>
-      <NextMeeting {model} {view} />
-      {@render access()}
-    </section>
+    <h3 class="heading-5">{m.end_meeting()}</h3>
+    <NextMeeting {model} {view} />
+    {@render access()}
   {/snippet}
+  <MeetingTotals {view} />
   {#if finishing(view) > 0}
     {@const { finished, students } = view.ticket}
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>

@@ -11,6 +11,7 @@
   import { nextPress, type Meeting } from '../plan/next-press.ts';
   import PlanChoice from '../plan/PlanChoice.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
+  import { isShortPlan } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
@@ -22,6 +23,7 @@
   let { model, view, protocol, access, onedit, onread }: Props = $props();
 
   const uid = $props.id();
+  const { steps } = $derived(view.agenda);
   const mayEdit = $derived(model.may('co-instructor'));
   const summary = $derived(view.meetings[view.meeting - 1]);
   const next = $derived(nextPress({ model, view, protocol }));
@@ -40,7 +42,9 @@
       {#if summary && (view.meeting > 1 || summary.topic !== null)}
         <p class="bold breaks">{meetingTitle(view, summary)}</p>
       {/if}
-      <p class="small muted breaks">{listed([...new Set(view.agenda.steps.slice(1).map(titleOf))])}</p>
+      <p class="small muted breaks">
+        {mayEdit && isShortPlan(steps) ? m.teach_choose() : listed([...new Set(steps.slice(1).map(titleOf))])}
+      </p>
       {#if view.revisit.length > 0}
         <p class="small">{m.term_revisit({ concepts: view.revisit.map(conceptWords).join(m.list_comma()) })}</p>
       {/if}

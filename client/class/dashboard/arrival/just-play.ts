@@ -7,7 +7,7 @@ import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/mee
 import { viewsOf } from '../../steps/table.ts';
 import type { Meeting } from '../plan/next-press.ts';
 
-const GAMES = {
+export const GAMES = {
   battle: { kind: 'battles', minutes: null, optional: true },
   story: { kind: 'battles', minutes: null, optional: true, story: true },
   campaign: { kind: 'missions', minutes: null, optional: true },
@@ -33,7 +33,7 @@ const shortPlan = (game: Step): readonly Step[] => [
   ...(['discuss', 'ticket', 'end'] as const).map(untimed),
 ];
 
-const isShortPlan = (steps: readonly Step[]): boolean =>
+export const isShortPlan = (steps: readonly Step[]): boolean =>
   Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
 
 /** Whether the class is at the game of a short plan, from where the other steps are only possibilities. */

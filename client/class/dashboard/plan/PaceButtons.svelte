@@ -136,12 +136,12 @@
     min-width: 0;
   }
   b {
-    line-height: 1.3;
+    line-height: 1.25;
   }
   small {
     color: var(--on-valley-2);
     font-size: 0.75rem;
-    line-height: 1.25;
+    line-height: 1.15;
   }
   .warning {
     color: var(--lantern);

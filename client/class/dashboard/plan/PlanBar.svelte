@@ -158,9 +158,12 @@
     section {
       position: sticky;
     }
-    /* The bar never covers the control that has the focus. */
+    /* The page scrolls a focused control out from under the bar, but stays still for the bar's own. */
     :global(html.above-plan) {
       scroll-padding-bottom: 8rem;
+    }
+    .bar :global(button) {
+      scroll-margin-bottom: -8rem;
     }
   }
   .notes {

@@ -7,6 +7,7 @@
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
+  import { GAMES } from '../arrival/just-play.ts';
   import ReplacePlan from './ReplacePlan.svelte';
   import {
     currentKey,
@@ -49,7 +50,13 @@
         ...(id !== protocol && { protocol: id }),
       });
     }
-    const kept = [...Object.values(PLANS), ...Object.values(BATTLE_PLANS), ...usual, sequel].flat();
+    const kept = [
+      ...Object.values(PLANS),
+      ...Object.values(BATTLE_PLANS),
+      ...usual,
+      sequel,
+      Object.values(GAMES),
+    ].flat();
     if (steps.every((step) => hasStep(kept, step))) replace();
     else asked = replace;
   }

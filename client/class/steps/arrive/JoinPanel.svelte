@@ -24,7 +24,7 @@
     <p class="code">
       <span class="hidden">{[...view.code].join(' ')}</span><span aria-hidden="true">{formatCode(view.code)}</span>
     </p>
-    <p class="address bold breaks">{host}/class/{view.code}</p>
+    <p class="address bold breaks">{host}<wbr />/class/{view.code}</p>
     <AddressChoice {hosts} bind:host />
   </div>
   {#if isOwnMachine(host)}<p class="alone full-row row-2 small"><Icon name="offline" />{m.desk_only_here()}</p>{/if}
@@ -58,7 +58,7 @@
     color: var(--on-valley-2);
   }
   .code {
-    font: 700 2rem / 1.1 var(--font-display);
+    font: 700 2rem / 1.2 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
     font-size: min(6rem, 14cqi);
     font-variant-numeric: lining-nums;

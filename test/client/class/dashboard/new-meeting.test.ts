@@ -111,6 +111,12 @@ describe('teaching a meeting', () => {
     expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
   });
 
+  test('a plan that was only for playing is replaced without a warning', async () => {
+    const { taught } = arrive(BATTLE_PLANS.free.with(1, BATTLE));
+    await click('90 min');
+    expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
+  });
+
   test('an assistant can begin the plan, and is offered no change to it', async () => {
     const { taught } = arrive(undefined, { you: { id: 't1', role: 'assistant', sections: null } });
     expect(screen.queryByRole('button', { name: /battle|min$|Edit/ })).toBeNull();
