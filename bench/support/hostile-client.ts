@@ -126,7 +126,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('worksheet', worksheet);
   await ask('marks', { scope: { meeting: 1 } });
   await ask('evidence', { scope: { meeting: 1 }, who: 's1' });
-  for (const name of ['gradebook', 'records', 'discussion', 'shortlist'] as const) await ask(name, {});
+  for (const name of ['gradebook', 'records', 'discussion', 'shortlist', 'ticketAnswers'] as const) await ask(name, {});
   // Only `compat` knows this request, which is sent like `gradebook`.
   await ask('sheets' as 'gradebook', {});
   for (const name of ['breaches', 'deeds'] as const) await ask(name, { sessions: [session] });

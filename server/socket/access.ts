@@ -146,6 +146,7 @@ const REQUESTS: Table<Requests> = {
   nudge: ({ student }) => ({ ...RUN, students: [student] }),
   puzzleAttempts: RUN,
   discussion: RUN,
+  ticketAnswers: ({ cell }) => ({ ...RUN, students: cell ? [cell.student] : [] }),
   shortlist: RUN,
   answerClaim: ({ room, claim }, sender) =>
     room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',

@@ -309,8 +309,12 @@ export function requestSchemas(protocols: BaseProtocols) {
     }),
     /** All attempts or worksheets at an assignment. */
     results: v.strictObject({ assignment: number }),
-    /** The instructor's notes on the current discussion. */
-    discussion: v.strictObject({}),
+    /** The instructor's notes on the current discussion. With `others`, also those on the meeting's other votes. */
+    discussion: v.strictObject({ others: v.exactOptional(v.boolean()) }),
+    /** Everyone's answers in the current meeting's exit ticket. With `cell`, also one student's question in one column. */
+    ticketAnswers: v.strictObject({
+      cell: v.exactOptional(v.strictObject({ student, column: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
+    }),
     /** The moments that the current discussion could be about. */
     shortlist: v.strictObject({}),
     /** Deletes a finished game, including its record. */

@@ -14,6 +14,7 @@ import type { Material } from '../class/model/material.ts';
 import type { Extent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
 import type { AttemptChanges } from '../class/model/puzzle-attempts.ts';
+import type { AskedQuestion, TicketGrid } from '../class/questions/ticket-answers.ts';
 import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
@@ -185,7 +186,8 @@ interface Data {
   readonly attempt: Joined & { readonly number: number };
   readonly beginWorksheet: Joined;
   readonly worksheet: { readonly worksheet: WorksheetView };
-  readonly discussion: { readonly notes: DiscussionNotes | null };
+  readonly discussion: { readonly notes: DiscussionNotes | null; readonly others?: readonly DiscussionNotes[] };
+  readonly ticketAnswers: TicketGrid & { readonly asked?: AskedQuestion | null };
   readonly shortlist: { readonly moments: readonly ShortlistEntry[] };
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };

@@ -23,6 +23,7 @@ export const BARE: readonly string[] = [
   'puzzleAttempts',
   'discussion',
   'shortlist',
+  'ticketAnswers',
   'sheets',
 ];
 
@@ -57,6 +58,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['study', { id: ID, command: { type: 'vote', discussion: 1, option: 'yes' } }],
   ['discussion', {}],
   ['shortlist', {}],
+  ['ticketAnswers', { cell: { student: 's1', column: 0 } }],
   ['teach', { id: ID, command: { type: 'show-shortlist', after: 0 } }],
   ['teach', { id: ID, command: { type: 'open-moment' } }],
   ['teach', { id: ID, command: { type: 'show-shot', discussion: 1, shot: 1 } }],

@@ -28,7 +28,7 @@ const TEMPORARY: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast
 const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   ...(['record', 'ending', 'debrief', 'session', 'deeds', 'discussion', 'shortlist', 'puzzleAttempts'] as const),
   ...(['marks', 'evidence', 'attemptEvidence', 'gradebook', 'ownTerm', 'results', 'markHistory', 'sheets'] as const),
-  ...(['records', 'links', 'meeting', 'lesson', 'draft', 'material', 'stuck'] as const),
+  ...(['records', 'links', 'meeting', 'lesson', 'draft', 'material', 'stuck', 'ticketAnswers'] as const),
 ]);
 
 export class Rejoin<Name extends EnterRequest> {

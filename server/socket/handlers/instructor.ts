@@ -3,7 +3,10 @@ import { memo } from '../../../shared/class/collections.ts';
 import { materialOf } from '../../../shared/class/material/extract.ts';
 import { partsOf } from '../../../shared/class/material/parts.ts';
 import { NO_MATERIAL, type Material } from '../../../shared/class/model/material.ts';
-import { discussionNotes } from '../../../shared/class/questions/discussion-views.ts';
+import { meetingProtocol } from '../../../shared/class/protocol.ts';
+import { discussionNotes, otherVotes, type DiscussionNotes } from '../../../shared/class/questions/discussion-views.ts';
+import { ticketHolder } from '../../../shared/class/questions/quiz.ts';
+import { askedAt, ticketGrid } from '../../../shared/class/questions/ticket-answers.ts';
 import { draftIn } from '../../../shared/class/state/drafts.ts';
 import { findGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
@@ -112,12 +115,25 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true, material: parts[part] ?? NO_MATERIAL, parts: parts.length, digest };
   }),
 
-  discussion: asInstructor(({ state }, _, { sees }) => {
+  discussion: asInstructor(({ state }, { others }, { sees }) => {
+    const visible = (notes: DiscussionNotes): DiscussionNotes => ({
+      ...narrowed(notes, sees),
+      votes: notes.votes.filter(({ student }) => sees(student)),
+    });
     const notes = discussionNotes(state);
-    return {
-      ok: true,
-      notes: notes && { ...narrowed(notes, sees), votes: notes.votes.filter(({ student }) => sees(student)) },
-    };
+    return { ok: true, notes: notes && visible(notes), ...(others && { others: otherVotes(state).map(visible) }) };
+  }),
+
+  ticketAnswers: asInstructor(({ protocols, state, names }, { cell }, { sees }) => {
+    const { outline } = meetingProtocol(protocols, state);
+    const holderOf = (student: string) =>
+      ticketHolder(outline, state, student, names.recordOf(student)?.pseudonyms ?? []);
+    const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
+    const grid = ticketGrid(protocols, outline, state, holders);
+    if (cell === undefined) return { ok: true, ...grid };
+    const holder = holders.get(cell.student);
+    if (holder === undefined) return refused('unknown-student');
+    return { ok: true, ...grid, asked: askedAt(protocols, outline, state, holder, grid.columns[cell.column]) };
   }),
 
   puzzleAttempts: asInstructor(({ puzzle, state }, { since }, { sees }) => {

@@ -4,7 +4,14 @@ import type { Discussion, DiscussionStage, FilmView, Origin, Subject, VoteTally 
 import type { Student } from '../model/people.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
-import { currentDiscussion, filmView, isWatching, stageBefore, tallyOf } from '../state/discussion.ts';
+import {
+  currentDiscussion,
+  discussionsOfMeeting,
+  filmView,
+  isWatching,
+  stageBefore,
+  tallyOf,
+} from '../state/discussion.ts';
 import type { RankedSubject } from './instructive-moments.ts';
 
 /** What phones and the projector get. */
@@ -87,8 +94,18 @@ export function deskDiscussion(state: ClassState): DeskDiscussion | null {
 
 export function discussionNotes(state: ClassState): DiscussionNotes | null {
   const discussion = currentDiscussion(state);
-  if (discussion === null) return null;
-  const { number, question, origin, first, second } = discussion;
+  return discussion && notesOn(discussion);
+}
+
+/** The meeting's questions that somebody has voted on, apart from the open one. */
+export function otherVotes(state: ClassState): readonly DiscussionNotes[] {
+  const current = currentDiscussion(state);
+  return discussionsOfMeeting(state)
+    .filter((one) => one !== current && one.first.size + one.second.size > 0)
+    .map(notesOn);
+}
+
+function notesOn({ number, question, origin, first, second }: Discussion): DiscussionNotes {
   const votes = [...new Set([...first.keys(), ...second.keys()])].map((student) => ({
     student,
     first: first.get(student) ?? null,

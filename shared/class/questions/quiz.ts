@@ -267,7 +267,7 @@ function countTickets(outline: Outline, state: ClassState): TicketView {
   };
 }
 
-function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
+export function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
   const { meeting } = state;
   const [concepts, { size, own }] = [conceptsOf(outline), ticketContents(outline, state)];
   return {
@@ -292,7 +292,7 @@ function questionId(quiz: Quiz, index: number): string {
   return `${quizId(quiz)}-${index + 1}`;
 }
 
-function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly Posed[] {
+export function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly Posed[] {
   return quizzes.get(quizId(quiz)) ?? [];
 }
 
@@ -300,7 +300,7 @@ function generatedIn(posed: readonly Posed[]): readonly Generated[] {
   return posed.filter((one) => 'seed' in one);
 }
 
-function questionIn(protocols: QuestionSources, { own }: Quiz, posed: Posed): ClassQuestion | undefined {
+export function questionIn(protocols: QuestionSources, { own }: Quiz, posed: Posed): ClassQuestion | undefined {
   return 'own' in posed ? own[posed.own] : questionOf(protocols, posed);
 }
 
@@ -313,7 +313,7 @@ function evidenceOf(state: ClassState, { scope, who }: Quiz, seed: string): Evid
 }
 
 /** In the order of the questions. */
-function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
+export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
   const posed = posedIn(state, quiz);
   if (posed.length === 0) return [];
   const evidence = evidenceIn(state, quiz.scope, quiz.who);

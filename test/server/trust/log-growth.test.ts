@@ -411,6 +411,7 @@ describe('in a class', () => {
       ...{ puzzleProgress: null, puzzleAttempts: null },
       ...{ stuck: null, nudge: null, lead: null, follow: null, debrief: null, discussion: null },
       shortlist: null,
+      ticketAnswers: null,
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });

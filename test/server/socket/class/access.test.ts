@@ -66,6 +66,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     run: {
       discussion: {},
       shortlist: {},
+      ticketAnswers: {},
       lead: { cursor: { session, seq: 0, at: 0, eyes: 'all' } },
       'teach go': { from: 9, to: 0 },
       'teach step': { from: 9, to: 0 },

@@ -1,0 +1,106 @@
+/** The exit ticket's answers by student, for the dashboard. They are in no view, because the projector gets the same view. */
+import type { Outline } from '../../engine/game/outline.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
+import type { QuestionSources } from '../../learning/questions/question.ts';
+import type { Evidence } from '../model/evidence.ts';
+import type { Student } from '../model/people.ts';
+import type { ClassQuestion, Posed } from '../model/questions.ts';
+import type { ClassState } from '../model/state.ts';
+import { answersTo, posedIn, questionIn, ticketOf } from './quiz.ts';
+
+/** A row has one of these characters for each column, which keeps a large class's grid small on the wire. */
+export const TICKET_CELLS = { right: 'r', wrong: 'w', working: '?', blank: '-' } as const;
+
+/**
+ * Each student gets different generated questions, so a column stands for everybody's `nth` question on a concept, counted
+ * from 1. `own` is the index of one of the instructor's questions.
+ */
+type Place = { readonly concept: Concept; readonly nth: number } | { readonly own: number };
+
+export type TicketColumn = Place & {
+  /** The answers by option for an instructor's question, and otherwise the wrong answers by misconception. */
+  readonly tally: Readonly<Partial<Record<string, number>>>;
+};
+
+export interface TicketGrid {
+  readonly columns: readonly TicketColumn[];
+  readonly rows: Readonly<Record<Student, string>>;
+}
+
+/** A question that a student was shown. `answer` is null until they have picked an option. */
+export interface AskedQuestion {
+  readonly question: ClassQuestion;
+  readonly answer: string | null;
+}
+
+/** `holders`: each student to list, with the pseudonym under which they took the ticket. */
+export function ticketGrid(
+  protocols: QuestionSources,
+  outline: Outline,
+  state: ClassState,
+  holders: ReadonlyMap<Student, Student>,
+): TicketGrid {
+  const { blueprint, own } = ticketOf(outline, state, '');
+  const ownPlaces = own.map((_, index) => ({ own: index }));
+  const planned = blueprint && placesOf(blueprint(protocols).map((concept) => ({ concept })));
+  const tickets = [...holders].map(([student, holder]) => {
+    const quiz = ticketOf(outline, state, holder);
+    return { student, places: placesOf(posedIn(state, quiz)), answers: answersTo(state, quiz) };
+  });
+  // A ticket from an earlier release has no blueprint, and picks its concepts for each student.
+  const generated = [...(planned ?? []), ...tickets.flatMap(({ places }) => places.filter((one) => 'concept' in one))];
+  const columns = new Map<string, Place & { tally: Record<string, number> }>(
+    [...generated, ...ownPlaces].map((place) => [keyOf(place), { ...place, tally: {} }]),
+  );
+  const order = [...(planned ?? []), ...ownPlaces];
+  const rows = tickets.map(({ student, places, answers }) => {
+    const cells = new Map<string, string>();
+    for (const [i, answer] of answers.entries()) {
+      const key = keyOf(places[i]);
+      cells.set(key, answer.right ? TICKET_CELLS.right : TICKET_CELLS.wrong);
+      const [tally, choice] = [
+        columns.get(key)?.tally,
+        'own' in (places[i] ?? {}) ? optionOf(answer) : answer.misconception,
+      ];
+      if (tally && choice) tally[choice] = (tally[choice] ?? 0) + 1;
+    }
+    // A phone asks for the first question by itself, so only an answer shows that a student has begun.
+    const next = places[answers.length] ?? (planned ? order[answers.length] : undefined);
+    if (answers.length > 0) cells.set(keyOf(next), TICKET_CELLS.working);
+    return [student, [...columns.keys()].map((key) => cells.get(key) ?? TICKET_CELLS.blank).join('')] as const;
+  });
+  return { columns: [...columns.values()], rows: Object.fromEntries(rows) };
+}
+
+/** The question in one column of a student's row. Null if they haven't been shown it. */
+export function askedAt(
+  protocols: QuestionSources,
+  outline: Outline,
+  state: ClassState,
+  holder: Student,
+  column: Place | undefined,
+): AskedQuestion | null {
+  const quiz = ticketOf(outline, state, holder);
+  const posed = posedIn(state, quiz);
+  const index = placesOf(posed).findIndex((place) => keyOf(place) === keyOf(column));
+  const question = posed[index] && questionIn(protocols, quiz, posed[index]);
+  const answer = answersTo(state, quiz)[index];
+  return question === undefined ? null : { question, answer: answer === undefined ? null : optionOf(answer) };
+}
+
+function placesOf(posed: readonly (Posed | { readonly concept: Concept })[]): readonly Place[] {
+  const counts = new Map<Concept, number>();
+  return posed.map((one) => {
+    if ('own' in one) return { own: one.own };
+    const nth = (counts.get(one.concept) ?? 0) + 1;
+    counts.set(one.concept, nth);
+    return { concept: one.concept, nth };
+  });
+}
+
+function keyOf(place: Place | undefined): string {
+  if (place === undefined) return '';
+  return 'own' in place ? `own ${place.own}` : `${place.concept} ${place.nth}`;
+}
+
+const optionOf = ({ source }: Evidence): string | null => (source.kind === 'move' ? null : source.option);
