@@ -7,7 +7,7 @@ import { LastViews } from '../../shared/wire/view-patches.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import type { Line, Message } from './in-process-server.ts';
 
-/** As in DiscussNow.svelte. */
+/** As in client/class/steps/discuss/watch-votes.svelte.ts. */
 const NOTES_MS = { busy: 2000, quiet: 10_000 };
 
 export class SimulatedDashboard {
@@ -53,14 +53,22 @@ export class SimulatedDashboard {
     return answer as Extract<Answer<Name>, { ok: true }>;
   }
 
-  /** Fetches what is in no view: the votes by name during a discussion, and the marks at the last step. */
+  /** Fetches what is in no view: the answers by name during a vote or the exit ticket, and the marks at the last step. */
   async refetch(now: number): Promise<void> {
     const { discussion, agenda, marking, meeting, students } = this.view;
     if (discussion !== null) {
       const { number, stage, voted } = discussion;
       const quiet = roundOf(stage) === null ? 0 : Math.floor(now / NOTES_MS.quiet);
+      if (this.#isDue('other votes', number, now, 0)) await this.ask('discussion', { others: true });
       if (this.#isDue('notes', [number, stage, voted, quiet], now, NOTES_MS.busy)) await this.ask('discussion', {});
     }
+    const isTicket = agenda.steps[agenda.at]?.kind === 'ticket';
+    // The pause is that of client/class/results/ticket-results.svelte.ts.
+    if (
+      isTicket &&
+      this.#isDue('ticket', [marking.changes, students.length], now, Math.max(1000, 15 * students.length))
+    )
+      await this.ask('ticketAnswers', {});
     // The page pauses for a millisecond for each cell of the gradebook.
     const pause = Math.max(1000, students.length * (2 * meeting - 1));
     if (agenda.steps[agenda.at]?.kind !== 'end' || !this.#isDue('marks', marking, now, pause)) return;

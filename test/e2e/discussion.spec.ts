@@ -72,6 +72,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/^The move that broke agreement/);
   await expect(desk.getByRole('radio').first()).toBeChecked();
+  await desk.getByRole('button', { name: 'Show answers' }).click();
   await expect(desk.getByRole('region', { name: 'Preview' })).toContainText(/Agreement broke.*made by Student \d/s);
   await look(desk, 'discussion-shortlist', 'desk');
 
@@ -90,7 +91,12 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await option('Only 07:00').click();
   await expect(wall.getByText('1 of 6 voted')).toBeVisible();
   await expectSecret('Vote on your own');
-  await expect(desk.getByRole('listitem').filter({ hasText: 'Only 07:00' })).toContainText('1st vote (1) Student 1');
+  const voter = desk.getByRole('grid').getByRole('row', { name: /^Student 1/ });
+  await expect(voter.getByRole('button')).toHaveAccessibleName('answered');
+  await expect(desk.getByText(/^The answer is|The move was made/)).toHaveCount(0);
+  await desk.getByRole('button', { name: 'Show answers' }).click();
+  await expect(voter.getByRole('button')).toHaveAccessibleName(/^. wrong$/);
+  await expect(desk.getByRole('row', { name: 'Only 07:00' }).getByRole('cell')).toHaveText('1');
   await expect(desk.getByText(/The move was made by Student \d/)).toBeVisible();
   for (const [name, page] of Object.entries({ wall, desk, phone })) await look(page, 'discussion-vote', name);
   await picture('discussion', wall);

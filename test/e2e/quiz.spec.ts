@@ -5,9 +5,11 @@ import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import { PUZZLES } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { shortestWin } from '../support/puzzles.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
+import { laptopPicture } from './table/picture.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
 const KINDS = ['arrive', 'warm-up', 'ticket', 'end'] as const;
@@ -82,7 +84,8 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   }
   await expect(wall.getByText('1 of 1 finished')).toBeVisible();
   await look(wall, 'ticket', 'projector');
-  await look(page, 'ticket-revisit', 'laptop');
+  await expect(page.getByRole('grid').getByRole('button', { name: /^answered$/ })).toHaveCount(5);
+  await look(page, 'ticket-progress', 'laptop');
 
   await instructor.tab('Marks');
   const task = { kind: 'puzzles', puzzles: ['accept-everything', 'first-order-wins', 'no-report'] } as const;
@@ -113,4 +116,48 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await card.getByRole('button', { name: 'Show results' }).click();
   await expect(page.getByRole('row', { name: /Ada/ })).toContainText('In progress');
   await look(page, 'homework-results', 'laptop');
+});
+
+const NAMES = 'Ada Ben Cem Dara Eli Fay Gus Hana Ivo Jun Kai Lea Mei Nia Omar Pia Quinn Ravi'.split(' ');
+
+test('the exit ticket’s grid shows progress, and right answers after one press @picture', async ({ page, baseURL }) => {
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass();
+  await instructor.rule({
+    type: 'set-steps',
+    steps: (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 4 })),
+  });
+  const students = NAMES.map((name) => new LiveStudent(baseURL, name));
+  for (const [i, student] of students.entries()) await student.attend(code, NAMES[i]);
+  await instructor.rule({ type: 'go', from: 0, to: 1 });
+  // Every fourth student is still working, and two in three miss the third question.
+  for (const [i, student] of students.entries())
+    for (let column = 0; column < (i % 4 === 3 ? 2 + (i % 3) : 6); column += 1) {
+      const study = (command) => student.request('study', { id: student.newId(), command });
+      await study({ type: 'pose' });
+      const { asked } = await instructor.request('ticketAnswers', { cell: { student: student.desk.student, column } });
+      const { key, options } = asked.question;
+      const errs = column === 2 ? i % 3 !== 2 : (i * 5 + column * 3) % 7 === 6;
+      const option = errs ? options.find(({ id }) => id !== key).id : key;
+      await study({ type: 'pick', question: `ticket-1-${student.desk.student}-${column + 1}`, option });
+    }
+
+  await page.setViewportSize(LAPTOP);
+  await page.addInitScript(([key, token]) => localStorage.setItem(key, token), [`desk/${code}`, instructor.token]);
+  await page.goto(`/desk/${code}`);
+  const grid = page.getByRole('grid');
+  await expect(page.getByText('14 of 18 finished')).toBeVisible();
+  await expect(grid.getByRole('button', { name: 'working on it' })).toHaveCount(4);
+  await expect(grid.getByRole('button', { name: /right|wrong/ })).toHaveCount(0);
+
+  await page.getByRole('button', { name: 'Show answers' }).click();
+  await expect(page.getByRole('region', { name: 'Most missed' })).toContainText(/Picking the time\s*6 of 16 right/);
+  await look(page, 'ticket-answers', 'laptop');
+  await laptopPicture('ticket', page);
+
+  await grid.getByRole('rowheader', { name: 'Ada' }).focus();
+  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await expect(page.getByRole('dialog')).toContainText(/Ben chose ., which is wrong/);
+  await look(page, 'ticket-cell', 'laptop');
+  for (const one of [instructor, ...students]) one.close();
 });

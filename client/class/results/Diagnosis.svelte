@@ -7,7 +7,7 @@
   import { misconceptionWords } from '../../learning/questions/words.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
-  import AssignDialog from '../homework/AssignDialog.svelte';
+  import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '../../protocol.ts';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
@@ -23,9 +23,6 @@
   );
   const diagnosis = $derived(fetched.answer?.diagnosis);
   const title = $derived('meeting' in scope ? m.term_meeting(scope) : m.term_homework({ number: scope.assignment }));
-
-  let isAssigning = $state(false);
-  let isAssigned = $state(false);
 </script>
 
 <section class="card stack-2 pad-4" aria-labelledby={uid}>
@@ -47,14 +44,6 @@
       {/each}
     </ol>
     <p class="small muted">{m.diagnosis_scope()}</p>
-    {#if model.may('co-instructor')}<p class="line-2">
-        <button class="button" aria-haspopup="dialog" onclick={() => (isAssigning = true)}>
-          {m.diagnosis_assign()}
-        </button>
-        <span role="status">{isAssigned ? m.quiz_assigned() : ''}</span>
-      </p>{/if}
+    <AssignPractice {model} {view} {scope} />
   {/if}
 </section>
-{#if isAssigning}
-  <AssignDialog {model} {view} {diagnosis} onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])} />
-{/if}

@@ -3,7 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import NightFilm from './discuss/NightFilm.svelte';
   import Shortlist from './discuss/Shortlist.svelte';
-  import VoteNotes from './discuss/VoteNotes.svelte';
+  import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
   import type { AtStep, Press, StepInfo, DashboardProps } from './step-views.ts';
   import { voting } from './voting.ts';
@@ -51,13 +51,15 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol }: DashboardProps<'discuss'> = $props();
+  let { model, view, protocol, step, onroom }: DashboardProps<'discuss'> = $props();
+
+  const heading = $derived(step.title?.trim() || m.plan_discuss());
 </script>
 
 {#if view.discussion === null}
-  <Shortlist {model} {view} {protocol} />
+  <Shortlist {model} {view} {protocol} {heading} {onroom} />
 {:else}
-  <VoteNotes {model} {view} discussion={view.discussion} />
+  {#key view.discussion.number}<VoteResults {model} {view} discussion={view.discussion} {heading} {onroom} />{/key}
 {/if}
 
 {#snippet projector({ model, view }: AtStep<'discuss'>)}

@@ -2,6 +2,14 @@
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { isAnswer } from '../results/answer-rows.ts';
+  import AnswerSwitches from '../results/AnswerSwitches.svelte';
+  import MostMissed from '../results/MostMissed.svelte';
+  import { watchTicket } from '../results/ticket-results.svelte.ts';
+  import TicketGrid from '../results/TicketGrid.svelte';
+  import TicketReview from '../results/TicketReview.svelte';
+  import Fold from '../../ui/parts/Fold.svelte';
+  import StepLayout from '../rooms/StepLayout.svelte';
   import OwnResults from '../results/OwnResults.svelte';
   import type { Lecture } from '../model/protocol-parts.ts';
   import { formatMinutes } from '../model/step-times.ts';
@@ -29,15 +37,32 @@
 </script>
 
 <script lang="ts">
-  let { model, view }: DashboardProps<'ticket'> = $props();
+  let { model, view, step, onroom }: DashboardProps<'ticket'> = $props();
+
+  const heading = $derived(step.title?.trim() || m.plan_ticket());
+
+  // svelte-ignore state_referenced_locally (a dashboard keeps its model)
+  const results = watchTicket(model, () => view);
+  const { finished, students } = $derived(view.ticket);
+  const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnswer)).length);
 </script>
 
-<p class="heading-5">{m.quiz_finished({ count: view.ticket.finished, all: view.ticket.students })}</p>
-{@render ticketResults(model, view)}
+<StepLayout {model} {view} {onroom} {heading}>
+  {#snippet status()}
+    <span class="chip" class:soft-good={finished > 0 && finished === students}>
+      {m.quiz_finished({ count: finished, all: students })}
+    </span>
+    {#if notBegun > 0}<span class="chip">{m.answers_not_begun({ count: notBegun })}</span>{/if}
+  {/snippet}
+  {#snippet actions()}<AnswerSwitches bind:showsAnswers={results.choices.showsAnswers} />{/snippet}
+  {#snippet aside()}<MostMissed {model} {view} {results} />{/snippet}
+  <TicketGrid {model} {results} />
+</StepLayout>
 
 {#snippet ticketResults(model: ClassModel, view: DeskView)}
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
   <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
+  {#if view.ticket.fixed}<Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>{/if}
 {/snippet}
 
 {#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}

@@ -4,7 +4,7 @@
   import { BLANK_QUESTION } from '../../learning/questions/question-draft.ts';
   import QuestionForm from '../../learning/questions/QuestionForm.svelte';
   import { firstLine } from '../../ui/words/first-line.ts';
-  import VoteNotes from './discuss/VoteNotes.svelte';
+  import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
   import type { EditorProps, StepInfo, DashboardProps, ProjectorProps } from './step-views.ts';
   import { voting } from './voting.ts';
@@ -24,10 +24,18 @@
 </script>
 
 <script lang="ts">
-  let { model, view }: DashboardProps<'vote'> = $props();
+  let { model, view, step, onroom }: DashboardProps<'vote'> = $props();
+
+  const heading = $derived(step.title?.trim() || m.plan_vote());
 </script>
 
-{#if view.discussion !== null}<VoteNotes {model} {view} discussion={view.discussion} />{/if}
+{#if view.discussion !== null}{#key view.discussion.number}<VoteResults
+      {model}
+      {view}
+      discussion={view.discussion}
+      {heading}
+      {onroom}
+    />{/key}{/if}
 
 {#snippet projector({ view }: ProjectorProps<'vote'>)}<VoteWall {view} />{/snippet}
 

@@ -43,7 +43,7 @@ export function votedWords(discussion: DeskView['discussion'], students: DeskVie
   return m.discuss_voted({ count, all: Math.max(count, students.filter(({ is }) => is === 'here').length) });
 }
 
-export function namesWords(students: readonly Student[], view: DeskView): string {
+function namesWords(students: readonly Student[], view: DeskView): string {
   const nameOf = (student: Student) => view.students.find((one) => one.student === student)?.name ?? m.room_nameless();
   return students.map(nameOf).join(m.list_comma());
 }

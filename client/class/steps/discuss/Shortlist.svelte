@@ -20,14 +20,25 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { splitId } from '../../../../shared/engine/judge/instances.ts';
   import { sentences } from '../../../ui/words/text.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import AnswerSwitches from '../../results/AnswerSwitches.svelte';
+  import StepLayout from '../../rooms/StepLayout.svelte';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
-  let { model, view, protocol }: { model: ClassModel; view: DeskView; protocol: ClassProtocol } = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    protocol: ClassProtocol;
+    heading: string;
+    onroom: (code: string) => void;
+  }
+  let { model, view, protocol, heading, onroom }: Props = $props();
 
   const played = playedProtocols();
   const protocols = offeredProtocols();
   let reply = $state.raw<Reply<'shortlist'> | null>(null);
   let requests = 0;
+  let showsAnswers = $state(false);
 
   const moments = $derived(reply?.ok ? reply.moments : []);
   /** The server keeps the choice, so that the projector's clicker opens the same entry. */
@@ -49,10 +60,12 @@
 
   function placeWords({ game, origin }: ShortlistEntry): string {
     if (game === null) return origin === null ? m.discuss_made_up() : m.discuss_game_deleted();
+    const { game: session, instance: fort } = splitId(origin?.session ?? '');
+    const { battle } = view.played.findLast((one) => one.session === session) ?? {};
     const number = view.rooms.indexOf(game.room) + 1;
     const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
+    if (battle !== undefined) return m.discuss_battle({ room, battle });
     if (game.night === null) return room;
-    const { instance: fort } = splitId(origin?.session ?? '');
     return fort === null
       ? m.discuss_night({ room, night: game.night })
       : m.discuss_fort({ room, night: game.night, fort });
@@ -67,74 +80,82 @@
   }
 </script>
 
-<section class="shortlist">
-  <div class="stack-2">
-    <h2 class="heading-5" id="shortlist">{m.discuss_choose()}</h2>
-    <p class="muted small">{m.discuss_choose_words()}</p>
-    {#if reply === null}
-      <p class="muted" role="status">{m.discuss_searching()}</p>
-    {:else if !reply.ok}
-      <p role="alert">{refusalWords(reply)}</p>
-      <p><button class="button" type="button" onclick={() => void load()}>{m.keep_again()}</button></p>
-    {/if}
-    <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
-      {#each moments as entry (entry.id)}
-        {@const { id, question, asked } = entry}
-        <label class="card">
-          <input
-            type="radio"
-            name="moment"
-            checked={id === chosen?.id}
-            onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
-          />
-          <span>
-            {#if isPlayable(protocol)}<b>{reasonWords(entry)}</b>
-              <span class="muted small">
-                {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
-              </span>{:else if question.concept}<b>{conceptWords(question.concept)}</b>{/if}
-            {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
-              <span class="small">
-                {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
-              </span>
-            {/if}
-          </span>
-        </label>
-      {/each}
+<StepLayout {model} {view} {onroom} {heading}>
+  {#snippet actions()}<AnswerSwitches bind:showsAnswers />{/snippet}
+  <div class="shortlist">
+    <div class="stack-2">
+      <h3 class="heading-3" id="shortlist">{m.discuss_choose()}</h3>
+      <p class="muted small">{m.discuss_choose_words()}</p>
+      {#if reply === null}
+        <p class="muted" role="status">{m.discuss_searching()}</p>
+      {:else if !reply.ok}
+        <p role="alert">{refusalWords(reply)}</p>
+        <p><button class="button" type="button" onclick={() => void load()}>{m.keep_again()}</button></p>
+      {/if}
+      <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
+        {#each moments as entry (entry.id)}
+          {@const { id, question, asked } = entry}
+          <label class="card">
+            <input
+              type="radio"
+              name="moment"
+              checked={id === chosen?.id}
+              onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
+            />
+            <span>
+              {#if isPlayable(protocol)}<b>{reasonWords(entry)}</b>
+                <span class="muted small">
+                  {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
+                </span>{:else if question.concept}<b>{conceptWords(question.concept)}</b>{/if}
+              {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
+                <span class="small">
+                  {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
+                </span>
+              {/if}
+            </span>
+          </label>
+        {/each}
+      </div>
+      {#if at + 1 in steps}
+        <p>
+          <button class="button" type="button" onclick={() => void model.teach({ type: 'go', from: at, to: at + 1 })}>
+            {m.discuss_leave()}
+          </button>
+        </p>
+      {/if}
     </div>
-    {#if at + 1 in steps}
-      <p>
-        <button class="button" type="button" onclick={() => void model.teach({ type: 'go', from: at, to: at + 1 })}>
-          {m.discuss_leave()}
-        </button>
-      </p>
+    {#if chosen !== undefined}
+      {@const { question, origin, game } = chosen}
+      <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
+        {#if game !== null}
+          {@const part = replayOf(protocolIn(played, view.settings.room))}
+          {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
+          <p class="small muted">{placeWords(chosen)} · {outcome}</p>
+        {/if}
+        <h3 class="heading-3">{questionWords(protocols, question)}</h3>
+        {#if showsAnswers}
+          <p><b>{answerWords(protocols, question)}</b> {explanationWords(protocols, question)}</p>
+          {#if origin !== null}
+            <p class="small muted">{sentences([originWords(origin), !hidden.names && moverWords(origin, view)])}</p>
+          {/if}
+        {/if}
+        {#key chosen.id}<PositionView {question} />{/key}
+        <OptionStamps {question} key={showsAnswers ? question.key : undefined} lettered />
+      </section>
     {/if}
   </div>
-  {#if chosen !== undefined}
-    {@const { question, origin, game } = chosen}
-    <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
-      {#if game !== null}
-        {@const part = replayOf(protocolIn(played, view.settings.room))}
-        {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
-        <p class="bold">{placeWords(chosen)} · {outcome}</p>
-      {/if}
-      {#if origin !== null}<p class="small">{sentences([originWords(origin), moverWords(origin, view)])}</p>{/if}
-      <h3 class="heading-4">{questionWords(protocols, question)}</h3>
-      {#key chosen.id}<PositionView {question} />{/key}
-      <OptionStamps {question} key={question.key} lettered />
-      <p>
-        <b>{answerWords(protocols, question)}</b>
-        {explanationWords(protocols, question)}
-      </p>
-    </section>
-  {/if}
-</section>
+</StepLayout>
 
 <style>
   .shortlist {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
     align-items: start;
-    gap: var(--s-4);
+    gap: var(--s-3);
+
+    @media (min-width: 75rem) {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
   }
   label {
     display: flex;

@@ -1,0 +1,14 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { hidden, hide } from '../model/hidden.svelte.ts';
+
+  /** Answers start hidden, because the class may be looking at a mirror of this screen. */
+  let { showsAnswers = $bindable() }: { showsAnswers: boolean } = $props();
+</script>
+
+<button class="button" class:primary={!showsAnswers} onclick={() => (showsAnswers = !showsAnswers)}>
+  {showsAnswers ? m.answers_hide() : m.answers_show()}
+</button>
+<button class="button" onclick={() => hide('names', !hidden.names)}>
+  {hidden.names ? m.answers_show_names() : m.answers_hide_names()}
+</button>

@@ -1,0 +1,60 @@
+<script lang="ts">
+  import type { Student } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Reply } from '../../platform/net/response.ts';
+  import { withRetry } from '../../platform/net/retry-when-busy.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import AnswerDialog from './AnswerDialog.svelte';
+  import AnswerGrid from './AnswerGrid.svelte';
+  import type { TicketResults } from './ticket-results.svelte.ts';
+
+  /** The exit ticket's grid. A cell's question is fetched when the cell is pressed. */
+  interface Props {
+    model: ClassModel;
+    results: TicketResults;
+    /** Nothing beside the grid describes a column, so none can be selected. */
+    isAlone?: boolean;
+  }
+  let { model, results, isAlone = false }: Props = $props();
+
+  const { fetched, choices, headings, rows } = $derived(results);
+  let cell = $state.raw<{ readonly student: Student; readonly column: number } | null>(null);
+  let reply = $state.raw<Reply<'ticketAnswers'> | null>(null);
+  const row = $derived(rows.find(({ student }) => student === cell?.student));
+
+  async function open(student: Student, column: number): Promise<void> {
+    const pressed = { student, column };
+    [cell, reply] = [pressed, null];
+    const answer = await withRetry(() => model.request('ticketAnswers', { cell: pressed }));
+    if (cell === pressed) reply = answer;
+  }
+</script>
+
+{#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+{#if fetched.answer === null}
+  {#if fetched.refusal === null}<p class="muted">{m.keep_coming()}</p>{/if}
+{:else}
+  <AnswerGrid
+    label={m.answers_ticket_grid()}
+    {headings}
+    {rows}
+    showsAnswers={choices.showsAnswers}
+    selected={results.selected}
+    oncolumn={choices.showsAnswers && !isAlone ? (column: number) => (choices.column = column) : undefined}
+    oncell={(student: Student, column: number) => void open(student, column)}
+  />
+{/if}
+{#if cell !== null && row !== undefined}
+  <AnswerDialog
+    name={row.name}
+    heading={headings[cell.column] ?? ''}
+    asked={reply === null
+      ? m.keep_coming()
+      : reply.ok
+        ? (reply.asked ?? m.answers_not_opened({ name: row.name }))
+        : refusalWords(reply)}
+    bind:showsAnswers={choices.showsAnswers}
+    onclose={() => (cell = null)}
+  />
+{/if}

@@ -1,0 +1,74 @@
+/** The current meeting's exit ticket as the dashboard shows it. It is kept current while the calling component is mounted. */
+import { TICKET_CELLS, type TicketColumn } from '../../../shared/class/questions/ticket-answers.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { Fetched } from '../../platform/net/fetched.svelte.ts';
+import { conceptWords } from '../../ui/words/by-id.ts';
+import type { ClassModel } from '../model/class-model.svelte.ts';
+import { hidden } from '../model/hidden.svelte.ts';
+import { mostMissed, rowsOf, type Cell } from './answer-rows.ts';
+
+const CELLS = new Map(Object.entries(TICKET_CELLS).map(([state, code]) => [code as string, { state } as Cell]));
+const BLANK: Cell = { state: 'blank' };
+
+/** A larger class's grid changes all the time, so it is fetched less often. */
+const PAUSE_MS = { least: 1000, perStudent: 15 };
+
+function headingOf(column: TicketColumn): string {
+  if ('own' in column) return m.answers_own({ number: column.own + 1 });
+  const concept = conceptWords(column.concept);
+  return column.nth === 1 ? concept : m.answers_again({ concept, nth: column.nth });
+}
+
+export type TicketResults = ReturnType<typeof watchTicket>;
+
+export function watchTicket(model: ClassModel, viewOf: () => DeskView) {
+  const view = $derived(viewOf());
+  const shuffle = String(Math.random());
+  const choices = $state({ showsAnswers: false, column: null as number | null });
+
+  function changes(): string | null {
+    const { marking, students, agenda, ticket } = view;
+    if (model.status.state !== 'online') return null;
+    return [marking.changes, students.length, agenda.steps[agenda.at]?.minutes, ticket.own.length].join();
+  }
+  const fetched = new Fetched(() => model.request('ticketAnswers', {}), changes, {
+    pause: ({ rows }) => Math.max(PAUSE_MS.least, PAUSE_MS.perStudent * Object.keys(rows).length),
+  });
+
+  const columns = $derived(fetched.answer?.columns ?? []);
+  const headings = $derived(columns.map(headingOf));
+  const rows = $derived(
+    rowsOf(
+      view.students,
+      (student) => columns.map((_, i) => CELLS.get(fetched.answer?.rows[student]?.[i] ?? '') ?? BLANK),
+      {
+        showsAnswers: choices.showsAnswers,
+        shuffle: hidden.names ? shuffle : null,
+      },
+    ),
+  );
+  const worst = $derived(mostMissed(rows));
+
+  return {
+    fetched,
+    choices,
+    get columns() {
+      return columns;
+    },
+    get headings() {
+      return headings;
+    },
+    get rows() {
+      return rows;
+    },
+    /** The most missed column. Null while the answers are hidden. */
+    get worst() {
+      return worst;
+    },
+    /** The column to describe: the instructor's choice, or else the most missed. */
+    get selected() {
+      return choices.showsAnswers ? (choices.column ?? worst) : null;
+    },
+  };
+}

@@ -1,0 +1,48 @@
+/** The meeting's votes by name. They are in no view, so they are fetched while the calling component is mounted. */
+import type { DeskDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
+import { roundOf } from '../../../../shared/class/state/discussion.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+import type { ClassModel } from '../../model/class-model.svelte.ts';
+
+const PAUSE_MS = 2000;
+/** A changed vote doesn't show in the view's count, so an open round is also fetched after this long. */
+const QUIET_MS = 10_000;
+
+export function watchVotes(model: ClassModel, viewOf: () => DeskView, discussionOf: () => DeskDiscussion) {
+  const { number, stage, voted } = $derived(discussionOf());
+  const isOnline = $derived(model.status.state === 'online');
+  /** An edit of the plan may correct the key. */
+  const step = $derived(JSON.stringify(viewOf().agenda.steps[viewOf().agenda.at]));
+
+  const current = new Fetched(
+    () => model.request('discussion', {}),
+    () => (isOnline ? [number, stage, voted.first, voted.second, step].join() : null),
+    { pause: () => PAUSE_MS, staleIn: () => (roundOf(stage) === null ? null : QUIET_MS) },
+  );
+  const others = new Fetched(
+    () => model.request('discussion', { others: true }),
+    () => (isOnline ? number : null),
+  );
+
+  const notes = $derived([current, others].map(({ answer }) => answer?.notes).find((one) => one?.number === number));
+  const all = $derived(
+    [...(others.answer?.others ?? []).filter((one) => one.number !== number), ...(notes ? [notes] : [])].sort(
+      (a, b) => a.number - b.number,
+    ),
+  );
+
+  return {
+    /** The open question. Null until it has arrived. */
+    get notes(): DiscussionNotes | null {
+      return notes ?? null;
+    },
+    /** The open question and the others that have votes, in the order in which they were opened. */
+    get all(): readonly DiscussionNotes[] {
+      return all;
+    },
+    get refusal() {
+      return current.refusal;
+    },
+  };
+}
