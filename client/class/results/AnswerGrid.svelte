@@ -333,8 +333,8 @@
   }
   /* Not red, which stands for a broken rule. */
   .wrong {
-    background: var(--promise);
-    color: var(--raised);
+    background: var(--valley-line);
+    color: var(--on-valley);
   }
   .wrong:focus-visible {
     outline-offset: 0;

@@ -17,7 +17,7 @@
     background: var(--sunk);
   }
   .meter > span {
-    background: var(--promise);
+    background: var(--valley-line);
     transition: width var(--t-move) var(--ease);
     forced-color-adjust: none;
   }

@@ -25,6 +25,8 @@ export function scoreOf(cells: readonly Cell[]): { readonly answered: number; re
   return { answered: cells.filter(isAnswer).length, right: cells.filter(({ state }) => state === 'right').length };
 }
 
+const wrongIn = (cells: readonly Cell[]): number => cells.filter(({ state }) => state === 'wrong').length;
+
 export const cellsIn = (rows: readonly Row[], column: number): readonly Cell[] =>
   rows.flatMap(({ cells }) => cells[column] ?? []);
 
@@ -57,13 +59,15 @@ export function rowsOf(
 
 /** The most wrong answers come first, and then the fewest answers. */
 export function byNeed(one: Row, other: Row): number {
-  const wrongIn = ({ cells }: Row): number => cells.filter(({ state }) => state === 'wrong').length;
-  return wrongIn(other) - wrongIn(one) || scoreOf(one.cells).answered - scoreOf(other.cells).answered;
+  return wrongIn(other.cells) - wrongIn(one.cells) || scoreOf(one.cells).answered - scoreOf(other.cells).answered;
 }
 
-/** The column that the most students got wrong. Null if nobody has erred. */
+/** The column that the most students got wrong, or among equals the one that the fewest got right. Null if nobody has erred. */
 export function mostMissed(rows: readonly Row[]): number | null {
-  const misses = (rows[0]?.cells ?? []).map((_, i) => cellsIn(rows, i).filter(({ state }) => state === 'wrong').length);
-  const most = Math.max(0, ...misses);
-  return most === 0 ? null : misses.indexOf(most);
+  const columns = (rows[0]?.cells ?? []).map((_, column) => {
+    const cells = cellsIn(rows, column);
+    return { column, wrong: wrongIn(cells), right: scoreOf(cells).right };
+  });
+  const [worst] = columns.filter(({ wrong }) => wrong > 0).sort((a, b) => b.wrong - a.wrong || a.right - b.right);
+  return worst?.column ?? null;
 }

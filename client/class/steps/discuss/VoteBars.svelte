@@ -30,7 +30,9 @@
       <th scope="col"><span class="hidden">{m.question_options()}</span></th>
       {#each rounds as { name, count } (name)}
         <th scope="col" class="round">
-          {name} <span class="muted">{m.discuss_voted({ count, all: Math.max(count, all) })}</span>
+          {name} <span class="muted" aria-hidden="true">{count}/{Math.max(count, all)}</span><span class="hidden">
+            {m.discuss_voted({ count, all: Math.max(count, all) })}
+          </span>
         </th>
       {/each}
     </tr>
@@ -92,6 +94,7 @@
     padding-left: var(--s-4);
   }
   .round {
+    position: relative;
     width: calc(52% / var(--rounds));
     font-size: var(--text-1);
     font-weight: 600;
@@ -126,7 +129,7 @@
   .bar {
     --thickness: 1.1rem;
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 1.75rem;
+    grid-template-columns: minmax(0, 1fr) 2.25rem;
     align-items: center;
     gap: var(--s-2);
   }
