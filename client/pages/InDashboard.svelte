@@ -106,7 +106,7 @@
 
   function editPlan(): void {
     const summary = view?.meetings[view.meeting - 1];
-    edited = summary && view ? { ...summary, steps: view.agenda.steps } : undefined;
+    edited = summary && { ...summary, steps: view?.agenda.steps ?? [] };
   }
 
   function review(): void {

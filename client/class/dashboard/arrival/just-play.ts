@@ -50,7 +50,8 @@ function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeting, 'mo
   const { steps } = view.agenda;
   if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
   const prepared = [
-    ...[PLANS, BATTLE_PLANS].flatMap((plans) => Object.values(plans)),
+    ...Object.values(PLANS),
+    ...Object.values(BATTLE_PLANS),
     ...preparedPlans(outline),
     ...plansAfter(outline, view.meetings.slice(0, view.meeting - 1)),
     lecture?.sequel?.steps() ?? [],

@@ -2,7 +2,6 @@ import { fireEvent, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { OFFLINE } from '../../../../client/platform/net/response.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
-import { KEEPING } from '../../support/retention.ts';
 import { roomView } from '../../support/rooms.ts';
 import {
   answerAll,
@@ -16,9 +15,7 @@ import {
   played,
   press,
   sessionIn,
-  settled,
   statuses,
-  taught,
 } from '../../support/sessions-board.ts';
 
 beforeEach(begin);
