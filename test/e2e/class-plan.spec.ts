@@ -22,7 +22,7 @@ const WALLS = [
 /** What a room came to, in whatever words. */
 const OUTCOMES = /\d\d:00\b|undecided|stuck|broken|knows|\b[PA]\d\b/;
 
-const next = (page: Page) => page.locator('.next').getByRole('button').last();
+const next = (page: Page) => page.locator('.pace').getByRole('button').last();
 
 async function lookAtWall(wall: Page, scene: string): Promise<void> {
   for (const size of WALLS) {

@@ -60,7 +60,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   const wall = await open(`/desk/${code}/wall`, 1280, 800, instructor.token);
   const desk = await open(`/desk/${code}`, 1280, 800, instructor.token);
   const phone = await open(`/class/${code}`, 390, 844, at('P1').token);
-  const press = (name: string) => desk.locator('.next').getByRole('button', { name }).click();
+  const press = (name: string) => desk.locator('.pace').getByRole('button', { name }).click();
   const option = (text: string) => phone.getByRole('button', { name: text });
   const expectSecret = async (stage: string) => {
     for (const page of [wall, phone]) {

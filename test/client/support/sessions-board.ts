@@ -6,7 +6,6 @@ import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import SessionsBoard from '../../../client/class/dashboard/games/SessionsBoard.svelte';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
@@ -25,7 +24,6 @@ interface Asked {
 
 /** What was asked of the server and not answered yet. */
 export const asked: Asked[] = [];
-export const taught: ClassCommand[] = [];
 /** Files that were handed out, by name. */
 export const saved: { name: string; blob: Blob }[] = [];
 
@@ -100,10 +98,6 @@ function keeper(...rooms: readonly RoomView[]): ClassModel {
     status: { state: 'online' },
     may: () => true,
     request: request as ClassModel['request'],
-    teach: (command) => {
-      taught.push(command);
-      return Promise.resolve(null);
-    },
     rooms: new Map(rooms.map((view) => [view.code, { view }])),
   } as ClassModel;
 }
@@ -142,7 +136,7 @@ export const statuses = () => screen.getAllByRole('status').map(({ textContent }
 
 /** Before each test of a file that looks at the board. */
 export function begin(): void {
-  for (const all of [asked, taught, saved]) all.length = 0;
+  for (const all of [asked, saved]) all.length = 0;
   const blobs = new Map<string, Blob>();
   vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
     const url = `blob:${blobs.size}`;
