@@ -20,7 +20,7 @@
   import HomeworkList from '../class/student/HomeworkList.svelte';
   import NewSeat from '../class/student/NewSeat.svelte';
   import NudgeNotice from '../class/student/NudgeNotice.svelte';
-  import { stumbles } from '../class/student/stumbles.ts';
+  import { stumbles } from '../../shared/wire/stumbles.ts';
   import WaitingRoom from '../class/student/WaitingRoom.svelte';
 
   interface Props {

@@ -13,11 +13,13 @@ import type { PlayerView } from '../engine/game/view.ts';
 import { shortestSolution } from '../learning/puzzles/puzzles.ts';
 import { messengerKey } from '../engine/game/state.ts';
 import { Dice } from '../engine/game/dice.ts';
-import type { StudentView } from '../wire/class-view.ts';
+import type { StuckOn, StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';
 import type { Answer, Answered, LogFrame, ServerToClient } from '../wire/wire.ts';
 import { asksForHelp, moveFor, optionFor, type Habit } from './habits.ts';
+import { stumbles } from '../wire/stumbles.ts';
+import type { RuleId } from '../engine/game/verdict.ts';
 
 type On<Name extends keyof ServerToClient> = (event: Name, listener: ServerToClient[Name]) => void;
 
@@ -78,6 +80,8 @@ export class SimulatedStudent {
   #task: (Pick<Task, 'kind' | 'key'> & { readonly due: number }) | null = null;
   /** The move that the referee stopped, and that the student now corrects. */
   #stopped: string | null = null;
+  /** Reports repeated objections in a game, as the page does. */
+  #stumbles: { readonly session: string; readonly note: ReturnType<typeof stumbles> } | null = null;
   /** The assignments that the student has opened. Null until the first question of one has been fetched. */
   readonly #homework = new Map<number, QuizView | null>();
   /** The last game in which the student has raided. */
@@ -248,15 +252,23 @@ export class SimulatedStudent {
     const { playing } = playedIn(this.#protocols, view.header).teaching;
     const level = playing.isGuided?.(view) === true ? 'guided' : view.header.level;
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
-    const command =
-      this.#stopped === key && habit !== 'stuck' ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
-    const isWrong = command !== right && playing.warningOn(view, command) !== null;
-    if (isWrong && level !== 'exam') {
+    const hasLearnt = habit === 'stuck' ? this.#class?.hint !== undefined : this.#stopped === key;
+    const command = hasLearnt ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
+    const objection = command === right || level === 'exam' ? null : playing.warningOn(view, command);
+    if (habit === 'stuck') this.#noteObjection(view.header.id, objection);
+    if (objection !== null) {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });
       if (habit === 'stuck' || level === 'guided' || (habit !== 'stubborn' && this.#dice.below(4) > 0)) return;
     }
     await this.#act(command);
+  }
+
+  #noteObjection(session: string, rule: RuleId | null): void {
+    const tell = (on: StuckOn | null): void => void this.#ask('stuck', { on });
+    if (this.#stumbles?.session !== session)
+      this.#stumbles = { session, note: stumbles(session, () => this.#now - this.#clockOffset, tell) };
+    this.#stumbles.note(rule);
   }
 
   #act(command: Requests['act']['command']): Promise<unknown> {

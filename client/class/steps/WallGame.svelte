@@ -10,6 +10,8 @@
   import type { ProjectorProps } from './step-views.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { sentences } from '../../ui/words/text.ts';
+  import { traitsAt } from '../../../shared/class/steps/traits.ts';
+  import { battleOnWall } from '../projector/wall-battle.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
@@ -50,10 +52,12 @@
     return numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
   });
 
-  // Reading every game is costly, and only a tally needs it.
+  const hasBattles = $derived(traitsAt(view.agenda).games === 'battles');
+
+  // Reading every game is costly, and only a tally or a battle's outcome needs it.
   const cardsNow = watchRooms(protocols, () => ({
     model,
-    view: tally === undefined ? { ...view, rooms: [] } : view,
+    view: tally === undefined && !hasBattles ? { ...view, rooms: [] } : view,
   }));
   const running = $derived(
     cardsNow().flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
@@ -76,7 +80,7 @@
   </header>
   <div class="rooms">
     {#if night !== undefined}<div class="night"><NightCard cast={played.cast} mission={night} /></div>{/if}
-    <WallSeats {view} {progress} />
+    <WallSeats {view} {progress} battles={hasBattles ? cardsNow().flatMap(battleOnWall) : []} />
   </div>
   {#if Score !== undefined && leader !== undefined && lastNight?.progress}
     <figure>

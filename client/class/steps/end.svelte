@@ -60,9 +60,9 @@
   {:else if protocol.lecture}
     {@const { lecture } = protocol}
     {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
-    <!-- A meeting without missions gets the key points of its last lesson. -->
-    {@const hasMissions = view.agenda.steps.some((one) => traitsOf(one).games === 'nights')}
-    {@const lesson = hasMissions ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
+    <!-- A meeting without battles or nights gets the key points of its last lesson. -->
+    {@const hasSeries = view.agenda.steps.some((one) => ['battles', 'nights'].includes(traitsOf(one).games ?? ''))}
+    {@const lesson = hasSeries ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
     <!-- The newest two, because more QR codes would be too small to scan. -->
     {@const homework = view.assignments
       .filter((one) => !one.records && isTaking(one, Date.now(), 0, view.sittings?.at(-1)?.section))

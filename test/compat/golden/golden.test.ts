@@ -24,8 +24,9 @@ import { withEvent } from '../../support/class-state.ts';
 import { unionMembers } from '../../support/union-members.ts';
 import { parseLesson } from '../../../shared/compat/lessons/files.ts';
 
-const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided'];
+const ROOMS = ['room', 'attempt', 'campaign', 'mission', 'aided', 'series'];
 const EARLY_CLASSES = ['class', 'term'];
+const CLASSES = ['prepared', 'battles'];
 const GAMES = ['session', 'scene'];
 
 const fileOf = (name: string): string => path.join(import.meta.dirname, name);
@@ -55,9 +56,9 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   ).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
-test('the log of a class with prepared meetings and sections still loads', async () => {
-  const state = eventsOf<StoredEvent>('prepared').reduce(withEvent, NO_CLASS);
-  await expect(written(state)).toMatchFileSnapshot(fileOf('prepared.state.json'));
+test.each(CLASSES)('the log of a later class still loads: %s', async (name) => {
+  const state = eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS);
+  await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
 test.each(GAMES)('the record of a game still loads: %s', async (name) => {
@@ -83,7 +84,7 @@ test('a lesson that somebody wrote before there were newer fields is still sound
 
 test.each([
   ['rooms', ROOMS, 'shared/engine/room/events.ts', 'RoomEvent'],
-  ['classes', [...EARLY_CLASSES, 'prepared'], 'shared/compat/class/log.ts', 'StoredEvent'],
+  ['classes', [...EARLY_CLASSES, ...CLASSES], 'shared/compat/class/log.ts', 'StoredEvent'],
   ['Paxos', GAMES, 'shared/protocols/paxos/play/events.ts', 'GameEvent'],
   // The engine's events are the same in every protocol.
   ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],

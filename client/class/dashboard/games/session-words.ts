@@ -12,5 +12,6 @@ export function gameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>):
   const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
   const occasion = [occasionWords(game), game.section].filter(Boolean).join(' · ');
   const room = m.keep_game({ occasion, room: number === 0 ? formatCode(game.room) : number });
+  if (game.battle !== undefined) return m.discuss_battle({ room, battle: game.battle });
   return game.night === undefined ? room : m.keep_night({ room, night: game.night });
 }

@@ -6,6 +6,7 @@ import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phas
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { digestOf } from '../../../../shared/class/plan-edits.ts';
+import { newToken } from '../../../../server/system/random-ids.ts';
 
 async function started(students, step, seed = 'battles') {
   const live = await BattleClass.open(seed, step);
@@ -193,6 +194,39 @@ test('a student’s frames have only their own seat’s letters, and none of the
     expect(letters.filter((ends) => !ends.includes(seat))).toEqual([]);
     expect(text).not.toMatch(/"(ambush|seed|wishes|departed|diverted)"/);
   }
+});
+
+test.each(seedsFrom(1, 5))('an assistant sees nothing of another section’s battles: seed %s', async (seed) => {
+  const live = await BattleClass.open(`${seed}`);
+  const students = Array.from({ length: 20 }, (_, i) => ({
+    ...{ name: `Student s${i + 1}`, id: `id-${i + 1}`, email: null, username: null },
+    section: i < 18 ? 'Mon' : 'Tue',
+  }));
+  expect(await live.desk.ask('roster', { students, only: false, mode: 'replace' })).toMatchObject({ ok: true });
+  await live.teach({ type: 'label-sitting', sitting: 1, section: 'Mon' });
+  const assistants = {};
+  for (const section of ['Mon', 'Tue']) {
+    const [token, line] = [newToken(), Object.assign(live.server.connect(), { received: [] })];
+    const command = { type: 'invite', token, name: section, role: 'assistant', sections: [section] };
+    await live.desk.ask('team', { command });
+    expect(await line.ask('enterClass', { code: live.code, token })).toMatchObject({ ok: true });
+    assistants[section] = { token, line };
+  }
+  const dice = new Dice(`${seed}`);
+  await live.arrive(1 + dice.below(9));
+  await live.next();
+  await live.arrive(6 + dice.below(4));
+  await live.pass(30);
+  const enter = ({ token, line }, code) => line.ask('enter', { code, token, session: null, have: 0, beside: true });
+  for (const { code } of live.rooms) {
+    expect(await enter(assistants.Mon, code)).toMatchObject({ ok: true });
+    expect(await enter(assistants.Tue, code)).toMatchObject({ ok: false });
+  }
+  await live.play(1);
+  const namesSeen = ({ line }) =>
+    live.people.filter(({ name }) => line.received.some(({ text }) => text.includes(`"${name}"`)));
+  expect(namesSeen(assistants.Mon)).toHaveLength(live.people.length);
+  expect(namesSeen(assistants.Tue)).toEqual([]);
 });
 
 describe('marks', () => {

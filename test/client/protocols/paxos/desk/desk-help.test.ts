@@ -1,7 +1,7 @@
 /** What a Paxos desk says at each level of help, and what it reports about the help that a player needed. */
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { stumbles } from '../../../../../client/class/student/stumbles.ts';
+import { stumbles } from '../../../../../shared/wire/stumbles.ts';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { canTap, page, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';

@@ -1,6 +1,6 @@
 /** Reports to the dashboard which rule repeatedly stops a player. */
-import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { StuckOn } from '../../../shared/wire/class-view.ts';
+import type { RuleId } from '../engine/game/verdict.ts';
+import type { StuckOn } from './class-view.ts';
 
 /** The number of objections in a row, with no correct action in between. */
 const MANY = 3;

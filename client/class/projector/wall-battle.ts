@@ -1,0 +1,26 @@
+import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
+
+/** All that the projector says of a room's battles. Its players can see it, and it lists their names. */
+export interface WallBattle {
+  readonly room: string;
+  readonly number: number;
+  /** Null until dawn, when the players learn it too. It never says who erred. */
+  readonly outcome: { readonly kind: string; readonly words: string } | null;
+}
+
+export function battleOnWall({
+  code,
+  model,
+  summary,
+  protocol,
+}: Pick<RoomCardModel, 'code' | 'model' | 'summary' | 'protocol'>): readonly WallBattle[] {
+  const { view } = model;
+  if (view?.series === undefined) return [];
+  // The summary lags behind the view, so it may still be that of the battle before.
+  const isOver = view.phase === 'over' && summary?.phase === 'over' && summary.session === view.game?.session;
+  const outcome =
+    isOver && summary.outcome !== null
+      ? { kind: summary.outcome.kind, words: protocol.dashboard.rooms.outcomeWords(summary) }
+      : null;
+  return [{ room: code, number: view.series.number, outcome }];
+}
