@@ -99,11 +99,12 @@ test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, 
   await page.goto('/');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\/[A-Z0-9]+$/);
-  await page.getByRole('button', { name: /^(Arrival|进场)/ }).click();
+  await page.getByRole('button', { name: /^(Start briefing|开始讲解)$/ }).click();
+  await page.getByRole('button', { name: /(Class plan|课堂计划)$/ }).click();
   await fits(page, 'the plan of a class');
   const tabs = page.getByRole('tab');
-  await expect(tabs).toHaveCount(4);
-  for (let i = 0; i < 4; i += 1) {
+  await expect(tabs).toHaveCount(5);
+  for (let i = 0; i < 5; i += 1) {
     await tabs.nth(i).click();
     await unfold(page);
     await fits(page, `desk, tab ${i + 1}`);
