@@ -104,6 +104,7 @@ const teaching: Trade = async (client, socket) => {
   await ask('enterClass', { code, token });
   await ask('attend', { code, name: 'pupil', token: newToken() });
   await ask('nudge', { student: 's1' });
+  await ask('hint', { student: 's1' });
   await ask('nameStudent', { student: 's1', name: 'other' });
   const commands = [
     { type: 'keep-lesson', lesson: LESSON },

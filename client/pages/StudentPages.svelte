@@ -8,6 +8,7 @@
   import { hasTable, offeredProtocols } from '../protocol.ts';
   import Phone from '../class/steps/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
+  import { provideSentHint } from '../ui/parts/sent-hint.ts';
   import { stepName } from '../ui/words/by-id.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefPages from './DebriefPages.svelte';
@@ -44,6 +45,25 @@
     const play = room?.play ?? null;
     if (room === undefined || play === null) return;
     play.objected = stumbles(play.header.id, room.now, (on) => void model.request('stuck', { on }));
+  });
+
+  const hintKey = untrack(() => `hint/${view.code}`);
+  /** The last hint after which this student has moved. It survives a reload. */
+  let heeded = $state(Number(tabMemory.recall(hintKey)));
+  const hint = $derived(view.hint === heeded ? null : (view.hint ?? null));
+  function heed(): void {
+    if (hint === null) return;
+    heeded = hint;
+    tabMemory.remember(hintKey, String(heeded));
+  }
+  provideSentHint({
+    get id() {
+      return hint;
+    },
+    heed,
+  });
+  $effect(() => {
+    if (acts) untrack(heed);
   });
 
   const placed = $derived.by(() => {

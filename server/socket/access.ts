@@ -144,6 +144,7 @@ const REQUESTS: Table<Requests> = {
 
   teach: ({ command }, sender) => lookUp(TEACH, command.type, command, sender),
   nudge: ({ student }) => ({ ...RUN, students: [student] }),
+  hint: ({ student }) => ({ ...RUN, students: [student] }),
   puzzleAttempts: RUN,
   discussion: RUN,
   ticketAnswers: ({ cell }) => ({ ...RUN, students: cell ? [cell.student] : [] }),

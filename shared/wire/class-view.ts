@@ -330,6 +330,8 @@ export interface StudentView {
   readonly waiting: number;
   /** Names of those on the same seat. */
   readonly partners: readonly string[];
+  /** Identifies the last hint that an instructor sent for this game or puzzle. */
+  readonly hint?: number;
   /** The puzzle during the warm-up step. */
   readonly warmUp: OwnWarmUp | null;
   /** Predictions during the missions step, and the exit ticket during its step. */

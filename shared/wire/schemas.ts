@@ -266,6 +266,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
     nudge: v.strictObject({ student }),
+    hint: v.strictObject({ student }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
     session: v.strictObject({ session }),
     /** Who broke which rule in games that were played in this class. */

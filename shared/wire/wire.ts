@@ -159,6 +159,7 @@ interface Data {
   /** A preview has the student's `name`, and `in`: whether the link is their token already. */
   readonly signIn: Joined & { readonly in?: boolean };
   readonly nudge: object;
+  readonly hint: object;
   readonly session: {
     readonly text: string;
     readonly verdict: VerdictFrame | null;

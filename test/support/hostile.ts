@@ -87,6 +87,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['nameStudent', { student: 's1', name: 'Ann' }],
   ['roster', { students: [{ name: 'Ann', id: '0012', email: 'ann@x.edu', username: 'ann' }], only: true }],
   ['nudge', { student: 's1' }],
+  ['hint', { student: 's1' }],
   ['session', { session: 'a-session' }],
   ['breaches', { sessions: ['a-session'] }],
   ['deeds', { sessions: ['a-session'] }],

@@ -11,6 +11,7 @@
   import Note from '../../learning/puzzles/Note.svelte';
   import Screen from '../../learning/puzzles/Screen.svelte';
   import { Search } from '../../learning/puzzles/search.svelte.ts';
+  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -45,6 +46,11 @@
 
   let begun = $state(attempt.moves.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
+
+  const sentHint = sentHintHere();
+  $effect(() => {
+    if (sentHint.id !== null) begun = true;
+  });
 
   const words = $derived(kit.puzzleWords(id));
   const status = $derived(refusal === null ? (solved ? m.quiz_solution_sent() : '') : refusalWords(refusal));

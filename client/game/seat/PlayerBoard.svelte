@@ -3,8 +3,8 @@
   export interface Help {
     /** Where to look, then the rule. */
     readonly steps: readonly string[];
-    /** The last step, which points at the taps to make. */
-    readonly show: (() => void) | null;
+    /** The last step, which points at the taps to make. `isSent`: it comes from the instructor, and costs nothing. */
+    readonly show: ((isSent: boolean) => void) | null;
   }
 </script>
 
@@ -21,6 +21,7 @@
   import Said from '../../ui/parts/Said.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
@@ -91,6 +92,7 @@
   }: Props = $props();
 
   const cast = castHere();
+  const sentHint = sentHintHere();
 
   const { play, past = null, lesson = null, room = null } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
@@ -162,6 +164,7 @@
 
   let screen = $state<{ backToDesk: () => Promise<void> }>();
   let hints = $state(0);
+  const isSent = $derived(isLive && sentHint.id !== null);
   let hasStumbled = $state(false);
 
   const topic = $derived([situation, help?.steps].join(' '));
@@ -181,10 +184,16 @@
 
   function hint({ steps, show }: Help): void {
     submission.dismiss();
-    if (hints === 0) play.aided?.({ type: 'helped', re: inbox.open?.id ?? null });
+    if (hints === 0 && !isSent) play.aided?.({ type: 'helped', re: inbox.open?.id ?? null });
     if (hints < steps.length) hints += 1;
-    else show?.();
+    else show?.(isSent);
   }
+
+  // Each hint that the instructor sends goes one step further, and it follows the desk until the player moves.
+  $effect(() => {
+    void [sentHint.id, topic];
+    if (isSent) untrack(() => help && hint(help));
+  });
 
   const all = $derived<readonly Drawer[]>([
     { name: m.table_letters(), icon: 'letters', content: history },
@@ -234,7 +243,12 @@
     {/if}
   {/snippet}
   {#snippet notes()}
-    {#if hints > 0 && help !== null}
+    {#if isSent}
+      <Note>
+        <b class="sent row-2"><Icon name="cap" />{m.help_sent()}</b>
+        {help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : prompt)}
+      </Note>
+    {:else if hints > 0 && help !== null}
       <Note>{help.steps[hints - 1]}</Note>
     {:else}
       {#if isBriefing}
@@ -262,6 +276,9 @@
 </SeatScreen>
 
 <style>
+  .sent {
+    justify-content: center;
+  }
   .task {
     display: flex;
     align-items: center;

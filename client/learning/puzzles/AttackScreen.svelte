@@ -5,6 +5,7 @@
   import type { Earned } from '../progress/stored-progress.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { changedLines } from '../../ui/parts/plan-sections.ts';
+  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
   import type { Attempt } from './attempt.svelte.ts';
   import { endingOf } from './ending.ts';
   import FilmScreen from './FilmScreen.svelte';
@@ -44,6 +45,7 @@
   const LONG = 24;
 
   const protocols = playableProtocols();
+  const sentHint = sentHintHere();
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
@@ -77,7 +79,7 @@
     kit.model.legalMoves(challenge, position).length === 0 || kit.model.isHopeless?.(challenge, position) === true,
   );
   const isDeadEnd = $derived(hasRunOut || Boolean(search.result?.undo));
-  /** A hint that the page suggests costs no star. */
+  /** A hint that the page suggests costs no star, and neither does one that the instructor sends. */
   const suggestsHint = $derived(isDeadEnd || (attempt.spent >= LONG && asked === 0));
   let isHintFree = $state(false);
   let undoneTo = $state.raw<readonly T['move'][] | null>(null);
@@ -92,11 +94,18 @@
   }
 
   function askHint(): void {
-    isHintFree = suggestsHint;
+    isHintFree = suggestsHint || sentHint.id !== null;
     if (search.failed) search.start(challenge, moves);
     if (!search.result?.undo) asked += 1;
     askedAfter = moves;
   }
+
+  $effect(() => {
+    if (sentHint.id !== null) untrack(askHint);
+  });
+  $effect(() => {
+    if (askedAfter !== moves) untrack(sentHint.heed);
+  });
 
   function takeBack(): void {
     attempt.undo();
@@ -156,6 +165,7 @@
   >
     {#snippet status()}<kit.Status {challenge} {position} />{/snippet}
     <div class="stack-1" role="status" bind:this={text}>
+      {#if sentHint.id !== null && !isWon}<b>{m.help_sent()}</b>{/if}
       {#if isWon}
         <Note tone="good">{won.words}</Note>
       {:else if undo !== null}

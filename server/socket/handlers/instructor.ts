@@ -53,6 +53,14 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true };
   }),
 
+  hint: asInstructor((classroom, { student }) => {
+    const { state, presence } = classroom;
+    if (!state.students.has(student)) return refused('unknown-student');
+    presence.hints.send(state, student, classroom.now());
+    presence.changed();
+    return { ok: true };
+  }),
+
   session: asInstructor(async (classroom, { session }, { deps: { verdicts }, sees }) => {
     const played = findGame(classroom.state, splitId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');

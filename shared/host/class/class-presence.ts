@@ -7,6 +7,7 @@ import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import type { TeacherId } from '../../class/model/team.ts';
 import { ConnectionHistory } from './connection-history.ts';
+import { SentHints } from './sent-hints.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
 export type Who = Student;
@@ -39,6 +40,7 @@ interface Sent {
 
 export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly history: ConnectionHistory;
+  readonly hints = new SentHints();
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
   /** How many subscribers each person has, if any. */
   readonly #tabs = new Map<Who, number>();

@@ -254,6 +254,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
+    ...classroom.presence.hints.fieldFor(state, student),
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: quiz && quizView(protocols, state, quiz),
     homework: openHomework(state, classroom.now(), names.recordOf(student), section),

@@ -12,6 +12,10 @@ import { seatedView, studentDiscussion, studentView } from '../support/classes.t
 import { canTap, stamps, tap } from '../support/desk.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { gameView, roomView } from '../support/rooms.ts';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { Search } from '../../../client/learning/puzzles/search.svelte.ts';
+import kit from '../../../client/protocols/paxos/puzzles/kit.ts';
+import { analyse } from '../../../shared/learning/puzzles/search.ts';
 import InClass from '../../../client/pages/InClass.svelte';
 import { classCredentials, signOut } from '../../../client/platform/net/student-credentials.ts';
 import { OFFERED } from '../../../client/protocols/registry.ts';
@@ -288,6 +292,40 @@ describe('while a game is on', () => {
     await tap('Stay in camp');
     await flush();
     expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
+  });
+
+  test('an instructor’s hint is the desk’s own, is not recorded as help, and goes with the next move', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom());
+    expect(screen.queryByText('A hint from your instructor')).toBeNull();
+    await show(seatedView(ROOM, { hint: 7 }));
+    expect(screen.getByText('A hint from your instructor').closest('[role=status]').textContent).toMatch(/1, 4, 7/);
+    expect(line().asked).toEqual([]);
+    await tap('Ask with #1');
+    await flush();
+    expect(screen.queryByText('A hint from your instructor')).toBeNull();
+    await show(seatedView(ROOM, { hint: 8 }));
+    expect(screen.getByText('A hint from your instructor')).toBeTruthy();
+  });
+
+  test('an instructor’s hint opens the puzzle, and isn’t reported as a hint that the student took', async () => {
+    const puzzle = {
+      activity: { kind: 'warm-up', games: 'none' },
+      warmUp: { puzzle: 'accept-everything', moves: null },
+    };
+    // The search answers at once, without a worker.
+    vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge, moves = []) {
+      const search = analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves));
+      let step = search.next();
+      while (!step.done) step = search.next();
+      this.result = step.value;
+      return () => this.stop();
+    });
+    await come(studentView({ ...puzzle, hint: 7 }));
+    await vi.waitFor(() => screen.getByRole('button', { name: 'Another hint' }), { timeout: PATIENCE_MS });
+    expect(screen.getByText('A hint from your instructor')).toBeTruthy();
+    await vi.advanceTimersByTimeAsync(2000);
+    expect(line().take('puzzleProgress').request.hinted).toBe(false);
   });
 
   test('a partner reads the desk, is told who plays, and can make no move', async () => {

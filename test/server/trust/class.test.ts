@@ -79,6 +79,7 @@ function instructorsRequests({ room, session }: Pick<School, 'room' | 'session'>
     ['nameStudent', { student, name: null }],
     ['roster', { students: listed('Mallory'), only: true }],
     ['nudge', { student }],
+    ['hint', { student }],
     ['session', { session }],
     ['lesson', { lesson: oneOfficer.id }],
     ['results', { assignment: 1 }],
@@ -148,6 +149,7 @@ describe('acting for others', () => {
     expect(await told(['session', { session: foreign.session }])).toBe('unknown-session');
     expect(await told(['deleteSession', { session: foreign.session }])).toBe('unknown-session');
     expect(await told(['nudge', { student: 's9' }])).toBe('unknown-student');
+    expect(await told(['hint', { student: 's9' }])).toBe('unknown-student');
     const { token } = here.instructor;
     expect(await told(['enter', { code: foreign.room, token, session: null, have: 0 }])).toBe('bad-token');
     expect(await told(['enterClass', { code: elsewhere.code, token }])).toBe('bad-token');

@@ -409,7 +409,7 @@ describe('in a class', () => {
         });
       },
       ...{ puzzleProgress: null, puzzleAttempts: null },
-      ...{ stuck: null, nudge: null, lead: null, follow: null, debrief: null, discussion: null },
+      ...{ stuck: null, nudge: null, hint: null, lead: null, follow: null, debrief: null, discussion: null },
       shortlist: null,
       ticketAnswers: null,
       claim: async (i) => {

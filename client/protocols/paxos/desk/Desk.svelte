@@ -135,9 +135,10 @@
     praised = { words: isPraised ? rightWords(command, play.view) : kept, type: command.type, moment: moment() };
   }
 
-  function show(move: PlayerCommand): void {
+  function show(move: PlayerCommand, isSent: boolean): void {
     if (!isGeneral) turn.open(stepOf(move));
     shownIn = `${situation} ${move.type}`;
+    if (isSent) return;
     practice.shown();
     noteShown(lessons, here.decisions, header.id, play.view, move);
   }
@@ -196,7 +197,10 @@
   {situation}
   help={step.help && {
     steps: step.help,
-    show: header.level === 'guided' && step.move !== null ? () => step.move && show(step.move) : null,
+    show:
+      header.level === 'guided' && step.move !== null
+        ? (isSent: boolean) => step.move && show(step.move, isSent)
+        : null,
   }}
   knowledge={knowledgeWords(play.view, cast)}
   waits={step.waits}

@@ -33,6 +33,7 @@
   import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
   import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
+  import { sentHintHere } from '../../../ui/parts/sent-hint.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
@@ -41,6 +42,7 @@
   const RULES = { general: ['T6', 'T3', 'T2', 'T4', 'T10'], officer: ['T1', 'T7', 'T4', 'T9'] } as const;
 
   const cast = castHere();
+  const sentHint = sentHintHere();
   // Another game makes another desk.
   const { play, past = null } = untrack(() => desk);
   const { header, seat } = play;
@@ -96,8 +98,8 @@
 
   /** The correct move, if the game offers to show it. */
   const advice = $derived.by((): PlayerCommand | null => {
-    if (header.level === 'exam' || (header.level === 'coached' && !desk.lesson) || play.view.cue?.open === true)
-      return null;
+    const isUnaided = header.level === 'exam' || (header.level === 'coached' && !desk.lesson && sentHint.id === null);
+    if (isUnaided || play.view.cue?.open === true) return null;
     if (letter !== null) return { type: 'answer', re: letter.id, ...adviceOn(play.view, letter.id) };
     return task === null || task === 'prepare' ? null : adviceFor(play.view, task);
   });

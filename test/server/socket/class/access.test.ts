@@ -95,6 +95,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     },
     runStudent: {
       nudge: { student },
+      hint: { student },
       'teach move': { student, place: null },
       'teach swap': { students: ['s1', student] },
       'teach dismiss': { student },

@@ -1,0 +1,20 @@
+/** Tells a desk or a puzzle that the student's instructor has sent a hint. The screen works the hint out by itself. */
+import { getContext, setContext } from 'svelte';
+
+export interface SentHint {
+  /** Changes with each hint that is sent. Null if there is none, or the student has moved since. */
+  readonly id: number | null;
+  /** Call it when the student moves. */
+  readonly heed: () => void;
+}
+
+const SENT_HINT = Symbol('sent hint');
+
+export function provideSentHint(hint: SentHint): void {
+  setContext(SENT_HINT, hint);
+}
+
+/** Call it during component initialisation. Outside a meeting, no hint ever comes. */
+export function sentHintHere(): SentHint {
+  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, heed: () => {} };
+}
