@@ -116,7 +116,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await page.setViewportSize({ width: 1280, height: 800 });
   await expect(card).toBeInViewport({ ratio: 1 });
   await instructor.opener(1).click();
-  for (const name of ['All rooms', /^Ash/, /^Capture/])
+  for (const name of ['All rooms', /^Ash/, /^Command the red army/])
     await expect(instructor.button(name)).toBeInViewport({ ratio: 1 });
   await instructor.button('All rooms').click();
   await setSpeed(page, 8);

@@ -53,16 +53,17 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   await byKeyboard(page, tab('Students'), 'Home');
   await planOneGame(page);
   await byKeyboard(page, instructor.next('Start games'));
-  await expect(instructor.card(2)).toContainText('undecided');
-  await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, undecided');
-  await expect(page.getByRole('heading', { name: 'No one needs help right now' })).toBeVisible();
+  await expect(instructor.card(2)).toContainText('Nothing chosen');
+  await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, nothing chosen');
+  await expect(page.getByText('No one needs help right now')).toBeVisible();
   await byKeyboard(page, instructor.opener(2));
   await expect(page.getByRole('region', { name: 'Room 2' })).toBeVisible();
   await page.keyboard.press('Escape');
+  await byKeyboard(page, instructor.button('More controls'));
   await byKeyboard(page, instructor.button('End now'));
   await byKeyboard(page, instructor.button('Yes, end 2 games'));
   await byKeyboard(page, instructor.button('Play again'));
-  await expect(page.getByText('2 games are running.')).toBeVisible();
+  await expect(page.getByText('2 playing')).toBeVisible();
 });
 
 /** From one step of the plan to the next; `press` is how the button is pressed. What it does, a student sees. */
@@ -116,19 +117,20 @@ test.describe('on a phone', () => {
     const [first] = await fill(instructor, baseURL ?? '', 6);
     await instructor.startGames();
     await first?.enterRoom();
-    await expect(instructor.card(1)).toContainText('undecided');
-    for (const name of ['Pause', 'End now']) {
+    await expect(instructor.card(1)).toContainText('Nothing chosen');
+    for (const name of ['Pause all', 'More controls']) {
       const box = await page.getByRole('button', { name, exact: true }).boundingBox();
       expect(box?.height ?? 0, name).toBeGreaterThanOrEqual(44);
     }
-    await instructor.button(/^Pause$/).tap();
+    await instructor.button('Pause all').tap();
     await first?.until(() => first.room?.game?.running === false, 'time to stand still');
     // A second tap on the same spot this soon would be a double tap, which is ignored.
-    await instructor.button(/^Resume$/).click();
+    await instructor.button('Resume all').click();
     await first?.until(() => first.room?.game?.running === true, 'time to go on');
     await instructor.opener(1).tap();
     await expect(page.getByRole('region', { name: 'In the valley' })).toBeVisible();
     await instructor.button('All rooms').tap();
+    await instructor.button('More controls').tap();
     await instructor.button('End now').tap();
     // Tapped as fast as a program can it would be a double tap, which is one answer, not two.
     await instructor.button(/Yes, end/).click();

@@ -30,7 +30,7 @@ test('idle and offline students are told apart, and one press excuses a night', 
   await expect(late.page.getByRole('toolbar', { name: /^The road/ })).toBeVisible();
   expect(instructor.desk.students.map(({ place }) => place?.role)).toEqual(['player', 'player']);
 
-  const listed = page.getByRole('region', { name: /^Help th/ }).getByRole('listitem');
+  const listed = page.getByRole('region', { name: 'Go and see' }).getByRole('listitem');
   await expect(listed.filter({ hasText: 'Student 1' })).toContainText('Is offline');
   await setSpeed(page, 8);
   await expect(listed.filter({ hasText: 'Lee' })).toContainText('Is idle');

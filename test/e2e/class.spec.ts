@@ -52,12 +52,12 @@ test('an instructor and twelve students: seating, a drop-out, the red army, a se
     await student('Ann').atTable('P1');
     await student('Bo').atTable('P1');
     await student('Kim').atTable('A3');
-    await expect(instructor.card(1)).toContainText('undecided');
+    await expect(instructor.card(1)).toContainText('Nothing chosen');
   });
 
   await test.step('a red army that captures by hand: the messenger never arrives, and nobody is told', async () => {
-    await instructor.button(/^Pause$/).click();
-    await instructor.button(/^Resume$/).click();
+    await instructor.button('Pause all').click();
+    await instructor.button('Resume all').click();
     await instructor.opener(1).click();
     await ask(student('Ann'), 1);
     const messengers = page.getByRole('region', { name: 'In the valley' });

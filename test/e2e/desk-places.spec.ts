@@ -20,10 +20,12 @@ test('a tab, an open room and hidden outcomes last; going back leads from a room
   const room = (number: number) => page.getByRole('region', { name: `Room ${number}` });
 
   await test.step('what was chosen on the board is there after another tab', async () => {
+    await instructor.moreControls();
     await instructor.button('Hide outcomes').click();
     await instructor.tab('Marks');
     await expect(tab('Marks')).toHaveAttribute('aria-selected', 'true');
     await instructor.tab('Teach');
+    await instructor.moreControls();
     await instructor.button('Show outcomes').click();
   });
 

@@ -47,19 +47,23 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await expect(wall.getByText('0 of 1 solved it')).toBeVisible();
   await look(wall, 'warm-up-count', 'projector');
   await look(phone, 'warm-up-brief', 'phone');
-  await expect(page.getByText('Not begun (1) Ada')).toBeVisible();
+  await expect(instructor.button('Not begun (1)')).toBeVisible();
   await instructor.button('Project a model solution').click();
   await expect(wall.getByText('A model solution')).toBeVisible();
   await page.getByRole('button', { name: 'Stop projecting', exact: true }).click();
   const tile = page.getByRole('list', { name: 'Students’ boards' }).getByRole('button', { name: 'Ada' });
-  await solve(phone, () => tile.click());
+  const openAttempt = async () => {
+    await tile.click();
+    await instructor.button('Replay or project').click();
+  };
+  await solve(phone, openAttempt);
   await expect(page.getByRole('dialog').getByText('Move 6 of 6')).toBeVisible();
   await page.keyboard.press('Escape');
   await look(phone, 'warm-up-solved', 'phone');
   await expect(wall.getByText('1 of 1 solved it')).toBeVisible();
   await expect(instructor.button('Solved (1)')).toBeVisible();
   await look(page, 'warm-up-boards', 'laptop');
-  await tile.click();
+  await openAttempt();
   await instructor.button('Project without the name').click();
   await expect(wall.getByText('A student’s attempt')).toBeVisible();
   await expect(wall.getByText(/^Move (\d+) of \1/)).toBeVisible();

@@ -45,6 +45,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await red.page.reload();
 
   await instructor.startGames();
+  await instructor.moreControls();
   await page.getByLabel('Speed').selectOption('0.5');
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeAttached();
   await instructor.opener(1).click();

@@ -4,7 +4,7 @@ import type { MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { Slide, Step, StepKind } from '../../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Progress } from '../../../shared/engine/game/verdict.ts';
+import type { Progress, RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 
@@ -107,6 +107,20 @@ export interface Moment {
   readonly lastAct: number;
 }
 
+/** What a seat holds or has done, for its place on a room's card. */
+export interface Holding {
+  /** At most two short lines. */
+  readonly lines: readonly string[];
+  /** `chosen`: it is part of the decision. `conflict`: of a second, different one. `known`: the seat has proof. */
+  readonly look?: 'chosen' | 'conflict' | 'known' | undefined;
+}
+
+/** One thing on a player's screen, such as the letter in hand or the notebook. */
+export interface Sight {
+  readonly label: string;
+  readonly lines: readonly string[];
+}
+
 /** Follows one game. Mutated in place by its single owner. */
 export interface GameReader {
   /** Gets each event in turn. The game's referee may be further ahead. */
@@ -114,6 +128,9 @@ export interface GameReader {
   /** Null for a seat that should wait. `lastAct`: game time of this seat's last move. */
   readonly taskOf: (seat: Seat, lastAct: number, now: number) => Task | null;
   readonly read: (moment: Moment) => Reading;
+  readonly holding?: (seat: Seat) => Holding;
+  /** From the seat's own view. `who` names another seat. */
+  readonly sights: (seat: Seat, who: (seat: Seat) => string) => readonly Sight[];
 }
 
 export interface Rooms<Own = Reading> {
@@ -121,11 +138,17 @@ export interface Rooms<Own = Reading> {
   /** A word or two for how a running game stands, and the most important detail beside it. `now` is game time. */
   readonly outcomeWords: (reading: Own) => string;
   readonly lineWords: (reading: Own, armies: number, now: number) => string;
+  /** Replaces `outcomeWords` once the game is won. */
+  readonly wonWords?: (reading: Own) => string;
   /** Says where agreement broke, if `outcomeWords` is only a score. */
   readonly breachWords?: (reading: Own) => string;
   /** A label and a sentence for each kind of task that has been left undone. */
   readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
-  /** Takes the place of the diagram on a room's card. */
+  /** What to ask a student who has broken this rule, or who has this task. It doesn't give the answer away. */
+  readonly questions: Readonly<Partial<Record<RuleId | Task['todo'], Text>>>;
+  /** The desk has a hint that the instructor can send. */
+  readonly hasHints?: true;
+  /** Takes the place of the valley on a room's card. */
   readonly picture?: Component<{ reading: Own }>;
   /** Draws the score of a finished night, for the projector. */
   readonly score?: Component<{ night: number; progress: Progress }>;

@@ -1,37 +1,63 @@
 <script lang="ts">
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
-  import Thumbnail from '../../ui/diagram/Thumbnail.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { provideCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { nightTitle } from '../../ui/words/nights.ts';
+  import { capitalised } from '../../ui/words/text.ts';
+  import { hidden } from '../model/hidden.svelte.ts';
+  import { replaysHere } from '../model/replays.ts';
+  import CardSeat from './CardSeat.svelte';
+  import CardValley from './CardValley.svelte';
+  import GoalMark from './GoalMark.svelte';
   import type { RoomProgress } from './mission-progress.ts';
-  import type { RoomCardModel } from './room-card-model.svelte.ts';
+  import OutcomeChip from './OutcomeChip.svelte';
+  import type { Person } from './people.ts';
+  import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import RoomStars from './RoomStars.svelte';
-  import RoomStatus from './RoomStatus.svelte';
-  import SeatChips from './SeatChips.svelte';
 
+  /** A room as a small board: the generals above the valley, the officers below it, and how the game stands. */
   interface Props {
     card: RoomCardModel;
-    /** Leaves out how the game stands. */
-    hidden: boolean;
-    /** One of its students needs help. */
-    troubled: boolean;
+    size: CardSize;
+    /** The room's students. */
+    people: readonly Person[];
+    /** The student who is open in "Go and see", if they were pressed here. */
+    picked: string | undefined;
     /** Undefined outside missions. */
     progress: RoomProgress | undefined;
     onopen: () => void;
+    onpick: (student: string) => void;
   }
-  let { card, hidden, troubled, progress, onopen }: Props = $props();
-
-  const protocols = offeredProtocols();
+  let { card, size, people, picked, progress, onopen, onpick }: Props = $props();
 
   const uid = $props.id();
+  const protocols = offeredProtocols();
+  const replays = replaysHere();
 
-  const { number, summary, drawn } = $derived(card);
-  const Picture = $derived(summary === null ? undefined : card.protocol.dashboard.rooms.picture);
-  const outcome = $derived(hidden ? null : summary?.outcome?.kind);
-  const flagged = $derived(troubled || (summary?.phase !== 'over' && (outcome === 'broken' || outcome === 'stuck')));
+  const { number, summary, review } = $derived(card);
+  const { view } = $derived(card.model);
+  provideCast(() => summary ?? {});
+
+  let failure = $state<string | null>(null);
+
+  const isCompact = $derived(size === 'compact');
+  const { picture: Picture, lineWords } = $derived(card.protocol.dashboard.rooms);
+  const seats = $derived(view?.seats ?? []);
+  const far = $derived(seats.map(({ seat }) => seat).filter(isAcceptor));
+  const near = $derived(seats.map(({ seat }) => seat).filter((seat) => !isAcceptor(seat)));
+  const troubled = $derived(people.filter(({ trouble, breaking }) => trouble !== null || breaking.length > 0).length);
+  const isOver = $derived(summary?.phase === 'over');
+  const replay = $derived(isOver && review !== null && summary?.session ? replays(summary.session) : null);
+  const line = $derived.by(() => {
+    if (!summary?.outcome || view === null) return '';
+    if (!isOver) return card.breachWords ?? lineWords(summary, view.armies, card.now);
+    const all = seats.filter(({ member, here }) => member !== null && here).length;
+    return view.series ? m.board_ready({ ready: view.series.ready.length, all }) : '';
+  });
 
   function takeFocusBack(button: HTMLElement): void {
     if (card.wasOpen) takeIdleFocus(button);
@@ -39,83 +65,209 @@
   }
 </script>
 
-<li class="card stack-1 {outcome ?? ''}" class:missed={card.isGoalMet === false} aria-labelledby="{uid}-name">
-  <header class="line-1-2">
-    <h3 class="heading-4">
+{#snippet camps(row: readonly Seat[], side: string)}
+  <div class="camps {side}">
+    {#each seats.filter(({ seat }) => row.includes(seat)) as place (place.seat)}
+      {@const person = people.find(({ seat, plays }) => plays && seat === place.seat)}
+      <CardSeat {card} {place} {person} {size} isPicked={person !== undefined && person.student === picked} {onpick} />
+    {/each}
+  </div>
+{/snippet}
+{#snippet standstill()}
+  {#if summary?.phase === 'paused'}<p class="row-2"><Icon name="pause" />{capitalised(m.board_paused())}</p>
+  {:else if review !== null && !hidden.outcomes}
+    <p class="bold">{card.outcomeWords}</p>
+    {#if summary?.slips.length}<p>{m.verdict_mistakes({ count: summary.slips.length })}</p>{/if}
+  {:else if isOver}{capitalised(m.board_over())}{/if}
+{/snippet}
+
+<li class={size} aria-labelledby="{uid}-name">
+  <header>
+    <h3>
       <button
-        class="bare-button"
-        aria-label={hidden ? m.people_open_room({ number }) : m.board_open_room({ number, outcome: card.outcomeWords })}
+        class="opener bare-button"
+        aria-label={hidden.outcomes
+          ? m.people_open_room({ number })
+          : m.board_open_room({ number, outcome: card.outcomeWords })}
         onclick={onopen}
         use:takeFocusBack
       >
         <span id="{uid}-name">{m.board_room({ number })}</span>
       </button>
     </h3>
-    {#if flagged}<span class="chip soft-away"><Icon name="bell" />{m.board_attention()}</span>{/if}
-    {#if summary?.phase === 'paused'}<span class="chip"><Icon name="pause" />{m.board_paused()}</span>
-    {:else if summary?.phase === 'over'}<span class="chip">{m.board_over()}</span>{/if}
+    {#if isCompact}
+      {#if troubled > 0}
+        <span class="chip troubled" role="img" aria-label={m.people_in_trouble({ count: troubled })}>
+          <Icon name="bell" />{troubled}
+        </span>
+      {/if}
+    {:else}
+      {#if view?.series}<span class="small muted">{m.board_battle(view.series)}</span>{/if}
+      {#if !hidden.outcomes}<OutcomeChip {card} />{/if}
+    {/if}
   </header>
-  {#if progress !== undefined}
-    <p class="spread small">
+  {#if progress !== undefined && !isCompact}
+    <p class="night spread small">
       {nightTitle(protocolIn(protocols, progress).cast, progress.mission)}<RoomStars nights={progress.nights} />
     </p>
   {/if}
-  {#if !hidden}
-    <RoomStatus {card} />
-    {#if Picture !== undefined && summary?.outcome}<Picture reading={summary} />
-    {:else if Picture === undefined && drawn !== null}<Thumbnail
-        setting={drawn.setting}
-        session={drawn.session}
-        seen={drawn.seen}
-        now={drawn.now}
-      />{/if}
+  {@render camps(far, 'far')}
+  {#if isCompact}
+    <div class="strip">
+      {#if !hidden.outcomes}<OutcomeChip {card} />{/if}
+    </div>
+  {:else if Picture !== undefined && summary?.outcome && !hidden.outcomes}
+    <div class="road small"><Picture reading={summary} />{@render standstill()}</div>
+  {:else}
+    <CardValley
+      {card}
+      {far}
+      {near}
+      isLarge={size === 'large'}
+      showsLetters={!hidden.outcomes && summary?.phase === 'playing'}
+    >
+      {@render standstill()}
+    </CardValley>
   {/if}
-  {#if card.model.view !== null}<SeatChips view={card.model.view} slips={hidden ? [] : (summary?.slips ?? [])} />{/if}
-  {#if !hidden && summary !== null && summary.slips.length > 0}
-    <!-- A press anywhere on the card opens the room, which lists them. -->
-    <p class="spread small">
-      {#if card.review !== null}{m.verdict_mistakes({ count: summary.slips.length })}{/if}
-      <u class:bold={outcome === 'broken'} aria-hidden="true">
-        {outcome === 'broken' ? m.board_see_breach() : m.board_see_mistakes()}
-      </u>
-    </p>
+  {@render camps(near, 'near')}
+  {#if !isCompact && !hidden.outcomes}
+    <footer class="small muted">
+      <p title={failure ?? line} data-cuts role={failure === null ? undefined : 'alert'}>{failure ?? line}</p>
+      <GoalMark isMet={card.isGoalMet} />
+      {#if replay !== null}
+        <button
+          class="replay bare-button bold"
+          aria-label={m.board_replay_room({ number })}
+          onclick={async () => (failure = await replay(card.isWon ? 0 : (review?.from.seq ?? 0)))}
+        >
+          {m.board_replay()}
+        </button>
+      {/if}
+    </footer>
   {/if}
 </li>
 
 <style>
-  .card {
+  li {
+    --card-text: 0.75rem;
+    --seat-height: 3.45rem;
+    --valley-height: 5.5rem;
     position: relative;
-    align-content: start;
-    padding: var(--s-2) var(--s-3) var(--s-3);
-    border-top: 4px solid var(--edge);
-    content-visibility: auto;
-    contain-intrinsic-size: auto 16rem;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    border: 1px solid var(--edge);
+    border-radius: var(--r-control);
+    background: var(--raised);
   }
-  .chosen:not(.missed) {
-    border-top-color: var(--chosen);
+  li:hover {
+    border-color: var(--line);
   }
-  .broken {
-    border-top-color: var(--violation);
+  .large {
+    --card-text: var(--text-2);
+    --seat-height: 4.5rem;
+    --valley-height: 14rem;
   }
-  .stuck {
-    border-top-color: var(--ink-2);
+  .compact {
+    --seat-height: 1.5rem;
+    padding-bottom: 2px;
   }
-  button {
+  header,
+  footer {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    min-height: 2.1rem;
+    padding: 0 var(--s-2);
+    white-space: nowrap;
+  }
+  .large header,
+  .large footer {
+    min-height: var(--touch);
+    padding: 0 var(--s-3);
+  }
+  .compact header {
+    min-height: 1.5rem;
+  }
+  header > :global(.chip) {
+    margin-left: auto;
+  }
+  .opener {
     padding: 0;
-    font: inherit;
+    font: 700 calc(1.4 * var(--card-text)) / 1.5rem var(--font-display);
   }
-  /* The whole card opens the room. */
-  button::after {
+  .compact .opener {
+    font-size: var(--text-2);
+  }
+  .opener:hover {
+    text-decoration: underline;
+  }
+  /* Anywhere but on a student, the card opens the room. */
+  .opener::after {
     content: '';
     position: absolute;
     inset: 0;
     z-index: 1;
   }
-  button:focus-visible {
-    outline: none;
+  .troubled {
+    gap: 2px;
+    min-height: 1.2rem;
+    padding: 0 0.4rem;
+    background: var(--focus);
+    color: var(--raised);
   }
-  button:focus-visible::after {
-    outline: 3px solid var(--focus);
-    outline-offset: -3px;
+  .night {
+    padding: 0 var(--s-2) var(--s-1);
+  }
+  .camps {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: 2px;
+    padding: 0 var(--s-1);
+  }
+  .far {
+    --gate: calc(100% - 2px) 0 auto;
+  }
+  .near {
+    --gate: auto 0 calc(100% - 2px);
+  }
+  .strip {
+    display: flex;
+    justify-content: center;
+    height: 1.25rem;
+    margin: 1px 0;
+    background: var(--valley);
+  }
+  .road {
+    margin: 1.1rem 0;
+    padding: 0 var(--s-2);
+  }
+  footer {
+    min-height: 1.75rem;
+    margin-top: auto;
+  }
+  footer p {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .replay {
+    z-index: 2;
+    align-self: stretch;
+    padding: 0 var(--s-1);
+    color: var(--ink);
+    text-decoration: underline;
+  }
+  .compact :global(.outcome) {
+    min-height: 0;
+    border-radius: 0;
+    font-size: var(--card-text);
+    flex: 1;
+    justify-content: center;
+  }
+  .compact :global(.outcome.undecided) {
+    background: none;
+    color: var(--on-valley-2);
   }
 </style>

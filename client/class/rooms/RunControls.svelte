@@ -1,8 +1,10 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { SPEEDS } from '../../../shared/engine/room/settings.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
+  import MoreMenu from './MoreMenu.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -11,13 +13,15 @@
   /** Acts on several rooms at once, or on one. */
   interface Props {
     cards: readonly RoomCardModel[];
-    /** Shown beside the speed. An open room has these among its own controls. */
-    pauses?: boolean;
+    /** Given for all rooms together: the rest of a menu, into which everything but the pause is folded. */
+    menu?: Snippet;
+    /** False while the step's games aren't on, which leaves only the rest of the menu. */
+    isOn?: boolean;
     ends?: boolean;
-    /** During missions, a pause also keeps the rooms that are between nights from starting the next. */
+    /** A pause also keeps the rooms that are between two nights or battles from starting the next. */
     nights?: { readonly held: boolean; readonly hold: (on: boolean) => void } | undefined;
   }
-  let { cards, pauses = false, ends = false, nights }: Props = $props();
+  let { cards, menu, isOn = true, ends = false, nights }: Props = $props();
 
   const DAWN_MS = 60_000;
   /** People can't keep up with more, so higher speeds are listed only on request. */
@@ -50,29 +54,17 @@
   const callDawn = () =>
     void each(beforeDawn, (room) => room.rule({ type: 'dawn', within: room.view?.settings?.dawn ?? DAWN_MS }));
 
-  function setSpeed(menu: HTMLSelectElement): void {
-    const { value } = menu;
+  function setSpeed(list: HTMLSelectElement): void {
+    const { value } = list;
     isJustListed = value === 'more';
-    if (isJustListed) [listsAll, menu.value] = [true, current];
+    if (isJustListed) [listsAll, list.value] = [true, current];
     const speed = SPEEDS.find((one) => String(one) === value);
     if (speed !== undefined) void each(cards, (room) => room.arrange({ type: 'speed', speed }));
   }
 </script>
 
-<div class="line-2" role="group" aria-label={m.board_controls()}>
-  {#if pauses}
-    <button
-      class="button"
-      aria-disabled={playing.length === 0 && nights === undefined}
-      onclick={({ detail }) => detail > 1 || setPaused(!allPaused)}
-    >
-      <Icon name={allPaused ? 'play' : 'pause'} />{allPaused ? m.board_resume() : m.board_pause()}
-    </button>
-    {#if (paused.length > 0 || nights?.held === true) && !allPaused}
-      <button class="button" onclick={() => setPaused(false)}><Icon name="play" />{m.board_resume()}</button>
-    {/if}
-  {/if}
-  <label class="row-2">
+{#snippet others()}
+  <label class="row-2 spread">
     {m.board_speed()}
     <select class="select" value={current} onchange={({ currentTarget }) => setSpeed(currentTarget)}>
       {#if speeds.length > 1}<option value="">{m.board_speed_mixed()}</option>{/if}
@@ -87,6 +79,26 @@
       {m.board_end()}
     </SureButton>
   {/if}
+{/snippet}
+
+<div class="line-2" role="group" aria-label={m.board_controls()}>
+  {#if menu && isOn}
+    <button
+      class="button"
+      aria-disabled={playing.length === 0 && nights === undefined}
+      onclick={({ detail }) => detail > 1 || setPaused(!allPaused)}
+    >
+      <Icon name={allPaused ? 'play' : 'pause'} />{allPaused ? m.board_resume() : m.board_pause()}
+    </button>
+    {#if (paused.length > 0 || nights?.held === true) && !allPaused}
+      <button class="button" onclick={() => setPaused(false)}><Icon name="play" />{m.board_resume()}</button>
+    {/if}
+  {/if}
+  {#if menu}
+    <MoreMenu label={m.board_more()}>
+      {#if isOn}{@render others()}{/if}{@render menu()}
+    </MoreMenu>
+  {:else}{@render others()}{/if}
   {#each failures as [number, refusal] (number)}
     <p class="fault-text" role="alert">{m.board_failed_room({ number, reason: refusalWords(refusal) })}</p>
   {/each}

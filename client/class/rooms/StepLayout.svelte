@@ -1,55 +1,98 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ComponentProps, Snippet } from 'svelte';
   import CountsBox from '../meetings/CountsBox.svelte';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
-  import HelpFirst from './HelpFirst.svelte';
-  import { peopleOf } from './people.ts';
+  import GoAndSee from './GoAndSee.svelte';
 
   /** A step on the dashboard: what the class is doing, and beside it who needs help. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends ComponentProps<typeof GoAndSee> {
     heading: string;
-    /** Opens the room with this code. */
-    onroom: (code: string) => void;
     /** Chips beside the heading. */
     status?: Snippet;
     /** Buttons at the end of the heading's row. */
     actions?: Snippet;
     /** The top of the side column. */
-    aside?: Snippet;
+    aside?: Snippet | undefined;
     children: Snippet;
   }
-  let { model, view, heading, onroom, status, actions, aside, children }: Props = $props();
+  let { heading, status, actions, aside, children, picked = $bindable(null), ...help }: Props = $props();
+
+  const { model, view } = $derived(help);
 </script>
 
 <div class="step">
-  <div class="stack-3">
-    <div class="line-2 spread">
-      <div class="wrap-2">
-        <h2 class="heading-5">{heading}</h2>
-        {@render status?.()}
-      </div>
-      <div class="wrap-2">{@render actions?.()}</div>
-    </div>
-    {#if view.counting}<CountsBox {model} counting={view.counting} />{/if}
-    {@render children()}
+  <header class="line-2">
+    <h2 class="heading-5 breaks">{heading}</h2>
+    {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
+    <div class="actions line-2">{@render actions?.()}</div>
+  </header>
+  <div class="main stack-2">
+    {#if view.counting}<div class="counts"><CountsBox {model} counting={view.counting} /></div>{/if}
+    <div class="stack-3">{@render children()}</div>
   </div>
-  <div class="stack-3">
-    {@render aside?.()}
-    <HelpFirst {model} people={peopleOf(view, [])} {onroom} />
+  <div class="side" class:sticks={aside === undefined}>
+    {#if aside}<div class="aside stack-3">{@render aside()}</div>{/if}
+    <GoAndSee {...help} bind:picked />
   </div>
 </div>
 
 <style>
   .step {
     display: grid;
-    gap: 1rem;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-2) var(--s-4);
     align-items: start;
-
-    @media (min-width: 60rem) {
-      grid-template-columns: minmax(0, 1fr) 20rem;
+  }
+  header {
+    row-gap: var(--s-1);
+    min-height: var(--touch);
+  }
+  .actions {
+    margin-left: auto;
+  }
+  @media (max-width: 40rem) {
+    .status {
+      flex-basis: 100%;
+      order: 1;
+    }
+  }
+  .side {
+    display: contents;
+  }
+  .main,
+  .aside {
+    order: 1;
+  }
+  @media (min-width: 60rem) {
+    .step {
+      grid-template: 'header side' auto 'main side' 1fr / minmax(0, 1fr) 20rem;
+    }
+    .main {
+      grid-area: main;
+    }
+    .side {
+      display: grid;
+      grid-area: side;
+      gap: var(--s-3);
+    }
+    .aside {
+      order: 0;
+    }
+  }
+  @media (min-width: 60rem) and (pointer: fine) {
+    .counts {
+      --touch: 1.75rem;
+      margin-top: calc(-1 * var(--s-2));
+    }
+  }
+  /* The list stays beside a long page of rooms. */
+  @media (min-width: 60rem) and (min-height: 501px) {
+    .sticks {
+      position: sticky;
+      top: calc(var(--pinned, 0px) + var(--s-2));
+      max-height: calc(100vh - 10rem);
+      margin: -4px;
+      padding: 4px;
+      overflow-y: auto;
     }
   }
 </style>

@@ -1,8 +1,9 @@
 /** Texts for a student's activity or trouble. Each call reads the current language. */
 import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
+import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Doing, Person, Trouble } from './people.ts';
+import type { Doing, Need, Person, Trouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
@@ -17,21 +18,42 @@ const DOES: Readonly<Record<Doing, () => string>> = {
   still: m.people_does_still,
 };
 
+export const NEEDS: Readonly<Record<Need, () => string>> = {
+  stuck: m.people_need_stuck,
+  idle: m.people_need_idle,
+  offline: m.people_need_offline,
+  mistaken: m.people_need_mistaken,
+  weak: m.people_need_weak,
+};
+
+export function shownName({ name }: Pick<Person, 'name'>): string {
+  return hidden.names ? m.people_anonymous() : (name ?? m.room_nameless());
+}
+
+const IN_PUZZLE = {
+  'not-begun': m.people_puzzle_unbegun,
+  'dead-end': m.people_puzzle_lost,
+  idle: m.people_puzzle_still,
+  retrying: m.people_puzzle_retries,
+};
+
 const OFFLINE = { awaited: m.people_stuck_missed, empty: m.people_stuck_away, covered: m.people_offline_covered };
 
-/** The text that follows a name: "has a letter, and has not answered it." */
-export function troubleWords({ dashboard, cast }: ClassProtocol, trouble: Trouble): string {
+/** The sentence under a name, such as "Hasn't replied to a letter yet." Only a student in a room has a `protocol`. */
+export function troubleWords(protocol: ClassProtocol | undefined, trouble: Trouble): string {
   switch (trouble.kind) {
+    case 'puzzle':
+      return IN_PUZZLE[trouble.why]();
     case 'task':
-      return dashboard?.rooms.undone[trouble.todo]?.[1]() ?? '';
+      return protocol?.dashboard?.rooms.undone[trouble.todo]?.[1]() ?? '';
     case 'away':
       return trouble.seat === null ? m.people_offline() : OFFLINE[trouble.seat]();
     case 'covered':
       return trouble.idle ? m.people_idle_covered() : m.people_covered();
     case 'outbids':
-      return m.people_stuck_outbids({ who: cast.label(trouble.over) });
+      return m.people_stuck_outbids({ who: protocol?.cast.label(trouble.over) ?? '' });
     case 'errs':
-      return m.people_stuck_errs({ mistake: ruleWords(trouble.rule, 'done') });
+      return m.people_stuck_errs({ mistake: hidden.outcomes ? '' : ruleWords(trouble.rule, 'done') });
   }
 }
 
@@ -59,9 +81,9 @@ export function weakSpotWords(protocols: readonly Offered[], { concept, misconce
 }
 
 /** What the student last did wrong. Empty if their trouble or their misconception says it already. */
-export function mistakeWords({ trouble, breaking, struggle }: Person): string {
+export function mistakeWords({ trouble, broken, struggle }: Person): string {
   if (trouble?.kind === 'errs') return '';
-  const latest = breaking.at(-1);
+  const latest = broken.at(-1);
   if (latest !== undefined) return ruleWords(latest, 'done');
   const earlier = struggle?.misconception === null ? struggle.rule : null;
   return earlier === null ? '' : m.people_earlier({ mistake: ruleWords(earlier, 'done') });
@@ -89,7 +111,21 @@ export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble 
       return m.people_short_errs();
     case 'away':
     case 'covered':
+    case 'puzzle':
     case undefined:
       return doing === null ? '' : DOES[doing]();
   }
+}
+
+/** A question for the student to think about. Their mistake says more than their task. Empty if there is none. */
+export function questionWords(
+  { dashboard }: ClassProtocol,
+  { trouble, broken }: Person,
+  todo: string | undefined,
+): string {
+  const topics = [
+    trouble?.kind === 'errs' ? trouble.rule : broken.at(-1),
+    trouble?.kind === 'outbids' ? 'again' : todo,
+  ];
+  return topics.map((topic) => topic && dashboard?.rooms.questions[topic]?.()).find(Boolean) ?? '';
 }

@@ -1,7 +1,9 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts';
+import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { COVER_IN_SERIES } from '../../../shared/engine/room/battle.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
@@ -12,7 +14,7 @@ const OFFLINE_MS = 15_000;
 
 /** A room's state as this page last read it. */
 export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
-  readonly model: { readonly view: Pick<RoomView, 'seats' | 'mission' | 'campaign'> | null };
+  readonly model: { readonly view: Pick<RoomView, 'seats' | 'mission' | 'campaign' | 'series'> | null };
 }
 
 /**
@@ -22,22 +24,22 @@ export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summa
 export type Doing = 'reads' | 'writes' | 'waits' | 'bot' | 'still' | 'away';
 
 /** The problem that a student is stuck on. Its kind decides which help is offered. */
-export type Trouble = {
-  readonly ms: number;
-  /** Stable while the trouble stays the same. */ readonly key: string;
-} & (
-  | { readonly kind: 'task'; readonly todo: string }
-  /**
-   * The student is offline. Their `seat` is `awaited` if the others can't go on without it, and `covered` if a bot plays it.
-   * It is null unless they are a player in a game that is on.
-   */
-  | { readonly kind: 'away'; readonly seat: 'awaited' | 'empty' | 'covered' | null }
-  /** The student is connected, but a bot plays for them. `idle`: any move would take the seat back. */
-  | { readonly kind: 'covered'; readonly idle: boolean }
-  | { readonly kind: 'outbids'; readonly over: Seat }
-  /** The referee repeatedly objects to the student's attempts. */
-  | { readonly kind: 'errs'; readonly rule: RuleId }
-);
+export type Trouble = { readonly ms: number } &
+  /** `hasMoved`: they have made a move in this game, so they are stuck rather than idle. */
+  (
+    | { readonly kind: 'task'; readonly todo: string; readonly hasMoved: boolean }
+    | { readonly kind: 'puzzle'; readonly why: NonNullable<PuzzleAttempt['why']> | 'not-begun' }
+    /**
+     * The student is offline. Their `seat` is `awaited` if the others can't go on without it, and `covered` if a bot plays it.
+     * It is null unless they are a player in a game that is on.
+     */
+    | { readonly kind: 'away'; readonly seat: 'awaited' | 'empty' | 'covered' | null }
+    /** The student is connected, but a bot plays for them. `idle`: any move would take the seat back. */
+    | { readonly kind: 'covered'; readonly idle: boolean }
+    | { readonly kind: 'outbids'; readonly over: Seat }
+    /** The referee repeatedly objects to the student's attempts. */
+    | { readonly kind: 'errs'; readonly rule: RuleId }
+  );
 
 export interface Person {
   readonly student: string;
@@ -45,6 +47,8 @@ export interface Person {
   /** Null without a seat. */
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
+  /** The seat is theirs to play, and they aren't only its partner. */
+  readonly plays: boolean;
   readonly doing: Doing | null;
   /** Null unless the student is offline, idle or stuck while their room plays. */
   readonly trouble: Trouble | null;
@@ -52,8 +56,10 @@ export interface Person {
   readonly struggle: Struggle | null;
   /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
-  /** Those of a game that isn't over, of which the diagnosis knows nothing yet. */
+  /** Those of a game that isn't over, of which the diagnosis knows nothing yet, or in which agreement broke. */
   readonly breaking: readonly RuleId[];
+  /** In a puzzle, they have no more use for a hint. */
+  readonly hasSolved?: boolean;
 }
 
 export function peopleOf(
@@ -70,15 +76,15 @@ export function peopleOf(
     const trouble = room === null || isBack ? null : troubleOf(one, room);
     const broken = plays ? brokenBy(seat, room.summary) : [];
     return {
-      ...{ student, name, seat, trouble, struggle, broken },
+      ...{ student, name, seat, plays, trouble, struggle, broken },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
-      breaking: room?.summary?.phase === 'over' ? [] : broken,
+      breaking: room?.summary?.phase === 'over' && room.summary.outcome?.kind !== 'broken' ? [] : broken,
     };
   });
 }
 
-/** Anybody can be offline, but only a player can be idle or stuck. Between two nights, a room still needs its people. */
+/** Anybody can be offline, but only a player can be idle or stuck. Between two nights or battles, a room still needs its people. */
 function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): Trouble | null {
   const {
     summary,
@@ -86,21 +92,21 @@ function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): T
   } = room;
   if (summary === null || view === null) return null;
   const isOn = summary.phase === 'playing' || summary.phase === 'paused';
-  if (!isOn && view.mission === null) return null;
+  const goesOn = view.mission !== null || view.series !== undefined;
+  if (!isOn && !goesOn) return null;
   const seat = place?.role === 'player' ? place.seat : null;
   const cover = summary.covered.find((one) => one.seat === seat);
   const gone = room.away.find((one) => one.student === student);
   if (gone !== undefined) {
     const ms = gone.seconds * 1000;
     if (ms < OFFLINE_MS && cover === undefined) return null;
-    return { kind: 'away', seat: isOn && seat !== null ? leftSeat(seat, summary) : null, ms, key: `${student} away` };
+    return { kind: 'away', seat: isOn && seat !== null ? leftSeat(seat, summary) : null, ms };
   }
   if (seat === null) return null;
   const trouble = summary.phase === 'playing' ? troubleAt(seat, room, summary, stuck) : null;
   const member = view.seats.find((one) => one.seat === seat)?.member ?? '';
-  if (trouble !== null || cover === undefined || view.campaign?.ready.includes(member)) return trouble;
-  const key = [summary.session, seat, 'covered', cover.since].join(' ');
-  return { kind: 'covered', idle: view.mission !== null, ms: Math.max(0, room.now - cover.since), key };
+  if (trouble !== null || cover === undefined || (view.series ?? view.campaign)?.ready.includes(member)) return trouble;
+  return { kind: 'covered', idle: goesOn, ms: Math.max(0, room.now - cover.since) };
 }
 
 function leftSeat(seat: Seat, { covered, tasks }: RoomSummary): 'awaited' | 'empty' | 'covered' {
@@ -111,23 +117,22 @@ function leftSeat(seat: Seat, { covered, tasks }: RoomSummary): 'awaited' | 'emp
 function troubleAt(
   seat: Seat,
   room: SeenRoom,
-  { session, idle, outbidding }: RoomSummary,
+  { session, idle, moved, outbidding }: RoomSummary,
   stuck: StuckOn | undefined,
 ): Trouble | null {
-  const key = (what: string, since: number): string => [session, seat, what, since].join(' ');
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
     const { rule, since } = stuck;
-    return { kind: 'errs', rule, ms: room.now - since, key: key('errs', since) };
+    return { kind: 'errs', rule, ms: room.now - since };
   }
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {
     const { todo, since } = task;
-    return { kind: 'task', todo, ms: room.now - since, key: key(todo, since) };
+    return { kind: 'task', todo, hasMoved: moved.includes(seat), ms: room.now - since };
   }
   if (outbidding?.seat !== seat) return null;
   const { over, since } = outbidding;
-  return { kind: 'outbids', over, ms: room.now - since, key: key('outbids', since) };
+  return { kind: 'outbids', over, ms: room.now - since };
 }
 
 function doingAt(seat: Seat, { model, summary }: SeenRoom, isHere: boolean): Doing | null {
@@ -144,23 +149,45 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap((slip) => (slip.seat === seat ? [slip.rule] : []));
 }
 
-/** A student who is stuck. Such a student always has a room. */
-export interface Stuck extends Person {
-  readonly trouble: Trouble;
-  readonly room: NonNullable<Person['room']>;
+export type Need = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
+
+/** Null for a student who needs no help. */
+export function needOf({ trouble, struggle, breaking }: Person): Need | null {
+  switch (trouble?.kind) {
+    case 'task':
+      return trouble.hasMoved ? 'stuck' : 'idle';
+    case 'errs':
+    case 'outbids':
+      return 'stuck';
+    case 'puzzle':
+      return trouble.why === 'not-begun' ? 'idle' : 'stuck';
+    case 'covered':
+      return 'idle';
+    case 'away':
+      return 'offline';
+    case undefined:
+      if (breaking.length > 0) return 'mistaken';
+      return struggle === null ? null : 'weak';
+  }
 }
 
-export function isStuck(one: Person): one is Stuck {
-  return one.trouble !== null && one.room !== null;
+export function needsHelp(one: Person): boolean {
+  return needOf(one) !== null;
 }
 
-export function needsHelp({ trouble, struggle, breaking }: Person): boolean {
-  return trouble !== null || struggle !== null || breaking.length > 0;
+/** Those whom a visit helps now come first, and then the others for whom a room is waiting. */
+function urgencyOf(one: Person): number {
+  const { trouble } = one;
+  const need = needOf(one);
+  if (need === 'stuck') return 4;
+  if (trouble?.kind === 'task' || (trouble?.kind === 'away' && trouble.seat === 'awaited')) return 3;
+  if (need === 'mistaken') return 2;
+  return trouble === null ? 0 : 1;
 }
 
 /**
- * Sorts by need, and equals by the longest wait. Equals who are listed in `before` keep their order, because
- * the rooms' clocks differ slightly.
+ * Sorts by urgency, then the weakest first, and equals by the longest wait. Equals who are listed in `before` keep their
+ * order, because the rooms' clocks differ slightly.
  */
 export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
   const wait = ({ trouble }: Person): number => trouble?.ms ?? 0;
@@ -171,14 +198,18 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
     const next = listed.findIndex((other) => wait(other) < wait(one));
     listed.splice(next === -1 ? listed.length : next, 0, one);
   }
-  return listed.sort((a, b) => byNeed(a.struggle, b.struggle) || b.breaking.length - a.breaking.length);
+  return listed.sort((a, b) => urgencyOf(b) - urgencyOf(a) || byNeed(a.struggle, b.struggle));
 }
 
-/** The top of the list. Half of its places are kept for students who are stuck, above all if their rooms wait for them. */
-export function firstToHelp(listed: readonly Person[], places: number): readonly Person[] {
-  const holdsUp = ({ trouble }: Stuck): boolean =>
-    trouble.kind === 'away' ? trouble.seat === 'awaited' : trouble.kind !== 'covered';
-  const stuck = listed.filter(isStuck).sort((a, b) => Number(holdsUp(b)) - Number(holdsUp(a)));
-  const first = [...new Set([...stuck.slice(0, places / 2), ...listed])].slice(0, places);
-  return listed.filter((one) => first.includes(one));
+/** A screen that the class can see calls nobody weak or mistaken. */
+export function withoutOutcomes(one: Person): Person {
+  return { ...one, struggle: null, broken: [], breaking: [] };
+}
+
+/** Milliseconds of game time until a bot covers for this student. Null unless a class's battle is waiting for them. */
+export function coverIn({ seat, plays, trouble }: Person, { model, summary, now }: SeenRoom): number | null {
+  const task = summary?.tasks.find((one) => one.seat === seat);
+  if (model.view?.series === undefined || !plays || trouble === null || task === undefined) return null;
+  const left = COVER_IN_SERIES[trouble.kind === 'away' ? 'absent' : 'idle'] - (now - task.since);
+  return left > 0 ? left : null;
 }

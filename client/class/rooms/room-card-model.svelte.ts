@@ -3,7 +3,8 @@
  * second, and updates only the values that changed.
  */
 import { untrack } from 'svelte';
-import { SvelteMap } from 'svelte/reactivity';
+import { isWaitingItsTurn, progressOf } from '../../../shared/engine/diagram/messenger-progress.ts';
+import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Header } from '../../../shared/engine/game/header.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
@@ -13,6 +14,7 @@ import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
+import type { Holding, Sight } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { lessonPlayed } from '../../game/model/room-view.ts';
 import { commanderOf, peopleIn } from '../../replay/library/players-of.ts';
@@ -23,24 +25,23 @@ import { summaryOf, follow, newTrace, type RoomSummary, type Slip, type SummaryF
 import { protocolIdOf, protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 
 const LOOK_MS = 500;
-const DRAW_MS = 1000;
-const TURNS = 4;
 
 /** The first decision settles these goals, so a card needn't wait for the end. */
 const EARLY_GOALS: ReadonlySet<Goal['kind']> = new Set(['consensus', 'chosen', 'undecided', 'delay']);
+
+export type CardSize = 'large' | 'medium' | 'compact';
 
 export interface Away {
   readonly student: string;
   readonly seconds: number;
 }
 
-interface Drawn {
-  readonly session: string;
-  /** The game's own. The room may already be set up for another protocol. */
-  readonly setting: WatchedGame['setting'];
-  readonly seen: WatchedGame['seen'];
-  readonly upTo: number;
-  readonly now: number;
+export interface LetterUnderWay {
+  readonly key: string;
+  readonly letter: Letter;
+  /** From 0 at its sender to 1 at its addressee. */
+  readonly progress: number;
+  readonly isHeld: boolean;
 }
 
 export class RoomCardModel {
@@ -54,12 +55,8 @@ export class RoomCardModel {
   isGoalMet = $state<boolean | null>(null);
   /** The room's students who are disconnected, in any role. */
   away = $state.raw<readonly Away[]>([]);
-  /** The drawn part of the log; null if there is nothing to draw. It is replaced after the log grows. */
-  drawn = $state.raw<Drawn | null>(null);
   /** Game time. */
   now = $state(0);
-  /** The troubles that this page sent a reminder for, by key, with each trouble's age at that time. */
-  readonly reminded = new SvelteMap<string, number>();
   /** The room was shown in full, so its card takes the focus back. */
   wasOpen = false;
   readonly #protocols: PlayedProtocols;
@@ -67,8 +64,9 @@ export class RoomCardModel {
   #watched: WatchedGame | null = null;
   /** What `review` and `isGoalMet` were last worked out from: the verdict, or a running game that has decided. */
   #judged: object | null = null;
-  /** This time and those below come from performance.now(). */
-  #drawAgain = 0;
+  /** Changes whenever the card has read more of the log. */
+  #read = $state.raw<string>();
+  /** These times come from performance.now(). */
   #gone: readonly (readonly [student: string, since: number])[] = [];
 
   constructor(protocols: PlayedProtocols, code: string, model: RoomModel) {
@@ -100,6 +98,39 @@ export class RoomCardModel {
     return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
   }
 
+  /** The same in a word or two, whether or not the game is over. */
+  get briefWords(): string {
+    const { summary } = this;
+    if (!summary?.outcome || summary.phase === 'lobby') return this.outcomeWords;
+    const { outcomeWords, wonWords = outcomeWords } = this.protocol.dashboard.rooms;
+    return (this.isWon ? wonWords : outcomeWords)(summary);
+  }
+
+  get isWon(): boolean {
+    return this.review?.account.won === true;
+  }
+
+  get letters(): readonly LetterUnderWay[] {
+    void this.#read;
+    const { now } = this;
+    return [...(this.#watched?.walkers ?? [])]
+      .filter(([, walker]) => !isWaitingItsTurn(walker, this.#trace.settings))
+      .map(([key, walker]) => {
+        const { letter, messenger } = walker;
+        return { key, letter, progress: progressOf(walker, now), isHeld: messenger.due === null };
+      });
+  }
+
+  holding(seat: Seat): Holding | undefined {
+    void this.#read;
+    return this.#trace.reader?.holding?.(seat);
+  }
+
+  sights(seat: Seat, who: (seat: Seat) => string): readonly Sight[] {
+    void this.#read;
+    return this.#trace.reader?.sights(seat, who) ?? [];
+  }
+
   look(desk: DeskView): void {
     const at = performance.now();
     this.number = desk.rooms.indexOf(this.code) + 1;
@@ -113,7 +144,7 @@ export class RoomCardModel {
     if (watched !== null)
       follow(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
     this.now = this.model.now();
-    this.drawn = this.#draw(watched, at);
+    this.#read = `${view.game?.session} ${this.#trace.read}`;
     const live = summaryOf(view, watched, this.#trace, this.now);
     this.#judge(view, watched, live);
     const summary = kept(this.summary, this.review === null ? live : { ...live, slips: slipsIn(this.review) });
@@ -155,20 +186,6 @@ export class RoomCardModel {
       else if (isRoomGoalMet(protocol, goals, soFar, clock) === true) this.isGoalMet = true;
     }
   }
-
-  /** Drawing is expensive, so it runs at most once a second, staggered across rooms. It is skipped if nothing moves. */
-  #draw(watched: WatchedGame | null, at: number): Drawn | null {
-    const session = this.model.view?.game?.session;
-    if (watched === null || session === undefined) return null;
-    const { setting, seen, walkers } = watched;
-    const { drawn, now } = this;
-    if (drawn?.session === session) {
-      const still = drawn.upTo === seen.length && (walkers.size === 0 || drawn.now === now);
-      if (still || at < this.#drawAgain) return drawn;
-    }
-    this.#drawAgain = at + (drawn === null ? DRAW_MS * (1 + (this.number % TURNS) / TURNS) : DRAW_MS);
-    return { session, setting, seen, upTo: seen.length, now };
-  }
 }
 
 function slipsIn({ account, isPlain }: Review): readonly Slip[] {
@@ -183,7 +200,7 @@ function kept<Value>(before: Value | null, now: Value): Value {
   return before !== null && JSON.stringify(before) === JSON.stringify(now) ? before : now;
 }
 
-/** A card lasts as long as its room, so a change of tab loses neither what it has read nor the reminders sent. */
+/** A card lasts as long as its room, so a change of tab doesn't lose what it has read. */
 const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */

@@ -16,6 +16,9 @@ import {
   type Rooms,
 } from '../model/protocol-parts.ts';
 
+/** A bot soon covers a move in a class's battles, so the instructor hears of it sooner. */
+const LATE_IN_BATTLE_MS = 40_000;
+
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
 /** A mistake, and the seat of the person who made it. `seat` is null if a bot did. */
@@ -30,8 +33,10 @@ export interface RoomSummary extends Reading, Named {
   readonly slips: readonly Slip[];
   /** The current tasks of human players. Seats that should wait are omitted. Empty while time is stopped. */
   readonly tasks: readonly Task[];
-  /** The tasks that a present player has left undone for a minute and should do now. */
+  /** The tasks that a present player has left undone for too long and should do now. */
   readonly idle: readonly Task[];
+  /** The seats that have moved since their players sat down. */
+  readonly moved: readonly Seat[];
   /** Seats whose player does not have the room open, and that no bot has taken over. */
   readonly away: readonly Seat[];
   /** Seats in which a bot stands in for a person, each since this game time. */
@@ -100,10 +105,9 @@ function begin(trace: SummaryFold, at: number): void {
   trace.slips = [];
 }
 
-/** Only the account of the finished game can count mistakes, so a repeat adds nothing. */
+/** Only the account of the finished game can count mistakes, so a repeat only becomes the latest. */
 function slip(trace: SummaryFold, made: Slip): void {
-  if (!trace.slips.some(({ rule, seat }) => rule === made.rule && seat === made.seat))
-    trace.slips = [...trace.slips, made];
+  trace.slips = [...trace.slips.filter(({ rule, seat }) => rule !== made.rule || seat !== made.seat), made];
 }
 
 /** `watched` is null if no game has begun, or none of its data has arrived yet. */
@@ -132,10 +136,12 @@ export function summaryOf(
     lastAct: trace.lastAct,
   };
   const tasks = phase === 'playing' ? tasksIn(view, trace, now) : [];
-  return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle: idleOf(tasks, away, moment) };
+  const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
+  const idle = idleOf(tasks, away, moment);
+  return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle, moved };
 }
 
-const NOTHING = { outcome: null, slips: [], tasks: [], idle: [] } as const;
+const NOTHING = { outcome: null, slips: [], tasks: [], idle: [], moved: [] } as const;
 
 function phaseOf({ phase, game }: RoomView): RoomPhase {
   return phase === 'playing' && game?.running === false ? 'paused' : phase;
@@ -154,8 +160,13 @@ function tasksIn(view: RoomView, { reader, acts, takenAt, seatedAt }: SummaryFol
  * No officer is asked to try again while letters travel or another seat must act. Otherwise only one
  * officer is asked. An officer who has not written anything yet is always asked to begin.
  */
-function idleOf(tasks: readonly Task[], away: readonly Seat[], { moving, now, lastAct }: Moment): readonly Task[] {
-  const late = (one: Task): boolean => now - one.since >= STILL_MS && !away.includes(one.seat);
+function idleOf(
+  tasks: readonly Task[],
+  away: readonly Seat[],
+  { view, moving, now, lastAct }: Moment,
+): readonly Task[] {
+  const patience = view.series === undefined ? STILL_MS : LATE_IN_BATTLE_MS;
+  const late = (one: Task): boolean => now - one.since >= patience && !away.includes(one.seat);
   const others = tasks.filter(({ seat, todo, begins }) => !begins || (todo === 'first' && !away.includes(seat)));
   if (moving || others.length > 0) return others.filter(late);
   return tasks

@@ -3,6 +3,7 @@ import type { ClassCommand } from '../../../shared/class/model/commands.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { SeatView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../ui/words/protocol-words.ts';
 
@@ -86,4 +87,18 @@ export function presenceWords({ is, awayFor }: Pick<StudentOfClass, 'is' | 'away
   const minutes = Math.floor((awayFor + since) / 60);
   if (is === 'gone') return m.desk_gone({ minutes });
   return minutes === 0 ? m.desk_away() : m.desk_away_for({ minutes });
+}
+
+/** Says who has a seat. Before a game `hasBegun`, an empty seat is meant for a bot. */
+export function seatWords(
+  cast: Cast,
+  { seat, member, name: known, bot, program, here }: SeatView,
+  hasBegun: boolean,
+): string {
+  const who = cast.label(seat);
+  const name = known ?? m.room_nameless();
+  if (member === null) return bot || !hasBegun ? m.board_seat_bot({ who }) : m.board_seat_empty({ who });
+  if (bot) return m.board_seat_bot_for({ who, name });
+  if (program && here) return m.board_seat_program({ who, name });
+  return here ? m.board_seat_person({ who, name }) : m.board_seat_away({ who, name });
 }

@@ -22,10 +22,10 @@
 </script>
 
 <script lang="ts">
-  let { model, view, onroom }: DashboardProps<'battles'> = $props();
+  let { model, view, step, onroom }: DashboardProps<'battles'> = $props();
 </script>
 
-<RoomsBoard {model} {view} {onroom} />
+<RoomsBoard {model} {view} {onroom} heading={info.name?.(step)} goesOn />
 
 {#snippet projector({ model, view, protocol, left }: ProjectorProps<'battles'>)}<WallGame
     {model}

@@ -2,7 +2,7 @@
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { AtStep } from './step-views.ts';
 
-type AtGames = AtStep<'missions'> | AtStep<'play'>;
+type AtGames = AtStep<'battles'> | AtStep<'missions'> | AtStep<'play'>;
 
 /** The number of this step's games that are under way. */
 export function gamesUnderWay({ model, view }: AtGames): number {

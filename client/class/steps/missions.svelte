@@ -40,7 +40,7 @@
 
 <RoomsBoard {model} {view} {onroom} {progress}>
   {#if progress.length > 0}
-    <p class="large" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
+    <p class="muted" class:bold={advice.kind === 'time' || advice.kind === 'done'} role="status">
       {#if advice.kind !== 'wait'}{words[advice.kind]?.()}
       {:else if advice.behind.length === progress.length}{own?.wait()}
       {:else if advice.behind.length > 5}{m.now_missions_many({ count: advice.behind.length })}

@@ -29,22 +29,19 @@
   let { model, view, onroom }: DashboardProps<'play'> = $props();
 
   const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
-  const playing = $derived(phases.filter((phase) => phase === 'playing').length);
-  const isOver = $derived(playing === 0 && phases.includes('over'));
+  const isOver = $derived(!phases.includes('playing') && phases.includes('over'));
   const { at } = $derived(view.agenda);
 </script>
 
 <RoomsBoard {model} {view} {onroom}>
-  <div class="line-2 spread">
-    <p class="large" role="status">
-      {#if isOver}{m.now_play_over()}{:else if playing > 0}{m.now_play_running({ count: playing })}{/if}
-    </p>
-    {#if isOver}
+  {#if isOver}
+    <div class="line-2 spread">
+      <p role="status">{m.now_play_over()}</p>
       <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>
         {m.now_play_again()}
       </button>
-    {/if}
-  </div>
+    </div>
+  {/if}
 </RoomsBoard>
 
 {#snippet projector({ model, view, protocol, left }: ProjectorProps<'play'>)}<WallGame

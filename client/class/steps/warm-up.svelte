@@ -37,13 +37,13 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol }: DashboardProps<'warm-up'> = $props();
+  let { model, view, protocol, onroom }: DashboardProps<'warm-up'> = $props();
 
   const subject = $derived(`${view.meeting} ${view.warmUp.puzzle}`);
 </script>
 
 {#if protocol.puzzleKit !== undefined}
-  {#key subject}<PuzzleDesk {model} {view} kit={protocol.puzzleKit} />{/key}
+  {#key subject}<PuzzleDesk {model} {view} {onroom} kit={protocol.puzzleKit} />{/key}
 {/if}
 
 {#snippet editor({ protocol, step: { puzzle, ...step }, onchange }: EditorProps<'warm-up'>)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import { flushSync, tick, type Snippet } from 'svelte';
   import { RAID_MS } from '../../../shared/engine/game/commands.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -29,19 +29,22 @@
     goal?: Snippet | undefined;
     /** With it, one tap catches a messenger, and there are no stamps and no raids. */
     oncatch?: ((messenger: Walking) => void) | undefined;
+    /** The stamps and the raids start folded away, for an instructor who has only come to look. */
+    folds?: boolean;
   }
-  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch }: Props = $props();
+  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch, folds = false }: Props = $props();
 
   const DELAY_MS = 10_000;
 
   const cast = castHere();
 
   let key = $state<string>();
+  let isUnfolded = $state(false);
   let section = $state<HTMLElement>();
 
   const sides = $derived(sidesOf(cast.outline, (view.game?.header ?? view).armies));
   const playing = $derived(view.phase === 'playing');
-  const commands = $derived(playing && oncatch === undefined);
+  const commands = $derived(playing && oncatch === undefined && (isUnfolded || !folds));
   const picked = $derived(messengers.find((one) => one.key === key));
 
   function label({ face, copy, ...way }: Walking): string {
@@ -56,8 +59,16 @@
   function pick(one: Walking, { detail }: MouseEvent): void {
     if (oncatch !== undefined) return oncatch(one);
     key = one.key;
+    isUnfolded = true;
     // The keyboard goes straight to the stamps. The messenger would arrive while it passed all the others.
-    if (detail === 0) section?.querySelector<HTMLElement>('.stamp')?.focus();
+    if (detail !== 0) return;
+    flushSync();
+    section?.querySelector<HTMLElement>('.stamp')?.focus();
+  }
+
+  function unfold(): void {
+    isUnfolded = true;
+    section?.focus({ preventScroll: true });
   }
 
   function order(what: { type: 'capture' | 'hold' | 'release' | 'copy' } | { type: 'delay'; by: number }): void {
@@ -123,10 +134,12 @@
     {@render goal?.()}
     {#if oncatch === undefined}
       <p class="picked small" id="picked-messenger">
-        {#if picked !== undefined}<b>{label(picked)}</b> · {picked.state}{:else if playing}{m.red_tap()}{/if}
+        {#if picked !== undefined}<b>{label(picked)}</b> · {picked.state}{:else if commands}{m.red_tap()}{/if}
       </p>
     {/if}
-    {#if commands}
+    {#if folds && playing && !isUnfolded}
+      <button class="button" aria-expanded="false" onclick={unfold}>{m.red_powers()}</button>
+    {:else if commands}
       <div class="line-1">
         {@render stamp(m.watch_capture(), () => order({ type: 'capture' }))}
         {@render stamp(picked?.held ? m.watch_release() : m.watch_hold(), () =>

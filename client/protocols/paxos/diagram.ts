@@ -60,10 +60,4 @@ export default {
   label,
   title,
   outcome,
-  key: [
-    ['bracket', m.key_promise],
-    ['stamp', m.key_accepted],
-    ['diamond', m.key_chosen],
-    ['eye', m.key_knows],
-  ],
 } satisfies DiagramPart;

@@ -30,9 +30,4 @@ export default {
   label,
   title,
   outcome,
-  key: [
-    ['page', m.tpc_key_entry],
-    ['diamond', m.tpc_key_decision],
-    ['doubt', m.tpc_key_doubt],
-  ],
 } satisfies DiagramPart;

@@ -15,11 +15,6 @@ export interface DiagramPart {
   title(mark: ProtocolMark, cast: Cast): string;
   /** Says what has been decided so far, for screen readers. */
   outcome(state: SpaceTime, cast: Cast): string;
-  /** The legend for the protocol's marks in a thumbnail. */
-  readonly key: readonly (readonly [
-    shape: 'bracket' | 'stamp' | 'page' | 'diamond' | 'eye' | 'doubt',
-    words: () => string,
-  ])[];
 }
 
 /** What the diagram needs of a protocol. */
@@ -39,7 +34,6 @@ const PLAIN: DiagramPart = {
   label: () => '',
   title: () => '',
   outcome: () => '',
-  key: [],
 };
 
 /** A protocol's part or the plain one, with texts that call the players by their `names`. */

@@ -1,6 +1,6 @@
 /**
- * Letters and marks drawn small, without words: one path for each army and kind of line. The thumbnail uses it, and so
- * does a picture with too many letters.
+ * Letters and marks drawn small, without words: one path for each army and kind of line. It is for a picture with
+ * too many letters.
  */
 import { armiesOf } from '../game/seats.ts';
 import {

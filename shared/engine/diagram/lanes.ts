@@ -48,16 +48,3 @@ export function lanesOf(state: SpaceTime, { start, gap, silentGap }: Spacing): r
     return { ...row, at };
   });
 }
-
-/**
- * One lane for each seat with something to show, and one for a second officer. They are evenly spaced from `start` to
- * `end`.
- */
-export function fewLanesOf(state: SpaceTime, start: number, end: number): readonly Lane[] {
-  const rows = rowsOf(state);
-  const shown = rows.filter(
-    ({ kind, silent }, i) => i === 0 || i === state.armies + 1 || kind === 'general' || !silent,
-  );
-  const gap = (end - start) / Math.max(1, shown.length - 1);
-  return shown.map((row, i) => ({ ...row, at: start + i * gap }));
-}

@@ -6,7 +6,7 @@ import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
 import type { Flight, Mark, Period, SpaceTime, Span, Spans } from './space-time.ts';
 
-/** The level of detail: readable stamps, small stamps, or squares as in the thumbnail. */
+/** The level of detail: readable stamps, small stamps, or plain squares. */
 export type Detail = 'full' | 'less' | 'least';
 
 export interface View {

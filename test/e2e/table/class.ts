@@ -66,9 +66,17 @@ export class Instructor extends Person {
     await this.tab('Teach');
   }
 
+  /** Unfolds the controls for all rooms, such as the speed, unless they are showing. */
+  async moreControls(): Promise<void> {
+    const menu = this.button('More controls');
+    if ((await menu.getAttribute('aria-expanded')) === 'false') await menu.click();
+  }
+
   async endGames(): Promise<void> {
+    await this.moreControls();
     await this.button('End now').click();
     await this.button(/^Yes, end/).click();
+    await this.page.keyboard.press('Escape');
   }
 
   /** It opens a room, whatever that has come to: a minute without an act makes it stuck. */

@@ -12,21 +12,20 @@
     puzzle: string;
     name: string;
     attempt: Omit<PuzzleAttempt, 'student'>;
+    /** Given if a press picks the student. Otherwise, it opens their attempt in a dialog. */
+    isPicked?: boolean;
     onopen: () => void;
   }
-  let { kit, puzzle, name, attempt, onopen }: Props = $props();
+  let { kit, puzzle, name, attempt, isPicked, onopen }: Props = $props();
 
   const STANDINGS = {
     'not-begun': m.attempts_not_begun,
     working: m.attempts_working,
     stuck: m.attempts_stuck,
     solved: m.attempts_solved,
-    'dead-end': m.attempts_dead_end,
-    idle: m.attempts_idle,
-    retrying: m.attempts_retrying,
   };
 
-  const { status, why, moves, hinted } = $derived(attempt);
+  const { status, moves, hinted } = $derived(attempt);
   let isNear = $state(false);
 
   function watch(tile: HTMLElement): () => void {
@@ -38,14 +37,18 @@
   }
 </script>
 
-<li class={['framed', status]} {@attach watch}>
+<li class={['framed', status, { picked: isPicked }]} {@attach watch}>
   <div class="spread">
-    <button class="bare-button bold breaks" aria-haspopup="dialog" disabled={moves === undefined} onclick={onopen}>
+    <button
+      class="bare-button bold breaks"
+      aria-pressed={isPicked}
+      aria-haspopup={isPicked === undefined ? 'dialog' : undefined}
+      disabled={isPicked === undefined && moves === undefined}
+      onclick={onopen}
+    >
       {name}
     </button>
-    <span class={['chip', { 'soft-good': status === 'solved', 'soft-away': status === 'stuck' }]}>
-      {STANDINGS[why ?? status]()}
-    </span>
+    <span class="chip">{STANDINGS[status]()}</span>
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
@@ -53,7 +56,8 @@
     {/if}
   </div>
   <p class="spread muted small">
-    <span>{moves === undefined ? m.attempts_unknown() : m.puzzle_moves({ count: moves.length })}</span>
+    {#if moves !== undefined}<span>{m.puzzle_moves({ count: moves.length })}</span>
+    {:else if status !== 'not-begun'}<span>{m.attempts_unknown()}</span>{/if}
     {#if hinted}<span>{m.attempts_hinted()}</span>{/if}
   </p>
 </li>
@@ -69,9 +73,27 @@
   li:hover {
     border-color: var(--ink);
   }
-  .stuck {
-    border-color: var(--ink);
-    box-shadow: 0 0 0 1px var(--ink);
+  .picked {
+    box-shadow: 0 0 0 2px var(--action);
+  }
+  .not-begun {
+    border-style: dashed;
+    background: none;
+  }
+  .chip {
+    min-height: 1.3rem;
+    padding: 0 0.4rem;
+  }
+  .solved .chip {
+    background: var(--army-3-soft);
+    color: var(--army-3);
+  }
+  .stuck .chip {
+    background: var(--focus);
+    color: var(--raised);
+  }
+  p {
+    min-height: 1.45em;
   }
   button {
     min-width: 1.6rem;
@@ -80,14 +102,14 @@
     color: inherit;
     text-align: start;
   }
-  /* The whole tile opens the attempt. */
+  /* The whole tile is the button. */
   button::after {
     content: '';
     position: absolute;
     inset: 0;
   }
   .miniature {
-    aspect-ratio: 8 / 7;
+    aspect-ratio: 4 / 3;
     contain: strict;
   }
 </style>

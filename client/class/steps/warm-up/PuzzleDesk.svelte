@@ -4,19 +4,61 @@
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
   import type { Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
+  import Fitted from '../../../ui/parts/Fitted.svelte';
   import { Search } from '../../../learning/puzzles/search.svelte.ts';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
+  import { byName } from '../../model/by-name.ts';
+  import { hidden, hide } from '../../model/hidden.svelte.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { withRosterNames } from '../../model/roster-names.ts';
-  import { atMove, shownTitle } from './attempt-frame.ts';
+  import { peopleOf, type Person } from '../../rooms/people.ts';
+  import { shownName } from '../../rooms/people-words.ts';
+  import StepLayout from '../../rooms/StepLayout.svelte';
+  import { atMove, frameOf, shownTitle } from './attempt-frame.ts';
+  import AttemptDialog from './AttemptDialog.svelte';
   import AttemptPlayer from './AttemptPlayer.svelte';
   import ClassAttempts from './ClassAttempts.svelte';
+  import { watchAttempts } from './watch-attempts.svelte.ts';
 
   /** The dashboard during a puzzle. A different puzzle creates a new component. */
-  let { model, view, kit }: { model: ClassModel; view: DeskView; kit: Kit } = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    kit: Kit;
+    onroom: (code: string) => void;
+  }
+  let { model, view, kit, onroom }: Props = $props();
+
+  /** By now, everybody should have read the brief. */
+  const BEGIN_MS = 90_000;
 
   const { puzzle, solved, shown } = $derived(view.warmUp);
-  let heading = $state<HTMLElement>();
+  let top = $state<HTMLElement>();
+  let picked = $state.raw<{ readonly student: string } | null>(null);
+  /** The student whose attempt is shown in full. */
+  let opened = $state.raw<Person | null>(null);
+
+  const students = $derived(withRosterNames(view));
+  const attempts = watchAttempts(() => ({ model, students }));
+  const rows = $derived(
+    students
+      .flatMap((one) => {
+        const attempt = attempts.get(one.student);
+        return attempt === undefined ? [] : [{ name: shownName(one), attempt }];
+      })
+      .sort(byName),
+  );
+  const clock = new Ticking(() => performance.now());
+  const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
+  const people = $derived(
+    peopleOf({ students, claims: view.claims }, []).map((one, i): Person => {
+      const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
+      const isHere = students[i]?.is === 'here';
+      return { ...one, hasSolved: status === 'solved', trouble: why && isHere ? { kind: 'puzzle', why, ms: 0 } : null };
+    }),
+  );
 
   const search = new Search(untrack(() => kit));
   onMount(() => () => search.stop());
@@ -30,29 +72,48 @@
   /** The controls appear at the top, which may be far above the tile that was pressed. */
   async function project(attempt: ShownAttempt): Promise<void> {
     search.stop();
+    opened = null;
     await show(attempt);
     await tick();
-    heading?.focus();
+    top?.focus();
   }
 
   function stop(): void {
-    heading?.focus();
+    top?.focus();
     void model.teach({ type: 'show-solution', on: false });
   }
 </script>
 
-<section class="stack-3" aria-labelledby="warm-up-heading">
-  <header class="spread">
-    <div class="stack-1">
-      <h2 class="heading-5 no-outline" id="warm-up-heading" tabindex="-1" bind:this={heading}>{puzzleTitle(puzzle)}</h2>
-      <p class="bold">{m.quiz_solved({ count: solved, all: Math.max(solved, view.students.length) })}</p>
+{#snippet board(one: Person)}
+  {@const moves = attempts.get(one.student)?.moves}
+  {#if moves === undefined}<p class="small">{m.attempts_none()}</p>{:else}
+    {@const { scene, words } = frameOf(kit, puzzle, { moves })}
+    <div class="board" aria-hidden="true" inert data-cuts>
+      <Fitted reflows={false}><SceneBoard {scene} tripMs={0} /></Fitted>
     </div>
-    <button class="button" aria-busy={search.progress !== null} onclick={() => search.start(kit.model.puzzle(puzzle))}>
+    <p class="small">{words}</p>
+    <button class="button" aria-haspopup="dialog" onclick={() => (opened = one)}>{m.attempts_open()}</button>
+  {/if}
+{/snippet}
+
+<StepLayout {model} {view} {onroom} {people} {board} bind:picked heading={puzzleTitle(puzzle)}>
+  {#snippet status()}
+    <span class="chip">{m.quiz_solved({ count: solved, all: Math.max(solved, view.students.length) })}</span>
+  {/snippet}
+  {#snippet actions()}
+    <button class="button" onclick={() => hide('names', !hidden.names)}>
+      {hidden.names ? m.board_show_names() : m.board_hide_names()}
+    </button>
+    <button
+      class="button"
+      aria-busy={search.progress !== null}
+      bind:this={top}
+      onclick={() => search.start(kit.model.puzzle(puzzle))}
+    >
       {search.progress === null ? m.attempts_project_model() : m.attempts_searching()}
     </button>
-  </header>
+  {/snippet}
   {#if search.failed}<p class="fault-text" role="alert">{m.puzzle_search_failed()}</p>{/if}
-  <p class="muted small">{kit.puzzleWords(puzzle).why}</p>
   {#if shown !== null}
     <div class="card stack-2 projected">
       <h3 class="eyebrow">{m.attempts_projected({ what: shownTitle(shown) })}</h3>
@@ -61,18 +122,24 @@
       </AttemptPlayer>
     </div>
   {/if}
-  <ClassAttempts
-    {model}
-    students={withRosterNames(view)}
+  <ClassAttempts {kit} {puzzle} {rows} picked={picked?.student} onpick={(student: string) => (picked = { student })} />
+  <p class="muted small">{kit.puzzleWords(puzzle).why}</p>
+</StepLayout>
+{#if opened !== null}
+  <AttemptDialog
     {kit}
     {puzzle}
+    name={shownName(opened)}
+    moves={attempts.get(opened.student)?.moves ?? []}
     onproject={(attempt: ShownAttempt) => void project(attempt)}
+    onclose={() => (opened = null)}
   />
-</section>
+{/if}
 
 <style>
-  header {
-    gap: var(--s-2);
+  .board {
+    aspect-ratio: 4 / 3;
+    contain: strict;
   }
   .projected {
     padding: var(--s-2);

@@ -96,6 +96,7 @@
     now={clock.now}
     {empty}
     goal={goal === null ? undefined : bar}
+    folds={within && goal === null}
   />
 {/snippet}
 {#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}

@@ -49,7 +49,7 @@ export function generalStanding({ promised, accepted }: Notebook, owed: Notebook
 }
 
 /** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */
-function lookOf(pair: Pair, chosen: readonly Pair[]): Standing['look'] {
+export function lookOf(pair: Pair, chosen: readonly Pair[]): 'chosen' | 'conflict' | undefined {
   const latest = chosen.findLast(({ value }) => value === pair.value);
   if (latest?.n !== pair.n) return undefined;
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';

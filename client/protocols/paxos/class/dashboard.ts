@@ -12,7 +12,18 @@ const dashboard: DashboardPart<Reading> = {
   rooms: {
     newReader,
     outcomeWords,
+    wonWords: ({ outcome }) => (outcome.kind === 'chosen' ? m.board_agreed_on(outcome) : m.board_agreed()),
     lineWords,
+    hasHints: true,
+    questions: {
+      ...{ letter: m.ask_letter, first: m.ask_first, again: m.ask_again, accept: m.ask_reports },
+      ...{ claim: m.ask_proof, announce: m.ask_announce, order: m.ask_order },
+      ...{ G1: m.ask_lower, G3: m.ask_lower, G11: m.ask_shared, L1: m.ask_letter, L2: m.ask_refusal },
+      ...{ G2: m.ask_forget_promise, G9: m.ask_forget_promise, G10: m.ask_forget_promise, G8: m.ask_forget_vote },
+      ...{ G4: m.ask_report, G5: m.ask_report, G6: m.ask_report, G7: m.ask_shared },
+      ...{ O1: m.ask_majority, O2: m.ask_majority, O3: m.ask_reported, O4: m.ask_reports },
+      ...{ O5: m.ask_shared, O6: m.ask_shared, O7: m.ask_proof, O8: m.ask_proof, X1: m.ask_order },
+    },
     undone: {
       letter: [m.people_short_letter, m.people_stuck_letter],
       first: [m.people_short_first, m.people_stuck_first],
@@ -32,13 +43,13 @@ export default dashboard;
 function outcomeWords({ outcome }: Reading): string {
   switch (outcome.kind) {
     case 'chosen':
-      return outcome.value;
+      return m.board_chosen(outcome);
     case 'broken':
       return m.board_broken();
     case 'stuck':
       return m.board_stuck();
     case 'undecided':
-      return m.board_undecided();
+      return m.board_nothing_chosen();
   }
 }
 

@@ -9,6 +9,7 @@ import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { lessonAt } from '../../../game/model/room-view.ts';
 import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
+import { holdingOf, sightsOf } from './seat-words.ts';
 import { taskOf } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
 import {
@@ -63,6 +64,14 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
     },
     taskOf: (seat, lastAct, now) => taskOf(trace.seats, seat, lastAct, now),
     read: (moment) => read(referee, trace, moment),
+    holding(seat) {
+      const view = trace.seats.views.get(seat);
+      return view === undefined ? { lines: [] } : holdingOf(view, referee.chosen);
+    },
+    sights(seat, who) {
+      const view = trace.seats.views.get(seat);
+      return view === undefined ? [] : sightsOf(view, who);
+    },
   };
 }
 
@@ -80,7 +89,8 @@ function followBids(trace: Trace, event: GameEvent, find: (id: string) => Letter
 function read(referee: Referee, trace: Trace, moment: Moment): Reading {
   const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
-  const isOpen = on && view.game?.running !== false && referee.chosenValues.size === 0;
+  // In a battle, the red army brings duels about, and they are nobody's fault.
+  const isOpen = on && !view.battle && view.game?.running !== false && referee.chosenValues.size === 0;
   return {
     outcome: outcomeOf(referee, trace, moment),
     held,
@@ -99,14 +109,14 @@ function read(referee: Referee, trace: Trace, moment: Moment): Reading {
 function outcomeOf(
   { chosenValues, settings }: Referee,
   trace: Trace,
-  { on, moving, now, lastAct: since }: Moment,
+  { view, on, moving, now, lastAct: since }: Moment,
 ): Outcome {
   const [value, ...others] = chosenValues;
   if (value !== undefined) {
     return others.length > 0 ? { kind: 'broken', values: [value, ...others] } : { kind: 'chosen', value };
   }
   const numbers = trace.bids.length;
-  if (on && isDuel(trace, settings.armies)) return { kind: 'stuck', since, numbers };
+  if (on && !view.battle && isDuel(trace, settings.armies)) return { kind: 'stuck', since, numbers };
   if (on && !moving && now - since >= STILL_MS) return { kind: 'stuck', since, numbers: null };
   return { kind: 'undecided' };
 }

@@ -17,6 +17,8 @@ import {
 } from '../../../../shared/protocols/two-phase-commit/referee.ts';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 import type { GameReader, Reading as AnyReading, Task } from '../../../class/model/protocol-parts.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { stateWords } from '../words.ts';
 
 export interface Reading extends AnyReading {
   readonly result: Outcome;
@@ -59,6 +61,21 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
     taskOf(seat, lastAct, now) {
       const view = views.get(seat);
       return view === undefined || view.down || view.ended ? null : taskOf(view, scene !== undefined, lastAct, now);
+    },
+    holding(seat) {
+      const state = views.get(seat)?.notebook.state;
+      const doubt = inDoubt(referee).some((one) => one === seat) ? [m.tpc_in_doubt()] : [];
+      return { lines: state === undefined ? [] : [stateWords(state), ...doubt] };
+    },
+    sights(seat, who) {
+      const view = views.get(seat);
+      if (view === undefined) return [];
+      const letters = seat === OFFICER ? [...view.received.values()].map(({ letter }) => letter) : unanswered(view);
+      const lines = letters.map(({ from, kind }) => m.sight_reply({ who: who(from), letter: kind }));
+      return [
+        { label: m.sight_letters(), lines: lines.length > 0 ? lines.slice(-armies) : [m.sight_none()] },
+        { label: m.sight_notebook(), lines: [stateWords(view.notebook.state)] },
+      ];
     },
     read(): Reading {
       const result = outcomeOf(referee);

@@ -8,6 +8,7 @@ import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-vie
 import { refused } from '../../../../shared/wire/refusal.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
 import RoomFull from '../../../../client/class/rooms/RoomFull.svelte';
+import { hide } from '../../../../client/class/model/hidden.svelte.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
@@ -19,7 +20,8 @@ let rooms: readonly DeskRoom[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
-  sessionStorage.clear();
+  hide('names', false);
+  hide('outcomes', false);
 });
 
 afterEach(() => {
@@ -51,7 +53,9 @@ const setSpeed = (value: string) => fireEvent.change(screen.getByLabelText('Spee
 const card = (number: number): HTMLElement => screen.getByRole('listitem', { name: `Room ${number}` });
 const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name });
 
-const SLIPPED = 'See what went wrong';
+const openMenu = () => fireEvent.click(button('More controls'));
+
+const SLIPPED = /made a mistake/;
 
 /** Takes up what a room was asked, as done. */
 async function done({ line }: DeskRoom, name: 'act' | 'arrange'): Promise<unknown> {
@@ -77,10 +81,10 @@ const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
 
 describe('the cards', () => {
   test('say what became of each room, and follow its log within a second', async () => {
-    const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
+    const [one, two] = [await deskRoom('ROOM01', { people: { P1: {} } }), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
-    expect(within(card(1)).getByText('undecided')).toBeTruthy();
-    expect(within(card(2)).getByText('not started')).toBeTruthy();
+    expect(within(card(1)).getByText('Nothing chosen')).toBeTruthy();
+    expect(within(card(2)).getByText('Not started')).toBeTruthy();
     expect(within(card(1)).queryByText(SLIPPED)).toBeNull();
     one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
     await one.line.flush();
@@ -98,33 +102,64 @@ describe('the cards', () => {
     });
     const second = { ...accept, seq: 3, letter: { ...accept.letter, id: 'L2', to: 'A2' } } as const;
     const votes = [vote(2, 'A1', 'L1'), second, vote(4, 'A2', 'L2')];
-    expect(screen.queryByText('Room 1: 06:00')).toBeNull();
+    expect(screen.queryByText('Room 1: 06:00 chosen')).toBeNull();
     one.line.send('log', { session: 'g-ROOM01', from: 1, events: votes });
     await one.line.flush();
     await vi.advanceTimersByTimeAsync(1000);
-    expect(screen.getByText('Room 1: 06:00')).toBeTruthy();
+    expect(screen.getByText('Room 1: 06:00 chosen')).toBeTruthy();
     expect(within(card(1)).getByText('No one knows yet')).toBeTruthy();
+    expect(within(card(1)).getByTitle('general 1: bot').textContent).toMatch(/accepted.*#1\s06:00/s);
+    expect(within(card(1)).getByTitle('general 3: bot').textContent).toContain('no promise');
+  });
+
+  test('show the letters under way, count those that are held, and say whose move it is', async () => {
+    const prepare = (seq: number, to: string) =>
+      ({ seq, at: 0, type: 'sent', letter: { id: to, from: 'P1', to, kind: 'prepare', n: 1 } }) as const;
+    const departs = (seq: number, letter: string, due: number | null) =>
+      ({ seq, at: 0, type: 'departed', letter, copy: 1, due, fate: 'arrive', until: null }) as const;
+    const events = [
+      ...[prepare(1, 'A1'), departs(2, 'A1', 60_000), prepare(3, 'A3'), departs(4, 'A3', null)],
+      ...[prepare(5, 'A2'), { seq: 6, at: 0, type: 'delivered', letter: 'A2', copy: 1 }],
+    ];
+    const series = { number: 2, nextIn: null, ready: [] };
+    await board([await deskRoom('ROOM01', { events, people: { A2: {} }, rest: { series } })], {
+      students: [student()],
+    });
+    await vi.advanceTimersByTimeAsync(4200);
+    expect(card(1).textContent).toMatch(/Battle 2.*prepare #1.*1 held/s);
+    expect(button(/^general 2: NA2/).textContent).toMatch(/to move\s*0:04/);
+  });
+
+  test('are compact in a large class, with a count of those in trouble', async () => {
+    const all = [await deskRoom('ROOM01', { people: { A2: { here: false } } })];
+    for (let i = 10; i < 22; i += 1) all.push(await deskRoom(`ROOM${i}`));
+    await board(all, { students: [student({ is: 'away', awayFor: 20 })] });
+    expect(within(card(1)).getByRole('img', { name: '1 needs help' })).toBeTruthy();
+    expect(card(2).textContent).not.toMatch(/no promise|help/);
   });
 
   test('flag a room whose student has been away for 15 seconds, as long as the class has missed them', async () => {
     const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
     await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 13 })] });
     expect(within(card(1)).getByText('general 2: NA2, away')).toBeTruthy();
-    expect(screen.queryByText('needs attention')).toBeNull();
+    expect(screen.queryByText('1 needs help')).toBeNull();
     await vi.advanceTimersByTimeAsync(2000);
-    expect(within(card(1)).getByText('needs attention')).toBeTruthy();
-    expect(within(card(2)).queryByText('needs attention')).toBeNull();
+    expect(within(card(1)).getByText('Offline 0:15')).toBeTruthy();
+    expect(screen.getByText('1 needs help')).toBeTruthy();
+    expect(within(card(2)).queryByText(/Offline/)).toBeNull();
   });
 
   test('hide how the games stand, until they are shown again', async () => {
-    const all = [await deskRoom('ROOM01', { events: [accept] })];
+    const all = [await deskRoom('ROOM01', { events: [accept], people: { P1: {} } })];
     await board(all);
+    await openMenu();
     await fireEvent.click(button('Hide outcomes'));
     cleanup();
     const { onroom } = await board(all);
-    expect(card(1).textContent).not.toMatch(/undecided|06:00|mistake|wrong/);
+    expect(card(1).textContent).not.toMatch(/chosen|06:00|mistake|promise/);
     await fireEvent.click(button('Open room 1'));
     expect(onroom).toHaveBeenCalledExactlyOnceWith('ROOM01');
+    await openMenu();
     await fireEvent.click(button('Show outcomes'));
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
@@ -140,7 +175,7 @@ describe('running rooms', () => {
   test('an action is done in all rooms where it can be', async () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
-    await fireEvent.click(button('Pause'));
+    await fireEvent.click(button('Pause all'));
     expect(await done(one, 'act')).toEqual({ type: 'pause' });
     expect(two.line.asked).toEqual([]);
   });
@@ -148,7 +183,7 @@ describe('running rooms', () => {
   test('paused rooms can be resumed while another runs', async () => {
     const all = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { running: false })] as const;
     await board(all);
-    await fireEvent.click(button('Resume'));
+    await fireEvent.click(button('Resume all'));
     expect(all[0].line.asked).toEqual([]);
     expect(await done(all[1], 'act')).toEqual({ type: 'resume' });
   });
@@ -156,6 +191,7 @@ describe('running rooms', () => {
   test('the speed is set in every room, and a refusal names its room', async () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
     await board([one, two]);
+    await openMenu();
     const offered = () => screen.getAllByRole('option').map((option) => option.textContent.trim());
     expect(offered()).toEqual(['0.5×', '1×', '2×', 'More…']);
     await setSpeed('more');
@@ -170,13 +206,15 @@ describe('running rooms', () => {
 
   test('missions can be paused, and end by themselves', async () => {
     await board([await deskRoom('ROOM01')], {}, []);
-    const controls = within(screen.getByRole('group', { name: 'Room controls' }));
-    expect(controls.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual(['Pause']);
+    await openMenu();
+    expect(button('Pause all')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: /End now|Last orders/ })).toBeNull();
   });
 
   test('games end only when it is said twice', async () => {
     const one = await deskRoom('ROOM01');
     await board([one]);
+    await openMenu();
     await fireEvent.click(button('End now'));
     expect(one.line.asked).toEqual([]);
     await fireEvent.click(button('Yes, end 1 game'));
@@ -189,6 +227,7 @@ describe('running rooms', () => {
       await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] }),
     ];
     await board([quick, slow]);
+    await openMenu();
     await fireEvent.click(button('Last orders'));
     expect(await done(quick, 'act')).toEqual({ type: 'dawn', within: 30_000 });
     expect(slow.line.asked).toEqual([]);
@@ -206,7 +245,7 @@ describe('one room in full', () => {
     await fireEvent.keyDown(window, { key: 'Escape' });
     expect(screen.queryByText('Times that can still be chosen')).toBeNull();
     await board(all);
-    expect(document.activeElement).toBe(button('Open room 1, undecided'));
+    expect(document.activeElement).toBe(button('Open room 1, nothing chosen'));
   });
 
   test('says who did what wrong, and shows a raid until it ends', async () => {
@@ -218,6 +257,8 @@ describe('one room in full', () => {
     expect(screen.getByRole('list', { name: 'Mistakes' }).textContent).toMatch(
       /^NP1 The officer sent accept letters without/,
     );
+    expect(screen.queryByRole('button', { name: /raid|Capture/i })).toBeNull();
+    await fireEvent.click(button('Command the red army…'));
     await fireEvent.click(button(/^End raid on/));
     expect(await done(one, 'act')).toEqual({ type: 'recover', seat: 'A1' });
     one.line.send('log', { session: 'g-ROOM01', from: 2, events: [{ seq: 3, at: 0, type: 'recovered', seat: 'A1' }] });
@@ -266,9 +307,9 @@ describe('a room whose game is over', () => {
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g-ROOM01');
   });
 
-  test('on its card: says so, and leads to its mistakes', async () => {
-    await board([await deskRoom('ROOM01', over)]);
-    expect(within(card(1)).getByText('finished')).toBeTruthy();
+  test('on its card: says so, and marks who made a mistake', async () => {
+    await board([await deskRoom('ROOM01', { ...over, people: { P1: {} } })]);
+    expect(within(card(1)).getByText('Finished')).toBeTruthy();
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
 });
@@ -280,7 +321,7 @@ test('a room in which two times are chosen names the fort, and opens at it', asy
   const all = [await deskRoom('ROOM01', { events, rest: { game } })];
   await board(all);
   const [fort] = within(card(1)).getAllByRole('img', { name: /split/ })[0].getAttribute('aria-label').match(/^\w+/);
-  expect(card(1).textContent).toMatch(new RegExp(`Agreement broke at ${fort}.*forts in a row.*Show how it broke`, 's'));
+  expect(card(1).textContent).toMatch(new RegExp(`forts in a row.*Agreement broke at ${fort}`, 's'));
   expect(card(1).textContent).not.toContain('Waiting at');
   cleanup();
   await inFull(all, 'ROOM01');

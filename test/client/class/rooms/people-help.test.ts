@@ -6,6 +6,7 @@ import { settled } from '../../support/fake-socket.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
+import { hide } from '../../../../client/class/model/hidden.svelte.ts';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 
@@ -14,6 +15,8 @@ let rooms: readonly DeskRoom[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
+  hide('names', false);
+  hide('outcomes', false);
 });
 afterEach(() => {
   cleanup();
@@ -26,6 +29,14 @@ const student = (name: string, room: string, seat: Seat, rest: Partial<StudentOf
   ...rest,
 });
 const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name });
+
+const list = () => within(screen.getByRole('region', { name: 'Go and see' }));
+const entry = (name: string) => list().getByRole('listitem', { name });
+const listedNames = () =>
+  list()
+    .queryAllByRole('listitem')
+    .map((row) => row.querySelector('bdi')?.textContent);
+const BATTLE = { battle: true, series: { number: 1, nextIn: null, ready: [] } };
 
 /** A letter that lies before general 2. */
 const LETTER: readonly GameEvent[] = [
@@ -47,32 +58,79 @@ test('while everybody has something to do, or waits as they should, nobody is hu
     // Cy waits for a seat, and so needs something.
     [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1'), student('Cy', '', 'P1', { place: null })],
   );
-  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
+  expect(list().getByText('No one needs help right now')).toBeTruthy();
 });
 
-test('whoever leaves a letter lying is reminded once, and the button says so', async () => {
+test('the first entry shows what its student sees, a question and the time until a bot covers, and sends one hint', async () => {
   const { request } = await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
+    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2')],
   );
-  await vi.advanceTimersByTimeAsync(61_000);
-  const region = within(screen.getByRole('region', { name: 'Help this student first' }));
-  expect(region.getByText('Hasn’t replied to a letter yet.')).toBeTruthy();
-  await fireEvent.click(button('Remind Ada, general 2, room 1'));
+  await vi.advanceTimersByTimeAsync(41_200);
+  expect(entry('Ada').textContent).toMatch(/Idle 0:41.*Hasn’t replied to a letter yet.*A bot covers in 0:4\d/s);
+  expect(screen.getByRole('group', { name: 'What Ada sees' }).textContent).toMatch(
+    /From NP1.*prepare #1.*Notebook.*no promise/s,
+  );
+  expect(entry('Ada').textContent).toContain('Which number is higher');
+  await fireEvent.click(button('Send a hint'));
   await settled();
-  expect(request).toHaveBeenCalledExactlyOnceWith('nudge', { student: 'Ada' });
-  await fireEvent.click(button('Reminder sent to Ada'));
-  expect(request).toHaveBeenCalledOnce();
-  expect(button('Reminder sent to Ada').textContent).toContain('Reminded');
+  await fireEvent.click(button('Hint sent'));
+  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada' });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(button('Send a hint')).toBeTruthy();
+  await fireEvent.click(button('More for Ada'));
+  await fireEvent.click(button('Remind'));
+  expect(request).toHaveBeenLastCalledWith('nudge', { student: 'Ada' });
+});
+
+test('a general whose letter is held isn’t stuck, and a press on the card shows that they haven’t seen it', async () => {
+  const held = { seq: 2, at: 0, type: 'departed', letter: 'L1', copy: 1, due: null, fate: 'arrive', until: null };
+  await board(
+    [await deskRoom('ROOM01', { events: [LETTER[0], held], people: { A2: {} }, rest: BATTLE })],
+    [student('Ada', 'ROOM01', 'A2')],
+  );
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(listedNames()).toEqual([]);
+  await fireEvent.click(button(/^general 2: NA2/));
+  await settled();
+  expect(entry('Ada').contains(document.activeElement)).toBe(true);
+  expect(entry('Ada').textContent).toContain('Waiting for a letter');
+  expect(entry('Ada').textContent).not.toContain('prepare');
+});
+
+test('a student who has moved and then stops is stuck, and the list keeps its order under the pointer', async () => {
+  const one = await deskRoom('ROOM01', { people: { P1: {}, A2: { here: false } }, rest: BATTLE });
+  await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 20 }), student('Bo', 'ROOM01', 'P1')]);
+  const region = screen.getByRole('region', { name: 'Go and see' });
+  await fireEvent.pointerEnter(region);
+  one.line.send('log', { session: 'g-ROOM01', from: 0, events: [{ ...LETTER[0], at: 1 }] });
+  await one.line.flush();
+  await vi.advanceTimersByTimeAsync(150_000);
+  expect(entry('Bo').textContent).toContain('Stuck');
+  expect(listedNames()).toEqual(['Ada', 'Bo']);
+  await fireEvent.pointerLeave(region);
+  expect(listedNames()).toEqual(['Bo', 'Ada']);
+});
+
+test('hidden names and outcomes stay out of the cards and the list', async () => {
+  await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
+    [student('Ada', 'ROOM01', 'A2'), student('Cy', '', 'P1', { place: null, is: 'away' })],
+  );
   await vi.advanceTimersByTimeAsync(61_000);
-  expect(button('Remind Ada, general 2, room 1')).toBeTruthy();
+  await fireEvent.click(button('More controls'));
+  await fireEvent.click(button('Hide names'));
+  expect(entry('A student').textContent).toMatch(/From officer 1.*prepare #1/s);
+  expect(document.body.innerHTML).not.toMatch(/Ada|Cy|NA2|NP1/);
+  await fireEvent.click(button('Hide outcomes'));
+  expect(document.body.textContent).not.toMatch(/#1/);
 });
 
 test('a bot takes the seat of whoever is away', async () => {
   const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
   expect(screen.getByText('Is offline, and other players are waiting.')).toBeTruthy();
-  await fireEvent.click(button('Add a bot: general 2, room 1'));
+  await fireEvent.click(button('Add a bot'));
   const { request, answer } = one.line.take('arrange');
   expect(request.command).toEqual({ type: 'bot', seat: 'A2', on: true });
   answer({ ok: true });
@@ -98,12 +156,11 @@ test.each([
       student('Di', 'ROOM01', 'A2', { place, is: 'away', awayFor: 20 }),
     ],
   );
-  const list = within(screen.getByRole('region', { name: 'Help these 3 first' }));
-  const rowOf = (name: string) => list.getByText(name).closest('li')?.textContent;
+  const rowOf = (name: string) => entry(name).textContent;
   expect(rowOf('Ada')).toContain(offline);
   expect(rowOf('Bo')).toContain('Is idle, so a bot has taken over.');
   expect(rowOf('Di')).toContain('Is offline.');
-  expect(list.queryByRole('button', { name: /^Add a bot/ })).toBeNull();
+  expect(list().queryByRole('button', { name: /^Add a bot/ })).toBeNull();
 });
 
 test('four are named, and the rest on request', async () => {
@@ -114,7 +171,7 @@ test('four are named, and the rest on request', async () => {
     all.flatMap(({ code }) => (['P1', 'P2'] as const).map((seat) => student(`${code} ${seat}`, code, seat))),
   );
   await vi.advanceTimersByTimeAsync(61_000);
-  const region = within(screen.getByRole('region', { name: 'Help these 4 first' }));
+  const region = list();
   expect(region.getAllByRole('listitem')).toHaveLength(4);
   await fireEvent.click(button('Show 2 more'));
   expect(region.getAllByRole('listitem')).toHaveLength(6);
@@ -130,34 +187,30 @@ const weak = (weakness: number) => ({
   },
 });
 
-test('the weakest come first with their reasons, and leave a place for whoever holds up a room', async () => {
+test('whoever holds up a room comes first, and then the weakest with their reasons', async () => {
   await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
     [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n)))],
   );
   await vi.advanceTimersByTimeAsync(61_000);
-  const rows = () => within(screen.getByRole('region', { name: /^Help th/ })).getAllByRole('listitem');
-  const names = () => rows().map((row) => row.querySelector('bdi')?.textContent);
-  expect(names()).toEqual(['W70', 'W50', 'W40', 'Ada']);
-  expect(rows()[0].textContent).toContain('Earlier: The officer proposed their own time');
-  expect(rows()[0].textContent).toContain('Weakest at “Picking the time”');
-  expect(rows()[0].textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
+  expect(listedNames()).toEqual(['Ada', 'W70', 'W50', 'W40']);
+  await fireEvent.click(button(/^W70/));
+  expect(entry('W70').textContent).toContain('Earlier: The officer proposed their own time');
+  expect(entry('W70').textContent).toContain('Weakest at “Picking the time”');
+  expect(entry('W70').textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
+  await fireEvent.click(button('More controls'));
   await fireEvent.click(button('Hide outcomes'));
-  expect(names()).toEqual(['Ada']);
-  await fireEvent.click(button('Show outcomes'));
+  expect(listedNames()).toEqual(['Ada']);
 });
 
-test('the rooms come first, and one press leads past them to the list, which a failed ticket heads', async () => {
+test('a failed ticket comes before any other weakness', async () => {
   const struggle = { ...weak(10).struggle, failedTicket: { right: 1, answered: 7, size: 9 } };
   await board(await Promise.all([1, 2, 3, 4].map((n) => deskRoom(`ROOM0${n}`))), [
     student('Ada', 'ROOM01', 'A1', weak(70)),
     student('Bo', 'ROOM01', 'A2', { struggle }),
   ]);
-  expect(document.body.textContent).toMatch(
-    /Room 4.*Help these 2 first.*Bo.*Exit ticket: 1 of 9 right, 2 unanswered.*Ada/s,
-  );
-  await fireEvent.click(button('2 students need help'));
-  expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Help these 2 first' }));
+  expect(listedNames()).toEqual(['Bo', 'Ada']);
+  expect(entry('Bo').textContent).toContain('Exit ticket: 1 of 9 right, 2 unanswered');
 });
 
 test('a mistake is told once, as what the student did', async () => {
@@ -179,9 +232,7 @@ test('a lesson that lets an officer rest asks nothing of it', async () => {
     (['P1', 'P2', 'P3'] as const).map((seat) => student(seat, 'ROOM01', seat)),
   );
   await vi.advanceTimersByTimeAsync(120_000);
-  expect(within(screen.getByRole('region', { name: 'Help this student first' })).getAllByRole('listitem')).toHaveLength(
-    1,
-  );
+  expect(listedNames()).toEqual(['P1']);
 });
 
 test('the list of students says what each is doing, and can show only those who need help', async () => {
@@ -207,11 +258,11 @@ test('the time away starts again after a student has been back', async () => {
   const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2')]);
   await vi.advanceTimersByTimeAsync(121_000);
-  expect(button('Add a bot: general 2, room 1')).toBeTruthy();
+  expect(button('Add a bot')).toBeTruthy();
   for (const here of [true, false]) {
     one.line.send('room', hostedRoom('ROOM01', { people: { A2: { here } } }));
     await one.line.flush();
     await vi.advanceTimersByTimeAsync(1000);
   }
-  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
+  expect(list().getByText('No one needs help right now')).toBeTruthy();
 });

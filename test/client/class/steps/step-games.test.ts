@@ -33,7 +33,7 @@ describe('the dashboard', () => {
   test('offers another game only once all are over', async () => {
     const running = await classWith('on', 'playing', 'over');
     render(Play, { ...running.at, onroom: running.onroom });
-    expect(screen.getByText('1 game is running.')).toBeTruthy();
+    expect(screen.getByText('1 playing')).toBeTruthy();
     expect(button('Play again')).toBeNull();
     cleanup();
     const { at, teach, onroom } = await classWith('on', 'over', 'over');
@@ -54,7 +54,7 @@ describe('the dashboard', () => {
     const { at, onroom } = await classWith('paused', 'playing');
     render(Play, { ...at, onroom });
     expect(screen.getByText(/The games of a later step are paused/)).toBeTruthy();
-    expect(['Play on', 'Play again', 'Pause', 'Resume', 'End now'].filter(button)).toEqual([]);
+    expect(['Play on', 'Play again', 'Pause all', 'Resume all'].filter(button)).toEqual([]);
   });
 });
 

@@ -1,5 +1,5 @@
-import { render, screen } from '../../support/render.ts';
-import { expect, test, vi } from 'vitest';
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
 import { info } from '../../../../client/class/steps/warm-up.svelte';
 import { frameOf } from '../../../../client/class/steps/warm-up/attempt-frame.ts';
 import PuzzleDesk from '../../../../client/class/steps/warm-up/PuzzleDesk.svelte';
@@ -11,6 +11,8 @@ import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '../../../..
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { keysOf } from '../../../../shared/class/students/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
+
+afterEach(cleanup);
 
 const KITS = { paxos, raft, 'two-phase-commit': twoPhase };
 
@@ -48,13 +50,32 @@ test('a phone reports a burst of moves once, and repeats it every 15 seconds', (
 test('the boards name a student as the roster does, whatever they typed', async () => {
   const roster = [{ name: 'Cara Singh', id: null, email: null, username: null }];
   const students = [
-    { student: 's1', name: 'Cara', key: keysOf(roster)[0] },
-    { student: 's2', name: 'Guest', key: 'none' },
+    { student: 's1', name: 'Cara', key: keysOf(roster)[0], place: null },
+    { student: 's2', name: 'Guest', key: 'none', place: null },
   ];
   const view = deskView({ roster, students });
   const { model, request } = fakeModel(view);
   const attempts = students.map(({ student }) => ({ student, status: 'not-begun', moves: [] }));
   request.mockResolvedValue({ ok: true, revision: 1, attempts });
   render(PuzzleDesk, { model, view, kit: paxos });
-  await screen.findByText(/Cara Singh.*Guest/);
+  await screen.findByRole('button', { name: 'Cara Singh' });
+  expect(screen.getByRole('list', { name: 'Students’ boards' }).textContent).toMatch(/Cara Singh.*Guest/s);
+});
+
+test('a student who is stuck in the puzzle is listed with their board, and can be sent a hint', async () => {
+  const students = ['Ann', 'Bo'].map((name) => ({ student: name, name, place: null, is: 'here' }));
+  const view = deskView({ students });
+  const { model, request } = fakeModel(view);
+  const attempts = [
+    { student: 'Ann', status: 'working', moves: [] },
+    { student: 'Bo', status: 'stuck', why: 'dead-end', moves: ['s10'] },
+  ];
+  request.mockResolvedValue({ ok: true, revision: 1, attempts });
+  render(PuzzleDesk, { model, view, kit: paxos });
+  const list = within(screen.getByRole('region', { name: 'Go and see' }));
+  await list.findByRole('group', { name: 'What Bo sees' });
+  expect(list.getByRole('listitem', { name: 'Bo' }).textContent).toMatch(/Stuck.*dead end/s);
+  expect(list.queryByText('Ann')).toBeNull();
+  await fireEvent.click(list.getByRole('button', { name: 'Send a hint' }));
+  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo' });
 });

@@ -1,9 +1,7 @@
 import { cleanup, render, screen, paxos } from '../../support/render.ts';
-import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import Diagram from '../../../../client/ui/diagram/Diagram.svelte';
 import { Drawing } from '../../../../client/ui/diagram/drawing.ts';
-import Thumbnail from '../../../../client/ui/diagram/Thumbnail.svelte';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
@@ -12,9 +10,6 @@ const { armies, seen } = exampleGame('story-crossing');
 const END = 57_000;
 
 afterEach(cleanup);
-
-/** What is drawn of a kind. */
-const path = (kind: string) => document.querySelector(`path.${kind}`)?.getAttribute('d') ?? '';
 
 describe('the drawing of a list that grows', () => {
   test('takes in only what is new', () => {
@@ -39,36 +34,6 @@ describe('the drawing of a list that grows', () => {
     const drawing = new Drawing(paxos);
     drawing.upTo('game-1', { armies }, seen);
     expect(drawing.upTo('game-2', { armies }, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));
-  });
-});
-
-describe('the thumbnail', () => {
-  test('says in words what it shows, and carries none itself', () => {
-    render(Thumbnail, { setting: { armies }, session: 'game-1', seen, now: END });
-    const picture = screen.getByRole('img', { name: 'Space-time diagram thumbnail' });
-    expect(picture.querySelector('desc')?.textContent).toBe(
-      '27 letters sent so far, with none on the way. Chosen: 07:00.',
-    );
-    expect(picture.querySelector('text')).toBeNull();
-  });
-
-  test('needs no style attribute, and few nodes', () => {
-    render(Thumbnail, { setting: { armies }, session: 'game-1', seen, now: END });
-    const nodes = [...document.querySelectorAll('svg.mini *')];
-    expect(nodes.filter((node) => node.hasAttribute('style'))).toEqual([]);
-    expect(nodes.length).toBeLessThan(45);
-  });
-
-  test('follows the game, and begins again with the next one', async () => {
-    const growing = seen.slice(0, 10);
-    const { rerender } = render(Thumbnail, { setting: { armies }, session: 'game-1', seen: growing, now: 10_000 });
-    expect(path('diamond')).toBe('');
-    growing.push(...seen.slice(10));
-    await rerender({ now: END });
-    flushSync();
-    expect(path('diamond')).not.toBe('');
-    await rerender({ session: 'game-2', seen: [], now: 0 });
-    expect([path('diamond'), path('promise')]).toEqual(['', '']);
   });
 });
 

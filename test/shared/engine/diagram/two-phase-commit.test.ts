@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { isMistake } from '../../../../shared/engine/game/verdict.ts';
 import { overlap } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
-import { thumbnailOf } from '../../../../shared/engine/diagram/thumbnail.ts';
 import { sizeOf } from '../../../../shared/engine/diagram/view.ts';
 import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
@@ -105,7 +104,6 @@ describe('a record from another program', () => {
     const timeOf = (seq) => index.drawing.moments.find((moment) => moment.seq === seq).time;
     expect(index.drawing.periods.done).toMatchObject([{ seat: 'P1', kind: 'down', start: timeOf(5), end: timeOf(7) }]);
     expect([...index.drawing.periods.open]).toMatchObject([{ seat: 'A1', kind: 'doubt', start: timeOf(3) }]);
-    expect(thumbnailOf(index.drawing, 7).periods.map(({ kind }) => kind)).toEqual(['doubt', 'down']);
   });
 
   test('loses the events that this protocol does not have', () => {

@@ -19,6 +19,7 @@ const dashboard: DashboardPart<Reading> = {
     picture,
     score,
     undone: paxos.rooms.undone,
+    questions: paxos.rooms.questions,
     outcomeWords: scoreWords,
     breachWords: ({ statuses, march }) =>
       m.board_broke_at({

@@ -1,0 +1,176 @@
+<script lang="ts">
+  import type { SeatView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { formatGameTime } from '../../ui/words/events.ts';
+  import { hidden } from '../model/hidden.svelte.ts';
+  import NeedChip from './NeedChip.svelte';
+  import { needOf, type Person } from './people.ts';
+  import { NEEDS } from './people-words.ts';
+  import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
+  import { seatWords } from './seat-options.ts';
+
+  /** A seat on a room's card: who has it, what it holds, and whether its move is due. */
+  interface Props {
+    card: RoomCardModel;
+    place: SeatView;
+    /** Undefined for a bot's seat, and for a student whom this teacher may not see. */
+    person: Person | undefined;
+    size: CardSize;
+    isPicked: boolean;
+    onpick: (student: string) => void;
+  }
+  let { card, place, person, size, isPicked, onpick }: Props = $props();
+
+  const { seat, bot, member, here, program } = $derived(place);
+  const [isCompact, isLarge] = $derived([size === 'compact', size === 'large']);
+  const { cast } = $derived(card.protocol);
+  const name = $derived(hidden.names ? cast.role(seat) : (place.name ?? m.room_nameless()));
+  const isAway = $derived(member !== null && !here);
+  const isBot = $derived(bot || (member === null && card.summary?.phase === 'lobby'));
+  const need = $derived(person?.trouble ? needOf(person) : null);
+  const hasErred = $derived(!hidden.outcomes && card.summary?.slips.some((one) => one.seat === seat) === true);
+  const holding = $derived(hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat));
+  const task = $derived(card.summary?.tasks.find((one) => one.seat === seat));
+  const label = $derived(
+    seatWords(cast, { ...place, name }, card.summary?.phase !== 'lobby') + (hasErred ? m.board_seat_broke() : ''),
+  );
+</script>
+
+<svelte:element
+  this={person ? 'button' : 'div'}
+  class={['seat', holding?.look, isCompact && need, { compact: isCompact, away: isAway, quiet: isBot, due: task }]}
+  title={label}
+  {...person && { 'aria-pressed': isPicked, onclick: () => onpick(person.student) }}
+>
+  <span class="hidden">
+    {label}{#if isCompact && need}{m.list_comma()}{NEEDS[need]()}{/if}
+  </span>
+  <span class="name" class:fault-text={hasErred} aria-hidden="true">
+    <Badge {seat} />
+    {#if isBot}<Icon name="bot" />{:else if program}<Icon name="program" />{/if}
+    {#if !isCompact}<bdi data-cuts>{member === null ? (isBot ? m.board_bot() : '') : name}</bdi>{/if}
+    {#if hasErred}<Icon name="warn" />{/if}
+  </span>
+  {#if !isCompact}
+    {#each holding?.lines ?? [] as line, i (i)}<span class="line" data-cuts>{line}</span>{/each}
+    <span class="gate">
+      {#if need !== null}<NeedChip {need} ms={person?.trouble?.ms} />
+      {:else if isAway}<NeedChip need="offline" />
+      {:else if task}
+        <span class="chip turn">
+          <Icon name="write" /><span class={isLarge ? '' : 'hidden'}>{m.board_to_move()}</span>
+          {formatGameTime(Math.max(0, card.now - task.since))}
+        </span>
+      {/if}
+    </span>
+  {/if}
+</svelte:element>
+
+<style>
+  .seat {
+    position: relative;
+    z-index: 2;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    min-height: var(--seat-height);
+    padding: 1px 0;
+    border: 1px solid transparent;
+    border-radius: var(--r-control);
+    background: none;
+    font-size: var(--card-text);
+    line-height: 1.2;
+    text-align: center;
+  }
+  div.seat {
+    z-index: auto;
+  }
+  button {
+    border-color: var(--edge) !important;
+    cursor: pointer;
+  }
+  button:hover {
+    border-color: var(--ink) !important;
+  }
+  .away {
+    border-color: var(--line) !important;
+    border-style: dashed;
+  }
+  [aria-pressed='true'] {
+    box-shadow: 0 0 0 2px var(--action);
+  }
+  .chosen {
+    background: var(--chosen-soft);
+  }
+  .conflict {
+    background: var(--violation-soft);
+  }
+  .known .line + .line {
+    color: var(--known);
+    font-weight: 700;
+  }
+  .name {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.2em;
+    font-size: 1.12em;
+    font-weight: 700;
+  }
+  .name :global(.badge) {
+    width: 1.55em;
+    height: 1.55em;
+  }
+  .name :global(.icon) {
+    width: 1em;
+    height: 1em;
+  }
+  .seat span,
+  bdi {
+    line-height: 1.2;
+  }
+  .line {
+    font-size: 0.96em;
+    letter-spacing: -0.02em;
+  }
+  bdi,
+  .line {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  /* It lies on the slope between the camp and the valley. */
+  .gate {
+    --chip: 1.1rem;
+    position: absolute;
+    inset: var(--gate);
+    display: flex;
+    justify-content: center;
+  }
+  .gate :global(.chip) {
+    min-height: var(--chip);
+    padding: 0 0.4rem;
+    font-size: var(--card-text);
+  }
+  .turn {
+    gap: 2px;
+    font-weight: 400;
+  }
+  .turn :global(.icon) {
+    width: 1em;
+    height: 1em;
+  }
+  .compact {
+    align-content: center;
+  }
+  .compact.due {
+    border-color: var(--ink-2) !important;
+  }
+  .stuck,
+  .idle {
+    outline: 2px solid var(--focus);
+    outline-offset: -2px;
+  }
+</style>

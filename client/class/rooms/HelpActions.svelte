@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import { capitalised } from '../../ui/words/text.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { Person } from './people.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** What the instructor can do for one student. The most useful action comes first, and the rest are folded away. */
+  interface Props {
+    model: ClassModel;
+    one: Person;
+    name: string;
+    /** Undefined in a puzzle. */
+    card: RoomCardModel | undefined;
+    onact: () => void;
+    onroom: (code: string) => void;
+  }
+  let { model, one, name, card, onact, onroom }: Props = $props();
+
+  type Action = 'hint' | 'nudge' | 'bot' | 'unbot';
+
+  /** For this long a button says that it has worked, and can't be pressed again. */
+  const DONE_MS = 10_000;
+  const LABELS = { hint: m.people_hint, nudge: m.board_nudge, bot: m.board_bot_on, unbot: m.board_bot_off };
+
+  let showsMore = $state(false);
+  let busy = $state<Action | null>(null);
+  let done = $state<Action | null>(null);
+  let said = $state.raw<(() => string) | null>(null);
+
+  const room = $derived(card?.model.view);
+  const place = $derived(one.plays ? room?.seats.find(({ seat }) => seat === one.seat) : undefined);
+  const actions = $derived.by((): readonly Action[] => {
+    if (card === undefined) return ['hint'];
+    if (room?.phase !== 'playing') return [];
+    if (one.trouble?.kind === 'away')
+      return one.trouble.seat === 'awaited' || one.trouble.seat === 'empty' ? ['bot'] : [];
+    if (place === undefined) return [];
+    if (place.bot) return ['nudge', 'unbot'];
+    const hasHint = card.protocol.dashboard.rooms.hasHints && room.game?.header.level !== 'exam';
+    return hasHint ? ['hint', 'nudge', 'bot'] : ['nudge', 'bot'];
+  });
+  const [first, ...others] = $derived(actions);
+
+  $effect(() => {
+    const timer = done === null ? undefined : setTimeout(() => (done = null), DONE_MS);
+    return () => clearTimeout(timer);
+  });
+
+  async function send(action: Action): Promise<Refusal | null> {
+    const { student, seat } = one;
+    if (action === 'bot' || action === 'unbot')
+      return card && seat ? card.model.arrange({ type: 'bot', seat, on: action === 'bot' }) : null;
+    const reply = await model.request(action, { student });
+    return reply.ok ? null : reply;
+  }
+
+  function doneWords(action: Action): string {
+    if (action === 'hint') return m.people_hint_said({ name });
+    if (action === 'nudge') return m.board_nudged({ name });
+    const who = capitalised(card && one.seat ? card.protocol.cast.label(one.seat) : '');
+    return (action === 'bot' ? m.board_seat_bot_for : m.board_seat_person)({ who, name });
+  }
+
+  async function act(action: Action): Promise<void> {
+    if (busy !== null || done === action) return;
+    onact();
+    busy = action;
+    const refusal = await send(action);
+    busy = null;
+    done = refusal === null && (action === 'hint' || action === 'nudge') ? action : null;
+    said = () => (refusal === null ? doneWords(action) : refusalWords(refusal));
+  }
+</script>
+
+{#snippet button(action: Action, primary: boolean)}
+  {@const isDone = done === action}
+  <button
+    class={['button', { primary }]}
+    aria-busy={busy === action}
+    aria-disabled={isDone}
+    onclick={() => void act(action)}
+  >
+    {#if isDone}<Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
+    {:else}{LABELS[action]()}{/if}
+  </button>
+{/snippet}
+
+<div class="line-1">
+  {#if first !== undefined}{@render button(first, true)}{/if}
+  {#if card !== undefined}
+    {@const { code } = card}
+    <button class="button" onclick={() => onroom(code)}>{m.people_open()}</button>
+  {/if}
+  {#if others.length > 0}
+    <button
+      class="button square"
+      aria-label={m.people_actions({ name })}
+      aria-expanded={showsMore}
+      onclick={() => (showsMore = !showsMore)}
+    >
+      ⋯
+    </button>
+    {#if showsMore}{#each others as action (action)}{@render button(action, false)}{/each}{/if}
+  {/if}
+</div>
+<p class="small muted breaks no-gap" role="status">{said?.() ?? ''}</p>
+
+<style>
+  .button:not(.square) {
+    padding: 0 var(--s-2);
+  }
+  .button:first-child {
+    flex: 1 0 auto;
+  }
+</style>

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { capitalised } from '../../ui/words/text.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** How a room's game stands, in a word or two. Each outcome has a shape of its own. */
+  let { card }: { card: RoomCardModel } = $props();
+
+  const kind = $derived(card.isWon ? 'won' : (card.summary?.outcome?.kind ?? 'undecided'));
+</script>
+
+<span class={['chip outcome', kind, { 'soft-good': kind === 'won' }]}>
+  {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+  {:else if kind === 'won'}<Icon name="check" />
+  {:else if kind === 'broken'}<Icon name="warn" />
+  {:else if kind === 'stuck'}<Icon name="duel" />{/if}
+  <span data-cuts>{capitalised(card.briefWords)}</span>
+</span>
+
+<style>
+  .chip {
+    gap: 0.2rem;
+    min-width: 0;
+    padding: 0 0.45rem;
+    font-size: var(--card-text);
+  }
+  .chip span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .won {
+    background: var(--army-3-soft);
+  }
+  .chosen {
+    background: var(--chosen-soft);
+  }
+  .broken {
+    background: var(--violation-soft);
+    color: var(--violation);
+  }
+</style>

@@ -1,0 +1,63 @@
+/** The scene that the dashboard is for: a class plays a battle, and its instructor finds who has stalled. */
+import { newToken } from '../../server/system/random-ids.ts';
+import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { SimulatedStudent } from '../../shared/simulation/student.ts';
+import { LivePlayer } from '../support/live-player.ts';
+import { expect, test } from './fixtures.ts';
+import { attend, instructorAt, setSpeed } from './table/class.ts';
+import { lookAround, PHONE } from './table/look.ts';
+import { laptopPicture } from './table/picture.ts';
+
+/** Joins the class and makes every move correctly. Returns the function with which the student leaves. */
+function diligentStudent(origin: string, code: string, name: string): () => void {
+  const line = new LivePlayer(origin, name);
+  const options = { code, name, token: newToken(), habit: 'correct', seed: name, pace: () => [200, 400] };
+  const student = new SimulatedStudent(ALL_PROTOCOLS, line.socket, options);
+  const timer = setInterval(() => void student.tick(performance.now()), 100);
+  return () => {
+    clearInterval(timer);
+    line.close();
+  };
+}
+
+test('one press starts a battle, a stalled student gets a hint, and the room reaches its verdict @picture @journey', async ({
+  browser,
+  page,
+  baseURL = '',
+}) => {
+  const instructor = await instructorAt(page);
+  const { code } = instructor;
+  // The second to join is a general.
+  const leaving = [diligentStudent(baseURL, code, 'Ada')];
+  await expect(page.getByText('Ada')).toBeVisible();
+  const ben = await attend(browser, code, 'Ben', { viewport: PHONE });
+  leaving.push(diligentStudent(baseURL, code, 'Cem'));
+  await expect(page.getByText('Cem')).toBeVisible();
+
+  await instructor.button('Start a battle').click();
+  const card = instructor.card(1);
+  await expect(card).toContainText('Battle 1');
+  for (const name of ['Ada', 'Ben', 'Cem']) await expect(card.getByRole('button', { name })).toBeVisible();
+
+  const entry = page.getByRole('region', { name: 'Go and see' }).getByRole('listitem', { name: 'Ben' });
+  await instructor.moreControls();
+  await page.getByLabel('Speed').selectOption('more');
+  await page.getByLabel('Speed').selectOption('4');
+  await expect(entry).toContainText('Hasn’t replied to a letter yet.');
+  await page.getByLabel('Speed').selectOption('0.5');
+  await page.keyboard.press('Escape');
+  await expect(entry.getByRole('group', { name: 'What Ben sees' })).toContainText(/From .*#\d/);
+  await laptopPicture('class-battle', page);
+
+  await entry.getByRole('button', { name: 'Send a hint' }).click();
+  await expect(entry.getByRole('button', { name: 'Hint sent' })).toBeVisible();
+  await expect(ben.page.getByText(/A hint from your instructor\s*Compare the number in the letter/)).toBeVisible();
+  await lookAround(ben.page, 'sent-hint');
+  await lookAround(page, 'class-battle');
+
+  // Ben still doesn't move, so a bot covers for him.
+  await setSpeed(page, 8);
+  await expect(card.getByRole('button', { name: 'Replay room 1' })).toBeVisible();
+  for (const leave of leaving) leave();
+  await ben.page.context().close();
+});
