@@ -125,7 +125,7 @@ describe('seating', () => {
 describe('nobody holds a room up', () => {
   const isCovered = (live, person) => live.rooms[0].state.chairs.get(live.placeOf(person).seat).bot;
 
-  test('a bot covers a move that is left undone for 90 seconds, and the battle ends', async () => {
+  test('a bot covers a move that is left undone for 90 seconds, and the others go on without waiting', async () => {
     const live = await BattleClass.open('idle');
     const [idle] = await live.arrive(1, 'idle');
     await live.arrive(2);
@@ -134,6 +134,7 @@ describe('nobody holds a room up', () => {
     expect(isCovered(live, idle)).toBe(false);
     expect(await live.pass(16, () => isCovered(live, idle))).toBe(true);
     expect(await live.play(1)).toBe(true);
+    expect(await live.pass(10, () => live.rooms[0].state.series === 2)).toBe(true);
   });
 
   test('a student who is offline is covered after 30 seconds, and gets the seat back', async () => {
