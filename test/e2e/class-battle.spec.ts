@@ -23,7 +23,7 @@ function diligentStudent(origin: string, code: string, name: string): () => void
 test('one press starts a battle, a stalled student gets a hint, and the room reaches its verdict @picture @journey', async ({
   browser,
   page,
-  baseURL = '',
+  baseURL,
 }) => {
   const instructor = await instructorAt(page);
   const { code } = instructor;
