@@ -171,7 +171,7 @@
     --least: 5.25rem;
     position: relative;
     min-width: 0;
-    max-height: max(18rem, 100dvh - 17.5rem);
+    max-height: max(18rem, 100dvh - 15.75rem);
     overflow: auto;
     scroll-padding: 6rem 0 0 var(--name);
   }

@@ -10,5 +10,5 @@
   {showsAnswers ? m.answers_hide() : m.answers_show()}
 </button>
 <button class="button" onclick={() => hide('names', !hidden.names)}>
-  {hidden.names ? m.answers_show_names() : m.answers_hide_names()}
+  {hidden.names ? m.board_show_names() : m.board_hide_names()}
 </button>

@@ -3,13 +3,12 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { isAnswer } from '../results/answer-rows.ts';
-  import AnswerSwitches from '../results/AnswerSwitches.svelte';
+  import AnswersLayout from '../results/AnswersLayout.svelte';
   import MostMissed from '../results/MostMissed.svelte';
   import { watchTicket } from '../results/ticket-results.svelte.ts';
   import TicketGrid from '../results/TicketGrid.svelte';
   import TicketReview from '../results/TicketReview.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
-  import StepLayout from '../rooms/StepLayout.svelte';
   import OwnResults from '../results/OwnResults.svelte';
   import type { Lecture } from '../model/protocol-parts.ts';
   import { formatMinutes } from '../model/step-times.ts';
@@ -47,17 +46,16 @@
   const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnswer)).length);
 </script>
 
-<StepLayout {model} {view} {onroom} {heading}>
+<AnswersLayout {model} {view} {onroom} {heading} bind:showsAnswers={results.choices.showsAnswers}>
   {#snippet status()}
     <span class="chip" class:soft-good={finished > 0 && finished === students}>
       {m.quiz_finished({ count: finished, all: students })}
     </span>
     {#if notBegun > 0}<span class="chip">{m.answers_not_begun({ count: notBegun })}</span>{/if}
   {/snippet}
-  {#snippet actions()}<AnswerSwitches bind:showsAnswers={results.choices.showsAnswers} />{/snippet}
   {#snippet aside()}<MostMissed {model} {view} {results} />{/snippet}
   <TicketGrid {model} {results} />
-</StepLayout>
+</AnswersLayout>
 
 {#snippet ticketResults(model: ClassModel, view: DeskView)}
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />

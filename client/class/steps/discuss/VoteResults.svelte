@@ -15,8 +15,7 @@
   import { moverWords, originWords, sourceWords } from '../../../ui/words/discussion.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { sentences } from '../../../ui/words/text.ts';
-  import AnswerSwitches from '../../results/AnswerSwitches.svelte';
-  import StepLayout from '../../rooms/StepLayout.svelte';
+  import AnswersLayout from '../../results/AnswersLayout.svelte';
   import VoteBars from './VoteBars.svelte';
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
@@ -99,11 +98,18 @@
         {sentences([originWords(origin), showsAnswers && !hidden.names && moverWords(origin, view)])}
       </p>
     {/if}
-    <PositionView {question} />
+    <div class:board={!isOwn(question)}><PositionView {question} /></div>
   </section>
 {/snippet}
 
-<StepLayout {model} {view} {onroom} {heading} aside={hasPosition || keyed !== null ? explanation : undefined}>
+<AnswersLayout
+  {model}
+  {view}
+  {onroom}
+  {heading}
+  bind:showsAnswers
+  aside={hasPosition || keyed !== null ? explanation : undefined}
+>
   {#snippet status()}
     <span class="chip" role="status">
       {shot === null ? STAGES[stage]() : m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}
@@ -123,7 +129,6 @@
     {#if hasShortlist}
       {@render press(m.discuss_another(), { type: 'show-shortlist', after: number, moment: null })}
     {/if}
-    <AnswerSwitches bind:showsAnswers />
   {/snippet}
   {#if votes.refusal !== null}<p class="fault-text" role="alert">{refusalWords(votes.refusal)}</p>{/if}
   <section class="card stack-2 pad-4">
@@ -135,10 +140,14 @@
   {#if notes !== null}
     <VoteGrid students={view.students} questions={votes.all} open={{ number, round }} bind:showsAnswers />
   {/if}
-</StepLayout>
+</AnswersLayout>
 
 <style>
   section {
     grid-template-columns: minmax(0, 1fr);
+  }
+  /* Five generals need the side column's whole width. */
+  .board {
+    margin: 0 calc(-1 * var(--s-4)) calc(-1 * var(--s-4));
   }
 </style>

@@ -51,6 +51,16 @@ const cellsOf = (name: string) =>
     .map((cell) => cell.getAttribute('aria-label').trim());
 
 async function showTicket() {
+  const failedTicket = { right: 1, answered: 3, size: 3 };
+  const struggle = {
+    weakness: 40,
+    failedTicket,
+    attempts: [],
+    skipped: [],
+    concept: null,
+    rule: null,
+    misconception: null,
+  };
   const options = [
     { id: 'a', text: 'Two' },
     { id: 'b', text: 'Three' },
@@ -71,7 +81,7 @@ async function showTicket() {
   const model = show(
     Ticket,
     {
-      students: students.with(3, { ...students[3], is: 'away' }),
+      students: students.with(3, { ...students[3], is: 'away' }).with(0, { ...students[0], struggle }),
       ticket: {
         students: 5,
         finished: 1,
@@ -98,8 +108,11 @@ test('the ticket shows only progress until the instructor asks for the answers',
   expect(screen.getByRole('grid').outerHTML).not.toMatch(/right|wrong/i);
   screen.getByText('1 of 5 finished');
   screen.getByText('1 not begun');
+  const help = screen.getByRole('region', { name: 'Go and see' });
+  expect(help.textContent).not.toContain('Ada');
 
   await press('Show answers');
+  expect(help.textContent).toContain('Ada');
   expect(cellsOf('Ada')).toEqual(['right', 'wrong', 'wrong']);
   expect(screen.getByRole('columnheader', { name: /^Promising/ }).textContent).toContain('75%');
   expect(screen.getByRole('region', { name: 'Most missed' }).textContent).toMatch(
