@@ -91,7 +91,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await option('Only 07:00').click();
   await expect(wall.getByText('1 of 6 voted')).toBeVisible();
   await expectSecret('Vote on your own');
-  const voter = desk.getByRole('grid').getByRole('row', { name: /^Student 1/ });
+  const voter = desk.getByRole('grid').getByRole('row', { name: /^Student 1 / });
   await expect(voter.getByRole('button')).toHaveAccessibleName('answered');
   await expect(desk.getByText(/^The answer is|The move was made/)).toHaveCount(0);
   await desk.getByRole('button', { name: 'Show answers' }).click();
