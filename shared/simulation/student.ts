@@ -238,8 +238,9 @@ export class SimulatedStudent {
     return session === this.#raided ? null : { kind: 'move', key: `raid ${session}`, run };
   }
 
-  /** The time for thinking stands for watching the dawn. */
+  /** The time for thinking stands for watching the dawn. A stubborn student waits for the countdown. */
   #ready(): Task | null {
+    if (this.#options.habit === 'stubborn') return null;
     const room = this.#room;
     const ready = room?.mission?.finished === true ? room.campaign?.ready : room?.series?.ready;
     if (room?.phase !== 'over' || ready?.includes(room.you.member) !== false) return null;

@@ -18,8 +18,10 @@ export function battleOnWall({
   if (view?.series === undefined) return [];
   // The summary lags behind the view, so it may still be that of the battle before.
   const isOver = view.phase === 'over' && summary?.phase === 'over' && summary.session === view.game?.session;
+  // Where one person plays with bots, the outcome would say whether that person erred.
+  const hasCompany = view.seats.filter(({ member }) => member !== null).length > 1;
   const outcome =
-    isOver && summary.outcome !== null
+    isOver && hasCompany && summary.outcome !== null
       ? { kind: summary.outcome.kind, words: protocol.dashboard.rooms.outcomeWords(summary) }
       : null;
   return [{ room: code, number: view.series.number, outcome }];
