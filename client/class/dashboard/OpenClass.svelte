@@ -56,13 +56,7 @@
     <!-- Enter presses a form's first button. -->
     <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
   {/if}
-  <button
-    class="button"
-    class:primary={inDemo}
-    data-early="class"
-    aria-disabled={opening}
-    onclick={() => (wanted = openClass)}
-  >
+  <button class="button" data-early="class" aria-disabled={opening} onclick={() => (wanted = openClass)}>
     {inDemo ? m.rehearsal_real() : m.desk_open_button()}
   </button>
   {#if !inDemo}

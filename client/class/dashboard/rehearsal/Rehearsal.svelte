@@ -128,7 +128,7 @@
     <p class="bold">{m.rehearsal_ended()}</p>
   {/if}
   {#if demo && real === null}<OpenClass inDemo onopened={end} />{/if}
-  <button class="button" class:primary={demo && real !== null} onclick={() => void leave()}>
+  <button class="button" onclick={() => void leave()}>
     {real !== null && (demo || !isOn) ? m.rehearsal_back() : isOn ? m.rehearsal_end() : m.lost_home()}
   </button>
 </aside>
@@ -136,7 +136,7 @@
 <style>
   aside {
     align-items: center;
-    padding: var(--s-2) var(--s-4);
+    padding: var(--s-1) var(--s-4);
     border-bottom: 1px solid var(--line);
     background: var(--sunk);
   }
