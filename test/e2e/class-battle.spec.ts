@@ -6,7 +6,7 @@ import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, setSpeed } from './table/class.ts';
 import { lookAround, PHONE } from './table/look.ts';
-import { laptopPicture } from './table/picture.ts';
+import { laptopPicture, picture } from './table/picture.ts';
 
 /** Joins the class and makes every move correctly. Returns the function with which the student leaves. */
 function diligentStudent(origin: string, code: string, name: string): () => void {
@@ -52,12 +52,13 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await entry.getByRole('button', { name: 'Send a hint' }).click();
   await expect(entry.getByRole('button', { name: 'Hint sent' })).toBeVisible();
   await expect(ben.page.getByText(/A hint from your instructor\s*Compare the number in the letter/)).toBeVisible();
+  await picture('class-battle', ben.page);
   await lookAround(ben.page, 'sent-hint');
   await lookAround(page, 'class-battle');
 
   // Ben still doesn't move, so a bot covers for him.
   await setSpeed(page, 8);
-  await expect(card.getByRole('button', { name: 'Replay room 1' })).toBeVisible();
+  await expect(instructor.button(/^(Replay room|回放房间) 1$/)).toBeVisible();
   for (const leave of leaving) leave();
   await ben.page.context().close();
 });

@@ -4,7 +4,7 @@ import type { MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { Slide, Step, StepKind } from '../../../shared/class/model/plan.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Progress, RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { Progress } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 
@@ -144,8 +144,8 @@ export interface Rooms<Own = Reading> {
   readonly breachWords?: (reading: Own) => string;
   /** A label and a sentence for each kind of task that has been left undone. */
   readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
-  /** What to ask a student who has broken this rule, or who has this task. It doesn't give the answer away. */
-  readonly questions: Readonly<Partial<Record<RuleId | Task['todo'], Text>>>;
+  /** What to ask a student, by the rule that they broke or by their task. It doesn't give the answer away. */
+  readonly questions: Readonly<Record<string, Text>>;
   /** The desk has a hint that the instructor can send. */
   readonly hasHints?: true;
   /** Takes the place of the valley on a room's card. */

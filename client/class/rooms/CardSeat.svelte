@@ -31,7 +31,9 @@
   const isBot = $derived(bot || (member === null && card.summary?.phase === 'lobby'));
   const need = $derived(person?.trouble ? needOf(person) : null);
   const hasErred = $derived(!hidden.outcomes && card.summary?.slips.some((one) => one.seat === seat) === true);
-  const holding = $derived(hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat));
+  const holding = $derived(
+    isCompact || hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat),
+  );
   const task = $derived(card.summary?.tasks.find((one) => one.seat === seat));
   const label = $derived(
     seatWords(cast, { ...place, name }, card.summary?.phase !== 'lobby') + (hasErred ? m.board_seat_broke() : ''),
@@ -56,7 +58,7 @@
   {#if !isCompact}
     {#each holding?.lines ?? [] as line, i (i)}<span class="line" data-cuts>{line}</span>{/each}
     <span class="gate">
-      {#if need !== null}<NeedChip {need} ms={person?.trouble?.ms} />
+      {#if need !== null}<NeedChip {need} trouble={person?.trouble} />
       {:else if isAway}<NeedChip need="offline" />
       {:else if task}
         <span class="chip turn">

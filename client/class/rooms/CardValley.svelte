@@ -17,6 +17,7 @@
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import RedCamp from '../../ui/board/RedCamp.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import { placeLetters } from './letter-places.ts';
 
@@ -59,6 +60,9 @@
       </g>
     {/each}
   </svg>
+  {#if isLarge && showsLetters}
+    <svg viewBox="-130 -130 260 260" aria-hidden="true"><RedCamp x={0} y={0} label="" fallen={false} /></svg>
+  {/if}
   {#each letters as { key, letter, at, isLabelled } (key)}
     <div
       class="way"

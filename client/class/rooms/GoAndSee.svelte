@@ -32,6 +32,7 @@
   /** About as many as an instructor can visit before the list changes. */
   const MOST = 4;
   const MOST_OFFLINE = 8;
+  const LINGER_MS = 5000;
 
   let showsAll = $state(false);
   /** The entry that was opened in the list. Null if it was closed, and undefined until then. */
@@ -49,7 +50,7 @@
   const students = $derived.by(() => {
     const first = showsAll ? needy : needy.slice(0, MOST);
     const listed = held === null ? first : [...held, ...(showsAll || held.length < MOST ? first : [])];
-    // An open entry stays after its student has recovered.
+    // An open entry stays for a moment after its student has recovered.
     const kept = picked?.student ?? (opened && !listed.includes(opened) ? opened : null);
     return [...new Set(kept === null ? listed : [kept, ...listed])];
   });
@@ -87,11 +88,14 @@
     if (opened === null) section?.focus();
   }
 
-  function release(): void {
-    held = null;
-    // The next student who needs help is open by default again.
-    if (opened === null && needy.length === 0) opened = undefined;
-  }
+  /** The entry that was opened or closed in the list is dealt with, so the first one can be open by default again. */
+  const isSettled = $derived(
+    picked === null && held === null && (opened === null ? needy.length === 0 : !needy.includes(opened ?? '')),
+  );
+  $effect(() => {
+    const timer = isSettled && opened !== undefined ? setTimeout(() => (opened = undefined), LINGER_MS) : undefined;
+    return () => clearTimeout(timer);
+  });
 </script>
 
 <section
@@ -100,7 +104,7 @@
   tabindex="-1"
   bind:this={section}
   onpointerenter={({ pointerType }) => pointerType !== 'touch' && (held = students)}
-  onpointerleave={release}
+  onpointerleave={() => (held = null)}
 >
   <div class="top line-2">
     <h2 class="heading-5" id={uid}>{m.people_heading()}</h2>

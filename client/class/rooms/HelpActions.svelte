@@ -46,7 +46,7 @@
   const [first, ...others] = $derived(actions);
 
   $effect(() => {
-    const timer = done === null ? undefined : setTimeout(() => (done = null), DONE_MS);
+    const timer = said === null ? undefined : setTimeout(() => ([done, said] = [null, null]), DONE_MS);
     return () => clearTimeout(timer);
   });
 

@@ -74,7 +74,7 @@
         </span>
       {/if}
     </button>
-    {#if need !== null}<NeedChip {need} ms={trouble?.ms} />{/if}
+    {#if need !== null}<NeedChip {need} {trouble} />{/if}
     <p class="small full-row">
       {lead}
       {#if cover !== null}<span class="cover muted">{m.people_cover_in({ time: formatGameTime(cover) })}</span>{/if}

@@ -1,10 +1,13 @@
 <script lang="ts">
   import { formatGameTime } from '../../ui/words/events.ts';
-  import type { Need } from './people.ts';
+  import type { Need, Trouble } from './people.ts';
   import { NEEDS } from './people-words.ts';
 
-  /** Names the kind of help that a student needs. `ms`: for how long, or 0 if that isn't known. */
-  let { need, ms = 0 }: { need: Need; ms?: number | undefined } = $props();
+  /** Names the kind of help that a student needs. Where it is known, it says for how long. */
+  let { need, trouble }: { need: Need; trouble?: Trouble | null | undefined } = $props();
+
+  // A covered student's time counts only from when the bot came.
+  const ms = $derived(trouble?.kind === 'covered' ? 0 : (trouble?.ms ?? 0));
 </script>
 
 <span class={['chip', need]}>{NEEDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}</span>

@@ -21,8 +21,13 @@
   .chip {
     gap: 0.2rem;
     min-width: 0;
-    padding: 0 0.45rem;
+    padding: 0 0.5em;
     font-size: var(--card-text);
+    letter-spacing: -0.03em;
+  }
+  .chip :global(.icon) {
+    width: 1.1em;
+    height: 1.1em;
   }
   .chip span {
     overflow: hidden;

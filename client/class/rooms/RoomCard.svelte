@@ -76,12 +76,12 @@
 {#snippet standstill()}
   {#if summary?.phase === 'paused'}<p class="row-2"><Icon name="pause" />{capitalised(m.board_paused())}</p>
   {:else if review !== null && !hidden.outcomes}
-    <p class="bold">{card.outcomeWords}</p>
+    {#if card.outcomeWords !== card.briefWords}<p class="bold">{card.outcomeWords}</p>{/if}
     {#if summary?.slips.length}<p>{m.verdict_mistakes({ count: summary.slips.length })}</p>{/if}
   {:else if isOver}{capitalised(m.board_over())}{/if}
 {/snippet}
 
-<li class={size} aria-labelledby="{uid}-name">
+<li class={[size, { marches: Picture !== undefined }]} aria-labelledby="{uid}-name">
   <header>
     <h3>
       <button
@@ -102,7 +102,7 @@
         </span>
       {/if}
     {:else}
-      {#if view?.series}<span class="small muted">{m.board_battle(view.series)}</span>{/if}
+      {#if view?.series}<span class="battle muted">{m.board_battle(view.series)}</span>{/if}
       {#if !hidden.outcomes}<OutcomeChip {card} />{/if}
     {/if}
   </header>
@@ -168,7 +168,12 @@
     --seat-height: 4.5rem;
     --valley-height: 14rem;
   }
+  /* The road says what the seats hold. */
+  .marches {
+    --seat-height: 2.4em;
+  }
   .compact {
+    --card-text: 0.7rem;
     --seat-height: 1.5rem;
     padding-bottom: 2px;
   }
@@ -176,7 +181,7 @@
   footer {
     display: flex;
     align-items: center;
-    gap: var(--s-2);
+    gap: calc(0.4 * var(--card-text));
     min-height: 2.1rem;
     padding: 0 var(--s-2);
     white-space: nowrap;
@@ -187,6 +192,7 @@
     padding: 0 var(--s-3);
   }
   .compact header {
+    padding: 0 var(--s-1);
     min-height: 1.5rem;
   }
   header > :global(.chip) {
@@ -208,6 +214,9 @@
     position: absolute;
     inset: 0;
     z-index: 1;
+  }
+  .battle {
+    font-size: var(--card-text);
   }
   .troubled {
     gap: 2px;
@@ -261,8 +270,9 @@
   }
   .compact :global(.outcome) {
     min-height: 0;
+    padding: 0;
     border-radius: 0;
-    font-size: var(--card-text);
+    font-weight: 400;
     flex: 1;
     justify-content: center;
   }

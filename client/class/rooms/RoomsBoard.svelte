@@ -178,8 +178,8 @@
     --tile: 17rem;
   }
   .compact-cards {
-    --tile: 8.5rem;
-    gap: var(--s-1) var(--s-2);
+    --tile: 7.5rem;
+    gap: var(--s-1);
   }
   .won {
     background: var(--army-3-soft);

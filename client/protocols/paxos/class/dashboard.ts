@@ -63,7 +63,7 @@ function lineWords(summary: Reading, armies: number, now: number): string {
     case 'stuck':
       if (outcome.numbers !== null) return m.board_line_duel({ numbers: outcome.numbers });
       return summary.held > 0
-        ? m.board_line_held({ count: summary.held })
+        ? m.board_held({ count: summary.held })
         : m.board_line_still({ time: formatGameTime(now - outcome.since) });
     case 'undecided':
       return underWayWords(summary);
@@ -77,8 +77,7 @@ function knowingWords(knowing: readonly Seat[], armies: number): string {
   return capitalised(knowing.length === 1 ? m.board_line_knows({ who }) : m.board_line_know({ who }));
 }
 
-function underWayWords({ held, votes, numbers }: Reading): string {
-  if (held > 0) return m.board_line_held({ count: held });
+function underWayWords({ votes, numbers }: Reading): string {
   if (votes !== null) {
     const { count, value } = votes;
     return m.board_line_votes({ count, value });

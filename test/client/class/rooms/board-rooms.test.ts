@@ -126,7 +126,7 @@ describe('the cards', () => {
       students: [student()],
     });
     await vi.advanceTimersByTimeAsync(4200);
-    expect(card(1).textContent).toMatch(/Battle 2.*prepare #1.*1 held/s);
+    expect(card(1).textContent).toMatch(/Battle 2.*prepare #1.*1 letter held/s);
     expect(button(/^general 2: NA2/).textContent).toMatch(/to move\s*0:04/);
   });
 

@@ -81,6 +81,15 @@ test('the first entry shows what its student sees, a question and the time until
   await fireEvent.click(button('More for Ada'));
   await fireEvent.click(button('Remind'));
   expect(request).toHaveBeenLastCalledWith('nudge', { student: 'Ada' });
+
+  const answered = { seq: 3, at: 51_000, type: 'answered', by: 'A2', re: 'L1', reply: null };
+  const notebook = { promised: 0, accepted: null };
+  rooms[0].line.send('log', { session: 'g-ROOM01', from: 2, events: [{ ...answered, notebook }] });
+  await rooms[0].line.flush();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(entry('Ada').textContent).toContain('Waiting for a letter');
+  await vi.advanceTimersByTimeAsync(6000);
+  expect(listedNames()).toEqual([]);
 });
 
 test('a general whose letter is held isn’t stuck, and a press on the card shows that they haven’t seen it', async () => {
