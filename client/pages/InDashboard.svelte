@@ -5,7 +5,7 @@
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { provideClassReplays } from '../class/model/replays.ts';
   import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
-  import { leadsWithOffers } from '../class/dashboard/arrival/just-play.ts';
+  import { leadsWithOffers } from '../class/dashboard/plan/just-play.ts';
   import PlanBar from '../class/dashboard/plan/PlanBar.svelte';
   import PlanEditor from '../class/dashboard/plan/PlanEditor.svelte';
   import PlanSheet from '../class/dashboard/plan/PlanSheet.svelte';
@@ -105,8 +105,9 @@
   }
 
   function editPlan(): void {
-    const summary = view?.meetings[view.meeting - 1];
-    edited = summary && { ...summary, steps: view?.agenda.steps ?? [] };
+    if (view === null) return;
+    const summary = view.meetings[view.meeting - 1];
+    edited = summary && { ...summary, steps: view.agenda.steps };
   }
 
   function review(): void {

@@ -141,7 +141,10 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await expect(instructor.plan.locator('[aria-current=step]')).toContainText('Exit ticket');
 
   await page.getByRole('tab', { name: 'Meetings' }).click();
-  await page.getByRole('main').getByRole('button', { name: /^Meeting 1/ }).click();
+  await page
+    .getByRole('main')
+    .getByRole('button', { name: /^Meeting 1/ })
+    .click();
   await expect(page.getByRole('heading', { name: 'Meeting 1, room 1, night 1' })).toBeVisible();
   await expect(page.getByText(/of 4 forts/).first()).toBeVisible();
   await look(page, 'march', 'games');

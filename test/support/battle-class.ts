@@ -1,5 +1,5 @@
 /** A class at a step of battles, on the real handlers and in simulated time. Its students come, go and play as a test says. */
-import { InProcessServer } from '../../bench/support/in-process-server.ts';
+import { InProcessServer, type Line, type Message } from '../../bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../bench/support/simulated-dashboard.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
@@ -8,9 +8,18 @@ import { SimulatedStudent } from '../../shared/simulation/student.ts';
 
 const untimed = (kind) => ({ kind, minutes: null, id: kind });
 
+interface Person {
+  student: string;
+  name: string;
+  token: string;
+  page?: SimulatedStudent | null;
+  line?: Line;
+  received?: Message[];
+}
+
 export class BattleClass {
   /** In order of arrival, so the first is `s1`. */
-  people = [];
+  people: Person[] = [];
   token = newToken();
 
   static async open(seed, step = {}, settings = undefined) {

@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { peopleOf, withoutOutcomes } from '../rooms/people.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import AnswerSwitches from './AnswerSwitches.svelte';
 
@@ -20,11 +19,9 @@
     showsAnswers: boolean;
   }
   let { showsAnswers = $bindable(), actions: presses, ...rest }: Props = $props();
-
-  const everyone = $derived(peopleOf(rest.view, []));
 </script>
 
-<StepLayout {...rest} people={showsAnswers ? everyone : everyone.map(withoutOutcomes)}>
+<StepLayout {...rest} isDiscreet={!showsAnswers}>
   {#snippet actions()}
     {@render presses?.()}
     <AnswerSwitches bind:showsAnswers />

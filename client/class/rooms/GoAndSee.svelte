@@ -25,8 +25,10 @@
     picked?: { readonly student: string } | null;
     /** Given in a puzzle: draws a student's board. */
     board?: Snippet<[Person]>;
+    /** Leaves out who has erred, even if outcomes aren't hidden. */
+    isDiscreet?: boolean;
   }
-  let { model, view, onroom, people, cards, picked = $bindable(null), board }: Props = $props();
+  let { model, view, onroom, people, cards, picked = $bindable(null), board, isDiscreet = false }: Props = $props();
 
   const uid = $props.id();
   /** About as many as an instructor can visit before the list changes. */
@@ -41,9 +43,8 @@
   let held = $state.raw<readonly string[] | null>(null);
   let section = $state<HTMLElement>();
 
-  const everyone = $derived(
-    (people ?? peopleOf(view, [])).map((one) => (hidden.outcomes ? withoutOutcomes(one) : one)),
-  );
+  const hidesMistakes = $derived(isDiscreet || hidden.outcomes);
+  const everyone = $derived((people ?? peopleOf(view, [])).map((one) => (hidesMistakes ? withoutOutcomes(one) : one)));
   let before: readonly string[] = [];
   const needy = $derived.by(() => (before = needingHelp(everyone, before).map(({ student }) => student)));
 
@@ -72,7 +73,7 @@
   });
 
   $effect(() => {
-    if (hidden.outcomes) [opened, held] = [undefined, null];
+    if (hidesMistakes) [opened, held] = [undefined, null];
   });
 
   $effect(() => {
@@ -127,7 +128,9 @@
     </ul>
   {:else}
     <div class="calm">
-      <p class="row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>
+      {#if hidesMistakes}<p>{m.people_help_hidden()}</p>{:else}
+        <p class="row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>
+      {/if}
       {#if cards?.length || board}<p class="small">{m.people_help_pick()}</p>{/if}
     </div>
   {/if}

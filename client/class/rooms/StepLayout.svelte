@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import CountsBox from '../meetings/CountsBox.svelte';
+  import CountsBox from './CountsBox.svelte';
   import GoAndSee from './GoAndSee.svelte';
 
   /** A step on the dashboard: what the class is doing, and beside it who needs help. */

@@ -9,8 +9,9 @@
   let { step, flag, label, onchange }: Props = $props();
 
   function toggle(on: boolean): void {
-    const others = Object.entries(step).filter(([key]) => key !== flag);
-    onchange(Object.fromEntries(on ? [...others, [flag, true]] : others) as Step);
+    const changed = { ...step, [flag]: true };
+    if (!on) Reflect.deleteProperty(changed, flag);
+    onchange(changed);
   }
 </script>
 

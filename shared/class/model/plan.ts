@@ -214,7 +214,8 @@ export const FIRST_STEPS: readonly StoredStep[] = [
 export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly Step[])[] {
   const { classLengths = [], keyPuzzles } = outline;
   if (keyPuzzles === undefined) {
-    const plans = outline.hasCunning && earlier === 0 ? BATTLE_PLANS : PLANS;
+    const plans: Record<keyof typeof PLANS, readonly Step[]> =
+      outline.hasCunning && earlier === 0 ? BATTLE_PLANS : PLANS;
     return Object.values(plans).filter((plan) => plan === plans.free || classLengths.includes(minutesOf(plan)));
   }
   let rounds: readonly Step[] = keyPuzzles.flatMap((puzzle): Step[] => [

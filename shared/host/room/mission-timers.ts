@@ -127,7 +127,9 @@ export class MissionTimers {
   /** Nobody waits for a player whose seat a bot was still playing at dawn. */
   #areAllReady(): boolean {
     const { chairs, ready } = this.#pending.state;
-    const players = [...chairs.values()].flatMap(({ member, program, bot }) => (member === null || program || bot ? [] : [member]));
+    const players = [...chairs.values()].flatMap(({ member, program, bot }) =>
+      member === null || program || bot ? [] : [member],
+    );
     return ready.length > 0 && players.every((one) => ready.includes(one) || this.#wasGoneAtDawn(one));
   }
 

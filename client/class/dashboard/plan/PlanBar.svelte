@@ -13,7 +13,7 @@
   import { adoptEarlierDraft, storedEdits } from '../../model/unsaved-plan.ts';
   import { currentNotes } from '../../steps/step-notes.ts';
   import { titleOf } from '../../steps/table.ts';
-  import { isJustPlaying } from '../arrival/just-play.ts';
+  import { isJustPlaying } from './just-play.ts';
   import NotesEditor from './NotesEditor.svelte';
   import { Pace } from './pace.svelte.ts';
   import PaceButtons from './PaceButtons.svelte';

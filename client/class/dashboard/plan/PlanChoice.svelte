@@ -7,7 +7,7 @@
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
-  import { GAMES } from '../arrival/just-play.ts';
+  import { GAMES } from './just-play.ts';
   import ReplacePlan from './ReplacePlan.svelte';
   import {
     currentKey,

@@ -57,7 +57,7 @@
 <svelte:window
   onpointerdown={closeOutside}
   onfocusin={closeOutside}
-  onkeydown={(event) => keyOf(event) === 'Escape' && close()}
+  onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && close()}
 />
 
 <ol>

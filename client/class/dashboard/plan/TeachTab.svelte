@@ -7,8 +7,8 @@
   import { currentNotes } from '../../steps/step-notes.ts';
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
-  import { isGathering } from '../arrival/just-play.ts';
-  import NewMeeting from '../arrival/NewMeeting.svelte';
+  import { isGathering } from './just-play.ts';
+  import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';
 
   /** The current step, which has the whole area between the top bar and the plan. */

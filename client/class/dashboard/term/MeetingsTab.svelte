@@ -19,7 +19,7 @@
   import { classProtocols } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import { meetingTitle, nearestPlan } from '../../meetings/meeting-list.ts';
-  import CountsBox from '../../meetings/CountsBox.svelte';
+  import CountsBox from '../../rooms/CountsBox.svelte';
   import NextMeeting from '../../meetings/NextMeeting.svelte';
   import AddUnit from '../../material/AddUnit.svelte';
   import NextTerm from '../../material/NextTerm.svelte';

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import CountsBox from '../../../../client/class/meetings/CountsBox.svelte';
+import CountsBox from '../../../../client/class/rooms/CountsBox.svelte';
 import { newPlan } from '../../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../../shared/class/model/state.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';

@@ -9,7 +9,9 @@ const shown = (phase, summary, members = ['m1', 'm2', null]) =>
   battleOnWall({
     code: 'ROOM',
     protocol: { dashboard },
-    model: { view: { phase, seats: members.map((member) => ({ member })), series: { number: 2 }, game: { session: 'now' } } },
+    model: {
+      view: { phase, seats: members.map((member) => ({ member })), series: { number: 2 }, game: { session: 'now' } },
+    },
     summary: { session: 'now', phase, slips: [{ seat: 'A1', rule: 'promise-kept' }], ...summary },
   });
 

@@ -5,7 +5,7 @@ import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/meeting-list.ts';
 import { viewsOf } from '../../steps/table.ts';
-import type { Meeting } from '../plan/next-press.ts';
+import type { Meeting } from './next-press.ts';
 
 export const GAMES = {
   battle: { kind: 'battles', minutes: null, optional: true },

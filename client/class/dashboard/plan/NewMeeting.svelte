@@ -8,8 +8,8 @@
   import JoinPanel from '../../steps/arrive/JoinPanel.svelte';
   import WhoIsHere from '../../steps/arrive/WhoIsHere.svelte';
   import { titleOf } from '../../steps/table.ts';
-  import { nextPress, type Meeting } from '../plan/next-press.ts';
-  import PlanChoice from '../plan/PlanChoice.svelte';
+  import { nextPress, type Meeting } from './next-press.ts';
+  import PlanChoice from './PlanChoice.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import { isShortPlan } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';

@@ -5,7 +5,7 @@
   import { attendanceOf } from '../../../ui/words/identities.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
-  import type { Meeting } from '../plan/next-press.ts';
+  import type { Meeting } from './next-press.ts';
   import { gamesOf, planWith, roomsFor, type Game } from './just-play.ts';
 
   /** Starts a game for everyone in one press. */
