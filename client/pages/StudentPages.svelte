@@ -60,6 +60,9 @@
     get id() {
       return hint;
     },
+    get note() {
+      return view.hintNote ?? '';
+    },
     heed,
   });
   $effect(() => {

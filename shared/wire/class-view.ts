@@ -302,6 +302,8 @@ export interface DeskView {
   readonly stalled: boolean;
 }
 
+export const HINT_NOTE_LENGTH = 200;
+
 export interface StudentView {
   readonly role: 'student';
   readonly code: string;
@@ -332,6 +334,8 @@ export interface StudentView {
   readonly partners: readonly string[];
   /** Identifies the last hint that an instructor sent for this game or puzzle. */
   readonly hint?: number;
+  /** The instructor's own words, which came with that hint. */
+  readonly hintNote?: string;
   /** The puzzle during the warm-up step. */
   readonly warmUp: OwnWarmUp | null;
   /** Predictions during the missions step, and the exit ticket during its step. */

@@ -31,6 +31,7 @@ import { REACTIONS } from '../engine/room/events.ts';
 import { classSchemas, meetingKey } from './class-schemas.ts';
 import { isPlayable, type BaseProtocols } from '../full-protocol.ts';
 import { COLLEAGUE_ID, COLLEAGUE_ROLES } from '../class/model/team.ts';
+import { HINT_NOTE_LENGTH } from './class-view.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
@@ -266,7 +267,10 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
     nudge: v.strictObject({ student }),
-    hint: v.strictObject({ student }),
+    hint: v.strictObject({
+      student,
+      note: v.exactOptional(v.pipe(v.string(), v.trim(), v.maxLength(HINT_NOTE_LENGTH))),
+    }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
     session: v.strictObject({ session }),
     /** Who broke which rule in games that were played in this class. */

@@ -49,9 +49,13 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await expect(entry.getByRole('group', { name: 'What Ben sees' })).toContainText(/From .*#\d/);
   await laptopPicture('class-battle', page);
 
+  await expect(entry.getByRole('textbox')).toHaveValue(/^Which number is higher/);
+  await entry.getByRole('textbox').fill('Have you promised anything yet?');
   await entry.getByRole('button', { name: 'Send a hint' }).click();
   await expect(entry.getByRole('button', { name: 'Hint sent' })).toBeVisible();
-  await expect(ben.page.getByText(/A hint from your instructor\s*Compare the number in the letter/)).toBeVisible();
+  await expect(
+    ben.page.getByText(/your instructor\s*“Have you promised anything yet\?”\s*Compare the number in the letter/),
+  ).toBeVisible();
   await picture('class-battle', ben.page);
   await lookAround(ben.page, 'sent-hint');
   await lookAround(page, 'class-battle');

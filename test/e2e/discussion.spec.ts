@@ -79,7 +79,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await expect(wall.getByText('one decision together')).toBeVisible();
   await wall.keyboard.press('PageDown');
   for (const caption of ['The fog is lifting', 'Officer 1 sent', 'general 2 sent', 'Now it’s up to officer 2']) {
-    if (caption !== 'The fog is lifting') await press('Next scene');
+    if (caption !== 'The fog is lifting') await press('Show the next scene');
     await expect(wall.getByText(caption)).toBeVisible();
     await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');
     for (const page of [wall, phone]) expect(await textOf(page)).not.toMatch(GIVEAWAYS);

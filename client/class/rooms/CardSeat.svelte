@@ -157,7 +157,7 @@
     font-size: var(--card-text);
   }
   .turn {
-    gap: 2px;
+    gap: 0.3em;
     font-weight: 400;
   }
   .turn :global(.icon) {

@@ -7,18 +7,21 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { Person } from './people.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
+  import { HINT_NOTE_LENGTH } from '../../../shared/wire/class-view.ts';
 
   /** What the instructor can do for one student. The most useful action comes first, and the rest are folded away. */
   interface Props {
     model: ClassModel;
     one: Person;
     name: string;
+    /** What to ask them. Empty if there is nothing to ask. */
+    question: string;
     /** Undefined in a puzzle. */
     card: RoomCardModel | undefined;
     onact: () => void;
     onroom: (code: string) => void;
   }
-  let { model, one, name, card, onact, onroom }: Props = $props();
+  let { model, one, name, question, card, onact, onroom }: Props = $props();
 
   type Action = 'hint' | 'nudge' | 'bot' | 'unbot';
 
@@ -26,6 +29,8 @@
   const DONE_MS = 10_000;
   const LABELS = { hint: m.people_hint, nudge: m.board_nudge, bot: m.board_bot_on, unbot: m.board_bot_off };
 
+  /** The instructor's own words in place of the question. */
+  let typed = $state<string | null>(null);
   let showsMore = $state(false);
   let busy = $state<Action | null>(null);
   let done = $state<Action | null>(null);
@@ -43,6 +48,7 @@
     const hasHint = card.protocol.dashboard.rooms.hasHints && room.game?.header.level !== 'exam';
     return hasHint ? ['hint', 'nudge', 'bot'] : ['nudge', 'bot'];
   });
+  const note = $derived(typed ?? question);
   const [first, ...others] = $derived(actions);
 
   $effect(() => {
@@ -54,7 +60,9 @@
     const { student, seat } = one;
     if (action === 'bot' || action === 'unbot')
       return card && seat ? card.model.arrange({ type: 'bot', seat, on: action === 'bot' }) : null;
-    const reply = await model.request(action, { student });
+    const reply = await (action === 'hint'
+      ? model.request(action, { student, note })
+      : model.request(action, { student }));
     return reply.ok ? null : reply;
   }
 
@@ -89,6 +97,18 @@
   </button>
 {/snippet}
 
+{#if first === 'hint'}
+  <label class="stack-1 small">
+    <span><b>{m.people_ask()}</b> <span class="muted">{m.people_ask_sent()}</span></span>
+    <textarea
+      rows="2"
+      maxlength={HINT_NOTE_LENGTH}
+      bind:value={() => note, (words) => ([typed, done] = [words, null])}
+      onfocus={onact}></textarea>
+  </label>
+{:else if question !== ''}
+  <p class="small"><b>{m.people_ask()}</b> {m.people_question({ question })}</p>
+{/if}
 <div class="line-1">
   {#if first !== undefined}{@render button(first, true)}{/if}
   {#if card !== undefined}
@@ -110,6 +130,22 @@
 <p class="small muted breaks no-gap" role="status">{said?.() ?? ''}</p>
 
 <style>
+  textarea {
+    width: 100%;
+    min-height: 0;
+    padding: var(--s-1) var(--s-2);
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--raised);
+    line-height: 1.25;
+    resize: none;
+    field-sizing: content;
+  }
+  @media (pointer: fine) {
+    textarea {
+      font-size: inherit;
+    }
+  }
   .button:not(.square) {
     padding: 0 var(--s-2);
   }

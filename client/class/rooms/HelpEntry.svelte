@@ -85,6 +85,7 @@
       <p class="small">
         {#if one.broken.length > 0}<b>{m.people_last_mistake()}</b>{/if}
         {mistake}
+        {#if one.hasRecovered}{m.people_recovered()}{/if}
       </p>
     {/if}
     {#if struggle !== null}
@@ -107,9 +108,8 @@
         {/if}
       </div>
     {/if}
-    {#if question !== ''}<p class="small"><b>{m.people_ask()}</b> {m.people_question({ question })}</p>{/if}
     {#if card !== undefined || (board !== undefined && !one.hasSolved)}
-      <HelpActions {model} {one} {name} {card} {onact} {onroom} />
+      <HelpActions {model} {one} {name} {question} {card} {onact} {onroom} />
     {/if}
   {/if}
 </li>

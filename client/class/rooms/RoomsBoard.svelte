@@ -32,8 +32,10 @@
     onroom: (code: string) => void;
     /** The line above the cards, while this step's games are on. */
     children?: Snippet;
+    /** Shown until there is a room. */
+    empty?: Snippet;
   }
-  let { model, view, heading, progress, goesOn = progress !== undefined, onroom, children }: Props = $props();
+  let { model, view, heading, progress, goesOn = progress !== undefined, onroom, children, empty }: Props = $props();
 
   /** The most rooms that get large cards, and medium ones. */
   const MOST = { large: 2, medium: 12 };
@@ -148,7 +150,7 @@
   {/if}
   <p class="hidden" role="status">{news}</p>
   {#if cards.length === 0}
-    <p class="quiet large">{m.board_none()}</p>
+    {#if empty}{@render empty()}{:else}<p class="quiet large">{m.board_none()}</p>{/if}
   {:else}
     <ul class="tiles {size}-cards" class:single={cards.length === 1} aria-label={m.board_title()}>
       {#each cards as card (card.code)}

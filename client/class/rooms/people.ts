@@ -56,7 +56,9 @@ export interface Person {
   readonly struggle: Struggle | null;
   /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
-  /** Those of a game that isn't over, of which the diagnosis knows nothing yet, or in which agreement broke. */
+  /** They have played correctly since the last of those. */
+  readonly hasRecovered: boolean;
+  /** The same rules if agreement broke, or else until the student recovers or the game ends and the diagnosis takes over. */
   readonly breaking: readonly RuleId[];
   /** In a puzzle, they have no more use for a hint. */
   readonly hasSolved?: boolean;
@@ -75,11 +77,13 @@ export function peopleOf(
     const isBack = claims.some((claim) => claim.student === student);
     const trouble = room === null || isBack ? null : troubleOf(one, room);
     const broken = plays ? brokenBy(seat, room.summary) : [];
+    const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
+    const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
-      ...{ student, name, seat, plays, trouble, struggle, broken },
+      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
-      breaking: room?.summary?.phase === 'over' && room.summary.outcome?.kind !== 'broken' ? [] : broken,
+      breaking: isPast && room?.summary?.outcome?.kind !== 'broken' ? [] : broken,
     };
   });
 }

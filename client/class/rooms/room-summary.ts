@@ -19,6 +19,9 @@ import {
 /** A bot soon covers a move in a class's battles, so the instructor hears of it sooner. */
 const LATE_IN_BATTLE_MS = 40_000;
 
+/** A student who has made this many right moves since a mistake no longer needs a visit. */
+const MOVES_TO_RECOVER = 2;
+
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
 /** A mistake, and the seat of the person who made it. `seat` is null if a bot did. */
@@ -31,6 +34,8 @@ export interface RoomSummary extends Reading, Named {
   readonly phase: RoomPhase;
   readonly session: string | null;
   readonly slips: readonly Slip[];
+  /** The seats that have made a mistake, and have played correctly since. */
+  readonly recovered: readonly Seat[];
   /** The current tasks of human players. Seats that should wait are omitted. Empty while time is stopped. */
   readonly tasks: readonly Task[];
   /** The tasks that a present player has left undone for too long and should do now. */
@@ -51,6 +56,8 @@ export interface SummaryFold {
   lastAct: number;
   readonly acts: Map<Seat, number>;
   slips: readonly Slip[];
+  /** For each seat that has made a mistake, the right moves that its player has made since the last one. */
+  readonly rightSince: Map<Seat, number>;
   /** The seats that a bot plays now. */
   readonly bots: Set<Seat>;
   /** Game time at which each seat last changed hands. */
@@ -68,6 +75,7 @@ export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
     lastAct: 0,
     acts: new Map(),
     slips: [],
+    rightSince: new Map(),
     bots: new Set(),
     takenAt: new Map(),
     seatedAt: null,
@@ -89,9 +97,14 @@ export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): voi
     }
     const by = moverOf(event);
     if (by === null) continue;
+    const [rule] = broken;
+    const right = trace.rightSince.get(by);
+    // The letters of one move are sent at the same time.
+    const isNewMove = trace.acts.get(by) !== event.at && !trace.bots.has(by);
+    if (rule !== undefined) trace.rightSince.set(by, 0);
+    else if (right !== undefined && isNewMove) trace.rightSince.set(by, right + 1);
     trace.lastAct = event.at;
     trace.acts.set(by, event.at);
-    const [rule] = broken;
     if (rule !== undefined) slip(trace, { rule, seat: trace.bots.has(by) ? null : by });
   }
   trace.read = game.seen.length;
@@ -137,11 +150,12 @@ export function summaryOf(
   };
   const tasks = phase === 'playing' ? tasksIn(view, trace, now) : [];
   const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
+  const recovered = [...trace.rightSince].flatMap(([seat, right]) => (right >= MOVES_TO_RECOVER ? [seat] : []));
   const idle = idleOf(tasks, away, moment);
-  return { ...trace.reader.read(moment), ...room, slips: trace.slips, tasks, idle, moved };
+  return { ...trace.reader.read(moment), ...room, slips: trace.slips, recovered, tasks, idle, moved };
 }
 
-const NOTHING = { outcome: null, slips: [], tasks: [], idle: [], moved: [] } as const;
+const NOTHING = { outcome: null, slips: [], recovered: [], tasks: [], idle: [], moved: [] } as const;
 
 function phaseOf({ phase, game }: RoomView): RoomPhase {
   return phase === 'playing' && game?.running === false ? 'paused' : phase;

@@ -1,6 +1,7 @@
 <script lang="ts" module>
   import { m } from '../../platform/i18n/generated/messages.js';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
+  import JoinPanel from './arrive/JoinPanel.svelte';
   import FlagBox from './FlagBox.svelte';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
@@ -25,7 +26,12 @@
   let { model, view, step, onroom }: DashboardProps<'battles'> = $props();
 </script>
 
-<RoomsBoard {model} {view} {onroom} heading={info.name?.(step)} goesOn />
+<RoomsBoard {model} {view} {onroom} heading={info.name?.(step)} goesOn>
+  {#snippet empty()}
+    <p>{m.now_battles_wait()}</p>
+    <JoinPanel {view} />
+  {/snippet}
+</RoomsBoard>
 
 {#snippet projector({ model, view, protocol, left }: ProjectorProps<'battles'>)}<WallGame
     {model}

@@ -17,6 +17,7 @@
   import QuestionList from '../../learning/questions/QuestionList.svelte';
   import { firstLine } from '../../ui/words/first-line.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   export const info: StepInfo<'ticket'> = {
     about: m.plan_about_ticket,
@@ -27,8 +28,13 @@
     blank: () => ({ kind: 'ticket', minutes: 6 }),
     notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
     start: m.plan_next_ticket,
-    nextWarning: ({ view: { ticket } }) =>
-      ticket.finished < ticket.students ? m.plan_next_unfinished({ count: ticket.students - ticket.finished }) : '',
+    nextWarning: ({ view: { ticket, counting } }) =>
+      ticket.finished < ticket.students
+        ? sentences([
+            m.plan_next_unfinished({ count: ticket.students - ticket.finished }),
+            counting?.counts === true && m.plan_next_costs(),
+          ])
+        : '',
     backWarning: ({ view: { ticket } }) => (ticket.finished + ticket.finishing > 0 ? m.ticket_back() : ''),
   };
 

@@ -246,7 +246,8 @@
     {#if isSent}
       <Note>
         <b class="sent row-2"><Icon name="cap" />{m.help_sent()}</b>
-        {help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : prompt)}
+        {#if sentHint.note !== ''}<span class="own breaks">{m.help_sent_note({ note: sentHint.note })}</span>{/if}
+        {help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' ? prompt : '')}
       </Note>
     {:else if hints > 0 && help !== null}
       <Note>{help.steps[hints - 1]}</Note>
@@ -276,6 +277,9 @@
 </SeatScreen>
 
 <style>
+  .own {
+    display: block;
+  }
   .sent {
     justify-content: center;
   }

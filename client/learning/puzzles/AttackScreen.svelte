@@ -165,7 +165,8 @@
   >
     {#snippet status()}<kit.Status {challenge} {position} />{/snippet}
     <div class="stack-1" role="status" bind:this={text}>
-      {#if sentHint.id !== null && !isWon}<b>{m.help_sent()}</b>{/if}
+      {#if sentHint.id !== null && !isWon}<b>{m.help_sent()}</b>
+        {#if sentHint.note !== ''}<p class="breaks">{m.help_sent_note({ note: sentHint.note })}</p>{/if}{/if}
       {#if isWon}
         <Note tone="good">{won.words}</Note>
       {:else if undo !== null}

@@ -4,6 +4,8 @@ import { getContext, setContext } from 'svelte';
 export interface SentHint {
   /** Changes with each hint that is sent. Null if there is none, or the student has moved since. */
   readonly id: number | null;
+  /** The instructor's own words. Empty if there are none. */
+  readonly note: string;
   /** Call it when the student moves. */
   readonly heed: () => void;
 }
@@ -16,5 +18,5 @@ export function provideSentHint(hint: SentHint): void {
 
 /** Call it during component initialisation. Outside a meeting, no hint ever comes. */
 export function sentHintHere(): SentHint {
-  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, heed: () => {} };
+  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, note: '', heed: () => {} };
 }

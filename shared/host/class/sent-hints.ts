@@ -4,19 +4,21 @@ import type { ClassState } from '../../class/model/state.ts';
 import type { StudentView } from '../../wire/class-view.ts';
 
 export class SentHints {
-  readonly #latest = new Map<Student, { readonly id: number; readonly occasion: string }>();
+  readonly #latest = new Map<Student, { readonly id: number; readonly note: string; readonly occasion: string }>();
 
   /** `now` is in milliseconds since 1970, so that a restarted server doesn't reuse an id. */
-  send(state: ClassState, student: Student, now: number): void {
+  send(state: ClassState, student: Student, note: string, now: number): void {
     const id = Math.max(Math.floor(now), (this.#latest.get(student)?.id ?? 0) + 1);
-    this.#latest.set(student, { id, occasion: occasionOf(state, student) });
+    this.#latest.set(student, { id, note, occasion: occasionOf(state, student) });
   }
 
   /** A hint lasts while the student stays at the same step, seat and game. */
-  fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint'> {
+  fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint' | 'hintNote'> {
     const hint = this.#latest.get(student);
+    // Most students have no hint, and finding the occasion means searching the class's games.
     if (hint === undefined) return {};
-    return hint.occasion === occasionOf(state, student) ? { hint: hint.id } : {};
+    if (hint.occasion !== occasionOf(state, student)) return {};
+    return { hint: hint.id, ...(hint.note !== '' && { hintNote: hint.note }) };
   }
 }
 

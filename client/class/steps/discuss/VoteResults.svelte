@@ -19,6 +19,7 @@
   import VoteBars from './VoteBars.svelte';
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
+  import NightFilm from './NightFilm.svelte';
 
   /**
    * The open question on the dashboard: how the class voted, who voted for what, and then the explanation. A different
@@ -131,13 +132,19 @@
     {/if}
   {/snippet}
   {#if votes.refusal !== null}<p class="fault-text" role="alert">{refusalWords(votes.refusal)}</p>{/if}
+  {#if film !== null && shot !== null}
+    {#if isFilming}<p class="bold">{m.discuss_not_open()}</p>{/if}
+    <div class="film" inert>
+      {#key film.session}<NightFilm {model} {film} origin={outcome?.origin ?? null} />{/key}
+    </div>
+  {/if}
   <section class="card stack-2 pad-4">
     <h3 class="heading-4 breaks">{questionWords(protocols, question)}</h3>
-    <VoteBars {question} {keyed} {rounds} all={present} />
+    {#if !isFilming}<VoteBars {question} {keyed} {rounds} all={present} />{/if}
     {#if discussion.seen && stage !== 'revealed'}<p class="bold" role="status">{m.discuss_seen()}</p>{/if}
     {#if isSettled}<p class="bold" role="status">{m.discuss_settled({ count: right })}</p>{/if}
   </section>
-  {#if notes !== null}
+  {#if notes !== null && !isFilming}
     <VoteGrid students={view.students} questions={votes.all} open={{ number, round }} bind:showsAnswers />
   {/if}
 </AnswersLayout>
@@ -145,6 +152,13 @@
 <style>
   section {
     grid-template-columns: minmax(0, 1fr);
+  }
+  .film {
+    display: grid;
+    max-width: 46rem;
+    aspect-ratio: 16 / 9;
+    overflow: hidden;
+    border-radius: var(--r-control);
   }
   /* Five generals need the side column's whole width. */
   .board {

@@ -71,11 +71,12 @@ test('the first entry shows what its student sees, a question and the time until
   expect(screen.getByRole('group', { name: 'What Ada sees' }).textContent).toMatch(
     /From NP1.*prepare #1.*Notebook.*no promise/s,
   );
-  expect(entry('Ada').textContent).toContain('Which number is higher');
+  const note = screen.getByRole<HTMLTextAreaElement>('textbox', { name: /^Ask/ }).value;
+  expect(note).toContain('Which number is higher');
   await fireEvent.click(button('Send a hint'));
   await settled();
   await fireEvent.click(button('Hint sent'));
-  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada' });
+  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada', note });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(button('Send a hint')).toBeTruthy();
   await fireEvent.click(button('More for Ada'));

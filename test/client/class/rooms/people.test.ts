@@ -215,3 +215,15 @@ test('rules count for the seat that broke them', () => {
   };
   expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
 });
+
+test('a student who has made a mistake needs help until they have made two right moves', () => {
+  const letter = { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' };
+  const events = [
+    { ...numbered(0), type: 'sent', letter },
+    ...[sent(1000, 'a', 'P1', 'A1', 4), sent(1000, 'b', 'P1', 'A2', 4)],
+    sent(2000, 'c', 'P1', 'A1', 7),
+  ];
+  const after = (count: number) => at('P1', people(events.slice(0, count), { now: 3000 }));
+  expect(after(3)).toMatchObject({ breaking: ['O1'], hasRecovered: false });
+  expect(after(4)).toMatchObject({ broken: ['O1'], breaking: [], hasRecovered: true });
+});

@@ -24,8 +24,11 @@ test('a hint waits for a student who is offline, reaches nobody else, and ends w
   await back.enterClass(code, gone.token);
   const { hint: first } = back.desk;
   expect(first).toBeTypeOf('number');
-  await instructor.request('hint', { student });
+  expect(back.desk).not.toHaveProperty('hintNote');
+  expect(await instructor.request('hint', { student, note: 'x'.repeat(201) })).toMatchObject({ ok: false });
+  await instructor.request('hint', { student, note: ' Which is higher? ' });
   await back.until(() => back.desk.hint > first, 'another hint');
+  expect(back.desk.hintNote).toBe('Which is higher?');
   expect(other.desk.hint).toBeUndefined();
 
   await instructor.rule({ type: 'go', from: 1, to: 2 });
