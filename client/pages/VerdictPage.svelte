@@ -64,7 +64,7 @@
   );
 
   /** Everyone may replay a battle among friends or in a series, so its details are there. */
-  const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== undefined));
+  const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== null));
 
   /** Null if this member may not have the record. Undefined while it loads. */
   let game = $state.raw<ReplayedGame<FullSession> | null>();

@@ -194,7 +194,8 @@ export interface RoomView {
   readonly campaign: CampaignView | null;
   /** The room is set to play a battle. */
   readonly battle: boolean;
-  readonly series?: SeriesView;
+  /** Null unless its class has it play one battle after another. */
+  readonly series: SeriesView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */

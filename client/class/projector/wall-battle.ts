@@ -15,7 +15,7 @@ export function battleOnWall({
   protocol,
 }: Pick<RoomCardModel, 'code' | 'model' | 'summary' | 'protocol'>): readonly WallBattle[] {
   const { view } = model;
-  if (view?.series === undefined) return [];
+  if (!view?.series) return [];
   // The summary lags behind the view, so it may still be that of the battle before.
   const isOver = view.phase === 'over' && summary?.phase === 'over' && summary.session === view.game?.session;
   // Where one person plays with bots, the outcome would say whether that person erred.

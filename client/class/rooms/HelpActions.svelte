@@ -3,7 +3,7 @@
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import { capitalised } from '../../ui/words/text.ts';
+  import { capitalised, sentenceGap } from '../../ui/words/text.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { Person } from './people.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -99,7 +99,7 @@
 
 {#if first === 'hint'}
   <label class="stack-1 small">
-    <span><b>{m.people_ask()}</b> <span class="muted">{m.people_ask_sent()}</span></span>
+    <span><b>{m.people_ask()}</b>{sentenceGap()}<span class="muted">{m.people_ask_sent()}</span></span>
     <textarea
       rows="2"
       maxlength={HINT_NOTE_LENGTH}
@@ -107,7 +107,7 @@
       onfocus={onact}></textarea>
   </label>
 {:else if question !== ''}
-  <p class="small"><b>{m.people_ask()}</b> {m.people_question({ question })}</p>
+  <p class="small"><b>{m.people_ask()}</b>{sentenceGap()}{m.people_question({ question })}</p>
 {/if}
 <div class="line-1">
   {#if first !== undefined}{@render button(first, true)}{/if}

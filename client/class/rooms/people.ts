@@ -96,7 +96,7 @@ function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): T
   } = room;
   if (summary === null || view === null) return null;
   const isOn = summary.phase === 'playing' || summary.phase === 'paused';
-  const goesOn = view.mission !== null || view.series !== undefined;
+  const goesOn = view.mission !== null || view.series !== null;
   if (!isOn && !goesOn) return null;
   const seat = place?.role === 'player' ? place.seat : null;
   const cover = summary.covered.find((one) => one.seat === seat);
@@ -213,7 +213,7 @@ export function withoutOutcomes(one: Person): Person {
 /** Milliseconds of game time until a bot covers for this student. Null unless a class's battle is waiting for them. */
 export function coverIn({ seat, plays, trouble }: Person, { model, summary, now }: SeenRoom): number | null {
   const task = summary?.tasks.find((one) => one.seat === seat);
-  if (model.view?.series === undefined || !plays || trouble === null || task === undefined) return null;
+  if (!model.view?.series || !plays || trouble === null || task === undefined) return null;
   const left = COVER_IN_SERIES[trouble.kind === 'away' ? 'absent' : 'idle'] - (now - task.since);
   return left > 0 ? left : null;
 }

@@ -179,7 +179,7 @@ function idleOf(
   away: readonly Seat[],
   { view, moving, now, lastAct }: Moment,
 ): readonly Task[] {
-  const patience = view.series === undefined ? STILL_MS : LATE_IN_BATTLE_MS;
+  const patience = view.series === null ? STILL_MS : LATE_IN_BATTLE_MS;
   const late = (one: Task): boolean => now - one.since >= patience && !away.includes(one.seat);
   const others = tasks.filter(({ seat, todo, begins }) => !begins || (todo === 'first' && !away.includes(seat)));
   if (moving || others.length > 0) return others.filter(late);

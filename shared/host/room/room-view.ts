@@ -123,9 +123,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
         : { number: mission, finished: state.intermission !== null, nextIn: missions.nextIn },
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
-    ...(state.series !== undefined && {
-      series: { number: state.series, nextIn: missions.nextIn, ready: state.ready },
-    }),
+    series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
     story,
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,

@@ -74,6 +74,7 @@ export function roomView({
     mission: null,
     campaign: null,
     battle: false,
+    series: null,
     story: null,
     fork: null,
     frozen: false,

@@ -197,7 +197,8 @@ describe('editing the plan', () => {
     expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
     const shown = oldDeskView(given(steps), null).plan.steps;
     const known = 'brief warm-up missions play discuss ticket end'.split(' ');
-    expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map((kind) => (known.includes(kind) ? kind : 'arrive')));
+    const oldKind = (kind) => (kind === 'battles' ? 'play' : known.includes(kind) ? kind : 'arrive');
+    expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map(oldKind));
     expect(JSON.stringify(shown)).not.toContain('Because');
   });
 

@@ -66,6 +66,7 @@ describe('every request', () => {
       for (const key of Object.keys(request)) {
         const may =
           (optional.includes(key) && (key !== 'passphrase' || name === 'openClass')) ||
+          (name === 'ticketAnswers' && key === 'cell') ||
           // The handler asks for a name unless `as` is given.
           ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
           ((name === 'worksheet' || name === 'records') && key === 'command');

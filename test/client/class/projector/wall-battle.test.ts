@@ -23,7 +23,7 @@ test.each([CHOSEN, BROKEN])('the projector keeps the outcome of a running battle
 });
 
 test('at dawn, it shows the outcome without saying who erred', () => {
-  expect(shown('over', { outcome: CHOSEN })[0].outcome).toEqual({ kind: 'chosen', words: '09:00' });
+  expect(shown('over', { outcome: CHOSEN })[0].outcome).toEqual({ kind: 'chosen', words: '09:00 chosen' });
   expect(shown('over', { outcome: BROKEN })).toEqual([
     { room: 'ROOM', number: 2, outcome: { kind: 'broken', words: expect.stringMatching(/^agreement broken$/i) } },
   ]);

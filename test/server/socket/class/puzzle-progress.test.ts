@@ -25,7 +25,7 @@ afterEach(() => live.stop());
 
 test('a discussion straight after the puzzle opens with the misconception that it refuted', async () => {
   const { steps } = (await live.view()).agenda;
-  await live.teach({ type: 'set-steps', steps: steps.filter(({ kind }) => kind !== 'missions') });
+  await live.teach({ type: 'set-steps', steps: steps.filter(({ kind }) => kind !== 'battles') });
   await live.teach({ type: 'go', from: 2, to: 3 });
   await live.teach({ type: 'open-moment' });
   const { question } = (await live.ask('discussion', {})).notes;
