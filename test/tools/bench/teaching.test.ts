@@ -16,7 +16,8 @@ test('the marks tell understanding from guessing, help and idleness', async () =
 });
 
 test('the weakest student heads the list of who needs help, and nobody who understands is on it', async () => {
-  const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help', 20);
+  // The diagnosis reads finished games, and the few battles of a 20-minute plan give it too few moves.
+  const students = await teachClass(['guesser', 'slips', 'choosing', 'correct', 'correct', 'correct'], 'help', 50);
   const placesOf = (habit: string) => students.filter((one) => one.habit === habit).map((one) => one.helpPlace);
   expect(placesOf('guesser')).toMatchObject([{ arrive: -1, battles: 0, ticket: 0 }]);
   expect(new Set(placesOf('correct').flatMap(Object.values))).toEqual(new Set([-1]));
