@@ -77,7 +77,7 @@ async function lookAtWalls(walls: readonly Page[], state: string): Promise<void>
 /** On the wall until the next step, whatever the plan says. */
 const holdSeats = (page: Page) => page.getByRole('button', { name: /^(Seats|席位表)$/ }).click();
 
-const TABS = ['teach', 'students', 'meetings', 'marks'] as const;
+const TABS = ['teach', 'meetings', 'students', 'marks'] as const;
 const goTo = (page: Page, tab: (typeof TABS)[number]) => page.getByRole('tab').nth(TABS.indexOf(tab)).click();
 
 const press = (page: Page, name: RegExp) => page.getByRole('button', { name }).first().click();
@@ -131,6 +131,7 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   await planOneGame(page);
   await press(page, /Start games|开始对局/);
   await expect(player.getByRole('heading', { level: 1 })).toBeVisible();
+  await press(page, /^更多控制$/);
   for (const option of ['more', '8']) await page.getByLabel('速度').selectOption(option);
   await expect(
     page
@@ -139,6 +140,7 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
       .first(),
   ).toBeVisible();
   await page.getByLabel('速度').selectOption('1');
+  await page.keyboard.press('Escape');
   await lookAround(page, 'class-rooms', LOOKS);
   await press(page, /^(Open room|打开房间)/);
   await lookAround(page, 'class-room', LOOKS);

@@ -380,8 +380,10 @@
     }
   }
   @media (max-height: 500px) {
-    thead th {
-      top: auto;
+    thead th,
+    thead .name,
+    .name {
+      position: static;
     }
   }
   @media (forced-colors: active) {

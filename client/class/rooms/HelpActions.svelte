@@ -141,11 +141,6 @@
     resize: none;
     field-sizing: content;
   }
-  @media (pointer: fine) {
-    textarea {
-      font-size: inherit;
-    }
-  }
   .button:not(.square) {
     padding: 0 var(--s-2);
   }
