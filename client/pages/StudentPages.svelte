@@ -44,7 +44,15 @@
   $effect(() => {
     const play = room?.play ?? null;
     if (room === undefined || play === null) return;
-    play.objected = stumbles(play.header.id, room.now, (on) => void model.request('stuck', { on }));
+    play.objected = stumbles(
+      play.header.id,
+      room.now,
+      (on) => void model.request('stuck', { on }),
+      (ms, task) => {
+        const timer = setTimeout(task, ms);
+        return () => clearTimeout(timer);
+      },
+    );
   });
 
   const hintKey = untrack(() => `hint/${view.code}`);

@@ -34,7 +34,7 @@ export interface ClassCard {
 /** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
 export type Whereabouts = 'here' | 'away' | 'gone';
 
-/** The referee repeatedly objects to a player's acts. */
+/** A player can't get past the referee's objections. */
 export interface StuckOn {
   readonly session: string;
   readonly rule: RuleId;

@@ -99,7 +99,7 @@
 
 {#if first === 'hint'}
   <label class="stack-1 small">
-    <span><b>{m.people_ask()}</b>{sentenceGap()}<span class="muted">{m.people_ask_sent()}</span></span>
+    <b>{m.people_ask_sent()}</b>
     <textarea
       rows="2"
       maxlength={HINT_NOTE_LENGTH}

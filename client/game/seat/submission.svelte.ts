@@ -107,7 +107,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
   insist(): void {
     const { obstacle } = this;
     if (this.pending || this.paused || obstacle?.kind !== 'objection' || obstacle.blocks) return;
-    void this.#send(obstacle.moves);
+    void this.#send(obstacle.moves).then((sent) => sent && this.#desk.props().play.objected?.(null));
   }
 
   /** Withdraws an objection that new letters have made untrue. */

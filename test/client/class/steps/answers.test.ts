@@ -231,7 +231,7 @@ test.each([
 ])('with %i of five students right, suggesting to reveal at once is %s', async (right, isSuggested) => {
   const model = await showVote('first-vote', Array(right).fill([question.key]));
   expect(screen.queryByText(/^Nearly everybody is right/) !== null).toBe(isSuggested);
-  await press('Reveal now');
+  await press('Reveal to the class');
   expect(model.teach).toHaveBeenCalledWith({
     type: 'advance-discussion',
     discussion: 2,

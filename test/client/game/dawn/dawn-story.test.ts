@@ -224,7 +224,12 @@ describe('the cause', () => {
       /^No consensus/,
       'the red army captured “prepare #1” on its way from Ann to Al.',
     ],
-    ['an unanswered letter', scene(HALF), /^No consensus/, 'Bo left “prepare #1” from Ann unanswered.'],
+    [
+      'an unanswered letter',
+      scene(HALF),
+      /^No consensus/,
+      'The game ended before Bo had answered “prepare #1” from Ann.',
+    ],
     ['a raid', scene(HALF, raid('A2')), /^No consensus/, 'The red army raided Bo.'],
     ['a raid on the officer', scene(PROMISED, raid('P1')), /^No consensus/, 'The red army raided Ann.'],
     ['no proposal', scene(PROMISED), /^No consensus/, 'Ann had enough promises for #1, but never proposed a time.'],

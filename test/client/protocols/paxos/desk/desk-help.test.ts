@@ -67,6 +67,26 @@ describe('a warning', () => {
     await tap('Refuse', write(1), 'Promise');
     expect(told).toEqual([{ session: 'g', rule: 'L1', since: 1000 }, null]);
   });
+
+  test('reaches the instructor the first time if no move follows, until the player insists', async () => {
+    const [told, timers] = [[], new Set<() => void>()];
+    const game = await asked('coached').sit();
+    game.play.objected = stumbles(
+      'g',
+      () => 1000,
+      (on) => told.push(on),
+      (_, task) => {
+        timers.add(task);
+        return () => timers.delete(task);
+      },
+    );
+    await tap('Refuse');
+    expect(told).toEqual([]);
+    for (const task of timers) task();
+    await tap('Do it anyway');
+    expect(told).toEqual([{ session: 'g', rule: 'L1', since: 1000 }, null]);
+    expect(timers.size).toBe(0);
+  });
 });
 
 describe('hints', () => {
