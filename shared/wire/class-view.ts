@@ -57,6 +57,8 @@ export interface StudentOfClass {
   readonly listed: boolean;
   /** Reported by the student's page. Missing if the student is not stuck. */
   readonly stuck?: StuckOn;
+  /** An instructor has sent them a hint in this game or puzzle. */
+  readonly hinted?: true;
   /** Missing unless their work in this meeting shows that they need help. */
   readonly struggle?: Struggle;
 }

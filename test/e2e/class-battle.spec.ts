@@ -50,9 +50,14 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await laptopPicture('class-battle', page);
 
   await expect(entry.getByRole('textbox')).toHaveValue(/^Which number is higher/);
+  await instructor.button('Pause all').click();
+  await expect(instructor.button('Resume all')).toBeVisible();
+  await expect(card).toContainText('Idle');
   await entry.getByRole('textbox').fill('Have you promised anything yet?');
   await entry.getByRole('button', { name: 'Send a hint' }).click();
   await expect(entry.getByRole('button', { name: 'Hint sent' })).toBeVisible();
+  await expect(entry).toContainText('Has had a hint.');
+  await instructor.button('Resume all').click();
   await expect(
     ben.page.getByText(/your instructor\s*“Have you promised anything yet\?”\s*Compare the number in the letter/),
   ).toBeVisible();

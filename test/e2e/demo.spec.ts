@@ -4,7 +4,7 @@ import { picture } from './table/picture.ts';
 
 test.use({ locale: 'en-US', colorScheme: 'light', viewport: { width: 1280, height: 880 }, deviceScaleFactor: 1.5 });
 
-test('the demo has a stuck student, an offline one and a broken room, and a hint helps @picture', async ({ page }) => {
+test('the demo has a stuck student, an offline one and a broken room @picture', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'See a live dashboard' }).click();
   const list = page.getByRole('region', { name: 'Go and see' });
@@ -15,7 +15,4 @@ test('the demo has a stuck student, an offline one and a broken room, and a hint
   await expect(listed('Eli', 'Stuck')).toBeVisible();
   await expect(page.getByRole('listitem', { name: 'Room 3' })).toContainText('were both chosen');
   await picture('dashboard', page);
-
-  await listed('Eli', 'Stuck').getByRole('button', { name: 'Send a hint' }).click();
-  await expect(listed('Eli', 'Stuck')).toHaveCount(0);
 });

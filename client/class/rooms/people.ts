@@ -56,6 +56,8 @@ export interface Person {
   readonly struggle: Struggle | null;
   /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
+  /** An instructor has sent them a hint in this game or puzzle. */
+  readonly hinted: boolean;
   /** They have played correctly since the last of those. */
   readonly hasRecovered: boolean;
   /** The same rules if agreement broke, or else until the student recovers or the game ends and the diagnosis takes over. */
@@ -69,7 +71,7 @@ export function peopleOf(
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
   return students.map((one) => {
-    const { student, name, place, struggle = null } = one;
+    const { student, name, place, struggle = null, hinted = false } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
@@ -80,7 +82,7 @@ export function peopleOf(
     const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
     const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
-      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered },
+      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hinted },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
       breaking: isPast && room?.summary?.outcome?.kind !== 'broken' ? [] : broken,
@@ -107,7 +109,7 @@ function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): T
     return { kind: 'away', seat: isOn && seat !== null ? leftSeat(seat, summary) : null, ms };
   }
   if (seat === null) return null;
-  const trouble = summary.phase === 'playing' ? troubleAt(seat, room, summary, stuck) : null;
+  const trouble = isOn ? troubleAt(seat, room, summary, stuck) : null;
   const member = view.seats.find((one) => one.seat === seat)?.member ?? '';
   if (trouble !== null || cover === undefined || (view.series ?? view.campaign)?.ready.includes(member)) return trouble;
   return { kind: 'covered', idle: goesOn, ms: Math.max(0, room.now - cover.since) };

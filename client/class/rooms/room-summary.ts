@@ -36,7 +36,7 @@ export interface RoomSummary extends Reading, Named {
   readonly slips: readonly Slip[];
   /** The seats that have made a mistake, and have played correctly since. */
   readonly recovered: readonly Seat[];
-  /** The current tasks of human players. Seats that should wait are omitted. Empty while time is stopped. */
+  /** The current tasks of human players. Seats that should wait are omitted. They stay through a pause. */
   readonly tasks: readonly Task[];
   /** The tasks that a present player has left undone for too long and should do now. */
   readonly idle: readonly Task[];
@@ -148,7 +148,7 @@ export function summaryOf(
     now,
     lastAct: trace.lastAct,
   };
-  const tasks = phase === 'playing' ? tasksIn(view, trace, now) : [];
+  const tasks = moment.on ? tasksIn(view, trace, now) : [];
   const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
   const recovered = [...trace.rightSince].flatMap(([seat, right]) => (right >= MOVES_TO_RECOVER ? [seat] : []));
   const idle = idleOf(tasks, away, moment);

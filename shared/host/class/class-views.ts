@@ -106,6 +106,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
         names.participant(student),
         presence.whereabouts(student),
         presence.stuckOn(student),
+        'hint' in presence.hints.fieldFor(state, student) ? { hinted: true as const } : {},
       ),
     ),
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),

@@ -21,3 +21,16 @@ test.each(seedsFrom(1, 20))(
     expect(DEMO.filter((part) => isOffline(part, 45_000))).toHaveLength(1);
   },
 );
+
+test('the stuck student is reported to the dashboard, and gets going after a hint', async () => {
+  const live = await BattleClass.open('demo 1');
+  for (const part of DEMO) await live.arrive(1, habitOf(part, CONCEPTS), part);
+  await live.next();
+  const stuck = () => live.desk.view.students.filter((one) => one.stuck).map(({ student }) => student);
+  expect(await live.pass(50, () => stuck().length > 0)).toBe(true);
+  const [student] = stuck();
+  await live.pass(15);
+  expect(stuck()).toEqual([student]);
+  await live.desk.ask('hint', { student });
+  expect(await live.pass(20, () => stuck().length === 0)).toBe(true);
+});

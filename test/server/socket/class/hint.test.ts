@@ -30,6 +30,8 @@ test('a hint waits for a student who is offline, reaches nobody else, and ends w
   await back.until(() => back.desk.hint > first, 'another hint');
   expect(back.desk.hintNote).toBe('Which is higher?');
   expect(other.desk.hint).toBeUndefined();
+  await instructor.until(() => instructor.desk.students.some(({ hinted }) => hinted), 'the mark of a hint');
+  expect(instructor.desk.students.filter(({ hinted }) => hinted)).toMatchObject([{ student }]);
 
   await instructor.rule({ type: 'go', from: 1, to: 2 });
   await instructor.until(() => instructor.desk.played.length === 1, 'a game');
