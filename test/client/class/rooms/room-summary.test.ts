@@ -185,10 +185,10 @@ describe('players', () => {
     expect(summary(walking, 5 * STILL_MS).tasks.map(({ todo }) => todo)).toEqual(['again', 'again', 'again']);
   });
 
-  test('bots, and whoever is away, are not idle; nobody is while time stands still', () => {
+  test('bots, and whoever is away, are not idle; an idle player stays so through a pause', () => {
     const shape = { people: { P1: { bot: true }, P2: { here: false }, P3: {} } };
     expect(summary([], STILL_MS, shape).idle.map(({ seat }) => seat)).toEqual(['P3']);
-    expect(summary([], STILL_MS, { ...shape, running: false }).idle).toEqual([]);
+    expect(summary([], STILL_MS, { ...shape, running: false }).idle).toMatchObject([{ seat: 'P3' }]);
   });
 
   test('are away when a member has the room not open and no bot plays', () => {

@@ -77,5 +77,5 @@ test('a student who is stuck in the puzzle is listed with their board, and can b
   expect(list.getByRole('listitem', { name: 'Bo' }).textContent).toMatch(/Stuck.*dead end/s);
   expect(list.queryByText('Ann')).toBeNull();
   await fireEvent.click(list.getByRole('button', { name: 'Send a hint' }));
-  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo' });
+  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo', note: expect.stringContaining('winning position') });
 });
