@@ -103,7 +103,7 @@
     <textarea
       rows="2"
       maxlength={HINT_NOTE_LENGTH}
-      bind:value={() => note, (words) => ([typed, done] = [words, null])}
+      bind:value={() => note, (words: string) => ([typed, done] = [words, null])}
       onfocus={onact}></textarea>
   </label>
 {:else if question !== ''}

@@ -77,7 +77,7 @@
     {#if need !== null}<NeedChip {need} {trouble} />{/if}
     <p class="small full-row">
       {lead}
-      {#if one.hinted}<b class="cover">{m.people_hinted()}</b>{/if}
+      {#if one.hasHadHint}<b class="cover">{m.people_hinted()}</b>{/if}
       {#if cover !== null}<span class="cover muted">{m.people_cover_in({ time: formatGameTime(cover) })}</span>{/if}
     </p>
   </div>

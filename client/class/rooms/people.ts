@@ -57,7 +57,7 @@ export interface Person {
   /** The rules of the student's own mistakes in the current or last game. */
   readonly broken: readonly RuleId[];
   /** An instructor has sent them a hint in this game or puzzle. */
-  readonly hinted: boolean;
+  readonly hasHadHint: boolean;
   /** They have played correctly since the last of those. */
   readonly hasRecovered: boolean;
   /** The same rules if agreement broke, or else until the student recovers or the game ends and the diagnosis takes over. */
@@ -71,7 +71,7 @@ export function peopleOf(
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
   return students.map((one) => {
-    const { student, name, place, struggle = null, hinted = false } = one;
+    const { student, name, place, struggle = null, hinted: hasHadHint = false } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
@@ -82,10 +82,10 @@ export function peopleOf(
     const hasRecovered = broken.length > 0 && room?.summary?.recovered.some((other) => other === seat) === true;
     const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
-      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hinted },
+      ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hasHadHint },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
-      breaking: isPast && room?.summary?.outcome?.kind !== 'broken' ? [] : broken,
+      breaking: isPast && room.summary?.outcome?.kind !== 'broken' ? [] : broken,
     };
   });
 }
