@@ -108,8 +108,8 @@ describe('a missing reply', () => {
     expect(afterFlood(3000)).toMatch(/The storm took .* from Ann to Eve\. The last letter reached Eve too late/);
   });
 
-  test('is the general’s doing if there was time to answer', () => {
-    expect(afterFlood(40_000)).toMatch(/Eve left .* unanswered/);
+  test('is told as unanswered if there was time to answer', () => {
+    expect(afterFlood(40_000)).toMatch(/ended before Eve had answered “prepare #22”/);
   });
 
   test('is not held against a general whose first answer was lost', () => {
