@@ -33,6 +33,9 @@ const PAGE = new RegExp(
 /** A tracking parameter may have an encoded # of its own, so only one before a secret counts. */
 const SECRET_IN_QUERY = /%(?:25)*23(?=(?:[\w-]|%[\da-f]{2}){30})/i;
 
+/** A secret or a packed game, and after a tilde a replay's side lines. Either may be missing. */
+const FRAGMENT = /^#(?=[\w~-])[\w-]*(?:\.[\w-]+)?(?:~[\w-]+)?/;
+
 /** Splits at the first occurrence of the sign, which stays with the second part. */
 function splitAt(text: string, sign: RegExp): readonly [string, string] {
   const at = text.search(sign);
@@ -63,6 +66,6 @@ export function repairAddress(address: string, base = ''): string | null {
   return (
     encodeURI(page) +
     withoutPunctuation(search.replaceAll('&amp;', '&')) +
-    (/^#[\w-]+(?:\.[\w-]+)?/.exec(hash)?.[0] ?? fragment)
+    (FRAGMENT.exec(hash)?.[0] ?? fragment)
   );
 }

@@ -1,0 +1,28 @@
+/** The game that a replay is showing. Whatever downloads, shares or continues a game reads it from here. */
+import { getContext, setContext } from 'svelte';
+import type { SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
+
+export interface OnScreen {
+  readonly played: SessionRecord;
+  /** Null for the game as played. */
+  readonly line: SideLine | null;
+  /** The line's record, or else `played`. */
+  readonly record: SessionRecord;
+  /** The last event of `record` that has happened. */
+  readonly seq: number;
+  readonly as: Seat | 'all';
+}
+
+/** Null outside a replay, and for a reader who has only their own log. */
+type Read = () => OnScreen | null;
+
+const ON_SCREEN = Symbol('on screen');
+
+export function provideOnScreen(read: Read): void {
+  setContext(ON_SCREEN, read);
+}
+
+/** Call it during component initialisation. */
+export const onScreenHere = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);

@@ -1,0 +1,41 @@
+/**
+ * A side line is a game that shares its beginning with one that was played, and then goes another way. It holds events
+ * and not the commands that made them, so it opens without the engine, and no later release can change its outcome.
+ */
+import { chanceOf, sha256 } from '../game/chance.ts';
+import type { RecordEvent, SessionRecord } from '../game/record.ts';
+
+export interface SideLine {
+  /** How many events it shares with the game as played. */
+  readonly from: number;
+  /** The rest, numbered on from there. */
+  readonly events: readonly RecordEvent[];
+  /** For a corrected game: the seq, in the game as played, of each move that it corrects. */
+  readonly corrects?: readonly number[];
+}
+
+/** How many events two games share at their start. */
+export function sharedBy(one: readonly RecordEvent[], other: readonly RecordEvent[]): number {
+  const differs = one.findIndex((event, i) => event !== other[i] && JSON.stringify(event) !== JSON.stringify(other[i]));
+  return differs === -1 ? one.length : differs;
+}
+
+/** `events` are those of a whole game. Their seqs may have gaps. */
+export function sideLineOf(played: SessionRecord, events: readonly RecordEvent[]): SideLine {
+  const from = sharedBy(played.events, events);
+  return { from, events: events.slice(from).map((event, i) => ({ ...event, seq: from + i + 1 })) };
+}
+
+/** The line as a record. Its id is its own, so that importing it never replaces the game as played. */
+export function recordOfLine({ header, events }: SessionRecord, line: SideLine): SessionRecord {
+  const id = `line-${chanceOf(header.id, JSON.stringify(line.events), sha256).id}`;
+  const parent = events.length > 0 && { parent: { session: header.id, seq: line.from } };
+  return { header: { ...header, id, ...parent }, events: [...events.slice(0, line.from), ...line.events] };
+}
+
+/** Checks only the outline of a line that comes from outside. The record's reader checks its events. */
+export function isSideLine(value: unknown): value is SideLine {
+  const { from, events, corrects = [] } = Object(value) as Readonly<Record<string, unknown>>;
+  const isCount = (n: unknown): boolean => Number.isSafeInteger(n) && Number(n) >= 0;
+  return isCount(from) && Array.isArray(events) && Array.isArray(corrects) && corrects.every(isCount);
+}
