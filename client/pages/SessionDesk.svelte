@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { addressOf } from '../../shared/learning/course/course.ts';
   import { after } from '../../shared/learning/course/paths.ts';
   import { isMistake } from '../../shared/engine/game/verdict.ts';
@@ -9,12 +9,11 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import { placeIn } from '../replay/viewer/address.ts';
-  import { keepAddress } from '../replay/viewer/sync-address.svelte.ts';
+  import type { BlockedMove } from '../replay/viewer/moves.ts';
   import { puzzleOf } from '../replay/viewer/plan-game.ts';
   import { Playhead } from '../replay/viewer/playhead.svelte.ts';
   import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
   import { seatsIn, stampsOf, type Session } from '../replay/viewer/open-session.ts';
-  import type { Viewpoint } from '../replay/viewer/track.ts';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { viewerProtocol } from '../protocol.ts';
@@ -25,11 +24,12 @@
     session: Session;
     name: string;
     names: Names;
+    blocked?: readonly BlockedMove[] | undefined;
     inClass: boolean;
     beside: Snippet;
   }
   /** The replay of one game or fort, and the things to do with it. The URL stores the current position. */
-  let { id, session, name, names, inClass, beside }: Props = $props();
+  let { id, session, name, names, blocked, inClass, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -37,10 +37,9 @@
   const game = new ReplayedGame(session);
   /** The reader came from the game's ending. */
   const touring = new URLSearchParams(location.search).has('tour');
-  let as = $state<Viewpoint>('all');
 
   const { outline, replay } = viewerProtocol();
-  const TryAgain = replay?.TryAgain;
+  const PlayLive = replay?.PlayLive;
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(
     typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
@@ -56,21 +55,14 @@
     program === undefined || names.size > 0 ? names : new Map([[program, m.lab_replay_program()]]),
   );
 
-  obey();
-  keepAddress(() => ({ seq: head.seq, as }));
-
-  function obey(): void {
-    const place = placeIn(location.search, session);
+  untrack(() => {
     // A program's game opens at the program's mistake.
     const mistake = game.verdict?.violations.find((one) => one.by === program && isMistake(one));
-    head.go(new URLSearchParams(location.search).has('at') ? place.seq : (mistake?.seq ?? game.opening(place.as)));
-    as = place.as;
-  }
+    head.go(mistake?.seq ?? game.opening(placeIn(location.search, session).as));
+  });
 </script>
 
-<svelte:window onpopstate={obey} />
-
-<ReplayDesk {game} {name} {head} bind:as names={shownNames}>
+<ReplayDesk {game} {name} {head} names={shownNames} {blocked} addressed>
   {#snippet exits()}
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>
@@ -83,8 +75,7 @@
     {/if}
   {/snippet}
   {#snippet actions()}
-    {#if puzzle === undefined && TryAgain}<TryAgain {session} {id} seq={head.seq} {as} />
-    {/if}
     {@render beside()}
+    {#if puzzle === undefined && PlayLive}<PlayLive {session} {id} />{/if}
   {/snippet}
 </ReplayDesk>

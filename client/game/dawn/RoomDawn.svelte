@@ -9,6 +9,7 @@
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
   import type { GameView, RoomView } from '../../../shared/wire/room-view.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
+  import { goToTour } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lessonPlayed } from '../model/room-view.ts';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -16,9 +17,10 @@
   import { pageProtocol } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import type { FullSession } from '../../replay/viewer/open-session.ts';
+  import { linesToOpen, type PreparedLine } from '../../replay/viewer/prepared-lines.ts';
   import { replayOf } from '../../replay/viewer/replay-part.ts';
   import { commanderOf, peopleIn, placeIn } from '../../replay/library/players-of.ts';
-  import { openFort } from '../room/open-replay.ts';
+  import { openFort, openReplay, replayOpener } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import { sceneMoral } from '../../ui/words/story.ts';
@@ -94,6 +96,12 @@
     return id === null ? undefined : (fort: number) => (model.replay = { id, seq: 0, fort });
   });
 
+  async function show(line: PreparedLine): Promise<void> {
+    linesToOpen.set(session, line);
+    error = await openReplay(model, view, replayOpener(model, goToTour));
+    if (error !== null) linesToOpen.delete(session);
+  }
+
   async function showResult(): Promise<void> {
     watched.add(session);
     filming = false;
@@ -127,7 +135,12 @@
 {/snippet}
 
 {#snippet lead()}
-  {#if recap?.own && seat !== null}<OwnMove {seat} own={recap.own} />{/if}
+  {#if recap?.own && seat !== null}<OwnMove
+      {seat}
+      own={recap.own}
+      onshow={view.record ? (line: PreparedLine) => void show(line) : null}
+    />{/if}
+  {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
   {#if recap?.red}<p class={['red', told.won ? 'bold' : 'lost small']}>{recap.red}</p>{/if}
   <div class="stack-3 screen-only">
     {@render next()}

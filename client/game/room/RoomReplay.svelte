@@ -103,7 +103,7 @@
           <ReplayDesk {game} {head} name={withFortName(name, shown)} {names}>
             {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
             {#snippet actions()}
-              {#if replay?.TryAgain}<replay.TryAgain session={shown} {id} seq={head.seq} as="all" />{/if}
+              {#if replay?.PlayLive}<replay.PlayLive session={shown} {id} />{/if}
               <ShareButton card={kept.card} fort={place.fort} />
               <DownloadButton stored={kept} {session} fort={place.fort} />
             {/snippet}

@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { lineIndexAt } from '../viewer/moves.ts';
   import { Playhead } from '../viewer/playhead.svelte.ts';
   import ReplayDesk from '../viewer/ReplayDesk.svelte';
   import { stampsOf, type FullSession } from '../viewer/open-session.ts';
@@ -33,6 +34,7 @@
   void storedNames(session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(head, session, debrief.cursor));
+  const lines = $derived(game.lines(as));
   let wanders = $state(false);
   /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
   let followed = { seq: head.seq, moment: head.moment };
@@ -79,7 +81,9 @@
 <DebriefBar
   icon={wanders ? 'fork' : 'eye'}
   words={wanders ? m.debrief_wandering() : m.debrief_following()}
-  after={wanders ? m.debrief_others({ seq: debrief.cursor?.seq ?? 0 }) : (game.part.fortName?.(game.setting) ?? '')}
+  after={wanders
+    ? m.debrief_others({ move: lineIndexAt(lines, debrief.cursor?.seq ?? 0) })
+    : (game.part.fortName?.(game.setting) ?? '')}
 >
   {#snippet acts()}
     {#if wanders}

@@ -8,7 +8,7 @@
   let { position, led }: { position: Position; led: boolean } = $props();
 
   const cast = castHere();
-  const { head, halts, here, line, seq, last, caption } = $derived(position);
+  const { head, halts, here, line, move, moves, caption } = $derived(position);
   const at = $derived(halts.indexOf(here.at(-1)?.seq ?? -1) + 1);
   const why = $derived(here.length === 1 || line?.fault ? here[0]?.reason?.(cast) : null);
   const reason = $derived(why ?? (position.isYesterday ? m.fort_vanguard_is() : null));
@@ -19,7 +19,7 @@
     <span>
       {#if at > 0 && !led}{m.tour_of({ at, count: halts.length })}{/if}
     </span>
-    <span>{m.replay_at({ at: seq, of: last })}</span>
+    <span>{m.replay_at({ at: move, of: moves })}</span>
     <span>{formatGameTime(head.moment)}</span>
   </p>
   <div aria-live={head.playing || head.dragged || led ? 'off' : 'polite'}>

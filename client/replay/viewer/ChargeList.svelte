@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { goToOffered } from '../../ui/parts/event-target.ts';
+  import { goToOffered, momentNames } from '../../ui/parts/event-target.ts';
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import RuleMark from '../../ui/parts/RuleMark.svelte';
@@ -18,6 +18,7 @@
   let { charges, showsId = true }: Props = $props();
 
   const goTo = goToOffered();
+  const moment = momentNames();
   const mistakes = $derived(charges.filter(({ kind }) => kind === 'mistake'));
   const others = $derived(charges.filter(({ kind }) => kind !== 'mistake'));
   const SEVERITIES = {
@@ -43,7 +44,7 @@
             {:else if goTo === null}
               <span>{eventsWords(seqs)}</span>
             {:else}
-              {#each seqs.slice(0, SHOWN) as seq (seq)}<EventLink {seq} words={m.at_event({ seq })} />{/each}
+              {#each seqs.slice(0, SHOWN) as seq (seq)}<EventLink {seq} words={moment(seq)} />{/each}
               {#if seqs.length > SHOWN}<span>{m.and_more({ count: seqs.length - SHOWN })}</span>{/if}
             {/if}
           </p>

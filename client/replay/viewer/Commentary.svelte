@@ -5,65 +5,49 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { viewerProtocol } from '../../protocol.ts';
+  import type { Analysis } from './analysis.svelte.ts';
   import Caption from './Caption.svelte';
-  import type { ReplayedGame } from './game.svelte.ts';
-  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import { lineIndexAt, seqOfLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
 
-  /** The caption. At a mistake, it adds what followed, and offers to correct the move or to play it again. */
-  interface Props {
-    position: Position;
-    led: boolean;
-    /** Shows a corrected game, or the game as played again. */
-    onshow: (game: ReplayedGame) => void;
-  }
-  let { position, led, onshow }: Props = $props();
+  /** The caption, and the ways into and out of a side line. At a mistake, it adds what followed. */
+  let { position, analysis, led }: { position: Position; analysis: Analysis; led: boolean } = $props();
 
   const cast = castHere();
-  const PlayOn = viewerProtocol().replay?.PlayOn;
   const { game, head, as, lines, line, story } = $derived(position);
-  const { correction } = $derived(game);
-  const { session } = $derived(correction?.played ?? game);
+  const { side } = $derived(game);
 
-  const wrong = $derived(led ? null : (correction?.line ?? (line?.fault ? line : null)));
-  const fault = $derived(correction === null && position.track.log === null ? wrong?.fault : undefined);
+  const wrong = $derived(!led && line?.fault ? line : null);
+  const isSettled = $derived(!game.isOpen || story?.upset === 'broken');
+  const fault = $derived(isSettled && position.track.log === null ? wrong?.fault : undefined);
   const isBlamed = $derived(game.account !== null && causesIn(game.account).some(({ seq }) => seq === fault?.seq));
   const followed = $derived.by(() => {
     const found = fault ? game.consequences(fault).flatMap((seq) => lines[lineIndexAt(lines, seq)] ?? []) : [];
     return [...new Set(found)].filter((one) => one !== wrong && one.events.length > 0);
   });
 
-  const playedLines = $derived(correction?.played.lines(as) ?? []);
-  const replaced = $derived(line?.change && playedLines[lineIndexAt(playedLines, line.last)]);
-
   /** At the end, where the next step is to look back. */
-  const isOver = $derived(!led && position.seq === position.last);
+  const isOver = $derived(!led && position.move === position.moves);
   const firstWrong = $derived(lines.find((one) => one.fault));
 
   /** A phone has room for the whole explanation only at the cost of the board. */
   let expanded = $state(false);
   let root: HTMLElement;
 
-  function toggle(mistake: MoveLine): void {
-    const next = correction?.played ?? game.corrected(mistake);
-    head.go(next.correction?.from ?? seqOfLine(mistake));
-    onshow(next);
-  }
-
   /** The button that was pressed goes away, so the caption takes the focus. */
-  async function go(seq: number): Promise<void> {
-    head.go(seq);
+  const pressing = (act: () => unknown) => async (): Promise<void> => {
+    await act();
     await tick();
-    root.focus({ preventScroll: true });
-  }
+    if (!root.contains(document.activeElement)) root.focus({ preventScroll: true });
+  };
 </script>
 
 <div
-  class={['commentary no-outline', { wrong, corrected: correction, expanded: expanded && wrong }]}
+  class={['commentary no-outline', { wrong, expanded: expanded && wrong, brief: analysis.isAsking }]}
   tabindex="-1"
   bind:this={root}
 >
+  {#if analysis.error}<p class="small fault-text" role="alert">{analysis.error()}</p>{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long explanation scrolls) -->
   <div class="text" role="group" aria-label={m.why_comment()} tabindex="0">
     <Caption {position} {led} />
@@ -79,39 +63,50 @@
           </li>
         </ol>
       </div>
-    {:else if correction && line && replaced}
+    {:else if side && line?.replaces}
       <dl class="aside">
         <dt class="bold">{m.why_as_played()}</dt>
-        <dd><s>{correction.played.words(replaced, as, cast)}</s></dd>
-        {#if line.change === 'changed' && position.here.length > 0}
+        <dd><s>{side.played.words(line.replaces, as, cast)}</s></dd>
+        {#if position.here.length > 0}
           <dt class="bold">{m.why_instead()}</dt>
           <dd>{game.words(line, as, cast)}</dd>
         {/if}
       </dl>
     {/if}
   </div>
-  {#if wrong && session.kind === 'record'}
-    <div class="choices">
-      {#if game.part.correct !== undefined}
-        <button class="button primary" onclick={() => toggle(wrong)}>
-          <Icon name={correction ? 'back' : 'check'} />{correction ? m.why_mended_hide() : m.why_mended_show()}
+  <div class="choices screen-only">
+    {#if side !== null || analysis.isEmptyBoard}
+      {#if game.isOpen && analysis.analyser !== undefined}
+        <button class="button primary" onclick={pressing(() => analysis.play({ type: 'finish' }, Infinity))}>
+          <Icon name="last" />{m.line_finish()}
         </button>
       {/if}
-      {#if PlayOn}<PlayOn {session} seq={wrong.first - 1} seat={moverIn(wrong)} />{/if}
-      <button class="button plain why" aria-expanded={expanded} onclick={() => (expanded = !expanded)}>
-        {expanded ? m.why_less() : m.why_more()}
+      {#if !analysis.isEmptyBoard}
+        <button class="button" onclick={pressing(() => analysis.leave())}>
+          <Icon name="close" />{m.why_mended_hide()}
+        </button>
+      {/if}
+      {#if analysis.canUndo && !side?.line.corrects}
+        <button class="button short" onclick={pressing(() => analysis.undo())}>{m.line_undo()}</button>
+      {/if}
+    {:else if wrong && game.session.kind === 'record' && game.part.correct !== undefined}
+      <button class="button primary" onclick={pressing(() => analysis.open({ corrects: wrong.first }))}>
+        <Icon name="check" />{m.why_mended_show()}
       </button>
-    </div>
-  {:else if isOver}
-    <div class="choices">
-      <button class="button" onclick={() => void go(0)}><Icon name="first" />{m.replay_to_start()}</button>
+    {:else if isOver}
+      <button class="button" onclick={pressing(() => head.go(0))}><Icon name="first" />{m.replay_to_start()}</button>
       {#if firstWrong}
-        <button class="button" onclick={() => void go(seqOfLine(firstWrong))}>
+        <button class="button" onclick={pressing(() => head.go(seqOfLine(firstWrong)))}>
           <Icon name="warn" />{m.replay_to_mistake()}
         </button>
       {/if}
-    </div>
-  {/if}
+    {/if}
+    {#if wrong}
+      <button class="button plain short why" aria-expanded={expanded} onclick={() => (expanded = !expanded)}>
+        {expanded ? m.why_less() : m.why_more()}
+      </button>
+    {/if}
+  </div>
 </div>
 
 <style>
@@ -119,15 +114,12 @@
     display: flex;
     flex-direction: column;
     gap: var(--s-1);
-    height: var(--comment, auto);
+    height: 100%;
     padding: 0.4rem var(--s-3) 0.4rem var(--s-2);
     border-left: 4px solid transparent;
   }
   .wrong {
     border-left-color: var(--violation);
-  }
-  .corrected {
-    border-left-color: var(--army-3);
   }
   .text {
     display: flex;
@@ -170,34 +162,38 @@
   .why {
     display: none;
   }
-  @media (max-width: 760px) and (min-height: 501px) {
+  /* The height is fixed, so that the step buttons below stay under the thumb. */
+  @media screen and (max-width: 999.9px), screen and (max-height: 500.9px) {
+    .commentary {
+      height: 8rem;
+    }
+    .brief {
+      height: 6.25rem;
+    }
+    .expanded {
+      height: auto;
+    }
     .choices .button.why {
       display: block;
-      flex: none;
       text-decoration: underline;
     }
     .wrong:not(.expanded) .aside,
-    .wrong:not(.expanded) :global(.reason) {
-      display: none;
-    }
-    .wrong {
-      height: auto;
-      min-height: var(--comment);
-      max-height: 50vh;
-    }
-  }
-  @media (max-width: 600px), (max-height: 500px) {
-    .choices .button.primary {
-      flex: 1.3;
-    }
+    :is(.wrong, .brief):not(.expanded) :global(.reason),
+    .brief :global(.where),
     .choices :global(.icon) {
       display: none;
     }
-    .choices :global(.button) {
+    .choices {
+      gap: var(--s-1);
+    }
+    .choices .button {
       flex: 1;
       padding: 0 var(--s-2);
       font-size: var(--text-1);
       line-height: 1.15;
+    }
+    .choices .button.short {
+      flex: none;
     }
   }
 </style>

@@ -1,20 +1,15 @@
 <script lang="ts">
-  import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
+  import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { lineIndexAt } from './moves.ts';
   import type { Position } from './position.svelte.ts';
 
-  /** Back, play and next, and a slider over the whole game. `led`: the slider doesn't mark the turning points. */
-  let { position, led }: { position: Position; led: boolean } = $props();
+  /** Back, play and next, and a slider over the game's moves. `led`: the slider doesn't mark the turning points. */
+  let { position, led, children }: { position: Position; led: boolean; children?: Snippet } = $props();
 
-  const { head, track, halts, caption } = $derived(position);
-  const marks = $derived(led ? [] : position.stops);
-  const { seqs } = $derived(track);
-  const count = $derived(countUpTo(seqs, head.seq));
-  const steps = $derived.by(() => {
-    const events = head.byEvent ? [...track.steps.acts, ...track.steps.letters] : [];
-    return [0, ...halts, ...events, seqs.at(-1) ?? 0].sort((a, b) => a - b);
-  });
+  const { head, lines, move, moves, halts, caption } = $derived(position);
+  const marks = $derived(led || moves === 0 ? [] : position.stops);
 
   $effect(() => () => head.pause());
 </script>
@@ -22,9 +17,9 @@
 <div class="controls screen-only" role="group" aria-label={m.replay_transport()}>
   <button
     class="button square"
-    aria-disabled={count === 0}
-    aria-label={head.byEvent ? m.replay_back_event() : m.replay_back_stop()}
-    onclick={() => head.step(steps, -1)}
+    aria-disabled={move === 0}
+    aria-label={m.replay_back_move()}
+    onclick={() => position.step(-1)}
   >
     <Icon name="back" />
   </button>
@@ -37,37 +32,29 @@
   </button>
   <button
     class="button square primary"
-    aria-disabled={count === seqs.length}
-    aria-label={head.byEvent ? m.replay_on_event() : m.replay_on_stop()}
-    onclick={() => head.step(steps, 1)}
+    aria-disabled={move === moves}
+    aria-label={m.replay_on_move()}
+    onclick={() => position.step(1)}
   >
     <Icon name="forward" />
   </button>
   <div class="slider">
     <input
       type="range"
-      max={seqs.length}
-      value={count}
+      max={moves}
+      value={move}
       aria-label={m.replay_scrubber()}
-      aria-valuetext={m.replay_value({ at: seqs[count - 1] ?? 0, of: seqs.at(-1) ?? 0, words: caption })}
-      oninput={({ currentTarget }) => head.slide(seqs[currentTarget.valueAsNumber - 1] ?? 0)}
+      aria-valuetext={m.replay_value({ at: move, of: moves, words: caption })}
+      oninput={({ currentTarget }) => head.slide(position.seqOf(currentTarget.valueAsNumber))}
       onpointerdown={() => (head.dragged = true)}
     />
     <div aria-hidden="true">
       {#each marks as { seq, icon }, i (i)}
-        <i class={icon} style:left="{(100 * countUpTo(seqs, seq)) / seqs.length}%"></i>
+        <i class={icon} style:left="{(100 * lineIndexAt(lines, seq)) / moves}%"></i>
       {/each}
     </div>
   </div>
-  <button
-    class="button square plain"
-    aria-label={m.replay_finely()}
-    title={m.replay_finely()}
-    aria-pressed={head.byEvent}
-    onclick={() => (head.byEvent = !head.byEvent)}
-  >
-    <Icon name="slip" />
-  </button>
+  {@render children?.()}
 </div>
 
 <svelte:window onpointerup={() => (head.dragged = false)} onpointercancel={() => (head.dragged = false)} />
@@ -83,10 +70,6 @@
   }
   [aria-disabled='true'] {
     opacity: 0.4;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--action);
-    background: var(--sunk);
   }
   .slider {
     position: relative;

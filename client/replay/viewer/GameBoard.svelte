@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { Battle, Order } from '../../ui/board/battle.ts';
@@ -27,6 +28,8 @@
     lit?: readonly Seat[];
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
+    /** Lets a pointer pick a seat or a letter. The keyboard has the same moves in a list beside the board. */
+    hand?: { fates: Snippet<[RoadLetter]>; onseat: (seat: Seat) => void; onletter: () => void } | undefined;
   }
   let {
     setting,
@@ -37,6 +40,7 @@
     charging = false,
     lit = [],
     filmed = false,
+    hand,
   }: Props = $props();
 
   /** The room that a letter takes, in pixels. */
@@ -58,17 +62,40 @@
     filmed ? [seat, commanderOf(seat)] : [by ?? commanderOf(seat)];
   const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
+
+  /** The key of the letter whose fates are on offer. */
+  let picked = $derived.by((): string | null => (void letters, null));
+
+  function pick({ target }: MouseEvent): void {
+    if (hand === undefined || !(target instanceof Element)) return;
+    const { letter = null, seat } = target.closest<HTMLElement>('[data-letter], [data-seat]')?.dataset ?? {};
+    if (seat !== undefined) hand.onseat(seat as Seat);
+    if (letter !== null) hand.onletter();
+    picked = letter === picked ? null : letter;
+  }
+
+  /** Lifts a letter above the others, and keeps its menu inside the valley. */
+  function place(menu: HTMLElement): () => void {
+    const [box, { style }] = [menu.getBoundingClientRect(), menu.parentElement ?? menu];
+    const { left, right, top, bottom } = menu.closest('.valley')?.getBoundingClientRect() ?? box;
+    const above = Math.max(top - box.top, -box.height - LETTER.height);
+    const x = Math.max(0, left - box.left) + Math.min(0, right - box.right);
+    menu.style.translate = `${x}px ${box.bottom > bottom ? above : 0}px`;
+    style.zIndex = '1';
+    return () => style.removeProperty('z-index');
+  }
 </script>
 
-<div class={['game', { filmed }]}>
+<div class={['game', { filmed, movable: hand }]} role="presentation" onclick={pick}>
   <Board {...sides} {down} letters={onstage} apart={LETTER} {sky}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} />
     {/snippet}
-    {#snippet letter({ letter: one, captured }: RoadLetter)}
+    {#snippet letter(flight: RoadLetter)}
+      {@const { key, letter: one, captured } = flight}
       {@const { title, detail = '' } = words.face(one)}
-      <p class={['slip', `a${cast.army(one.from)}`, { captured }]}>
+      <p class={['slip', `a${cast.army(one.from)}`, { captured, picked: key === picked }]} data-letter={key}>
         <span class="hidden">
           {(captured ? m.diagram_letter_captured : m.diagram_letter)({
             ...partiesTo(one, words, cast),
@@ -78,6 +105,12 @@
         <b aria-hidden="true">{title}</b><span aria-hidden="true">{detail}</span>
         {#if captured}<Icon name="close" />{/if}
       </p>
+      {#if hand && key === picked}
+        <div class="fates floating" {@attach place}>
+          <p class="capital" data-cuts>{m.letter_way(partiesTo(one, words, cast))}</p>
+          <div>{@render hand.fates(flight)}</div>
+        </div>
+      {/if}
     {/snippet}
     {#snippet ground(layout)}
       {#if battle !== null}<Charge {battle} {layout} {charging} />{/if}
@@ -116,6 +149,34 @@
     border-radius: 50%;
     background: var(--violation);
     color: var(--raised);
+  }
+  .movable :global(:is([data-letter], [data-seat])) {
+    cursor: pointer;
+  }
+  .movable :global([data-seat]:hover) {
+    background: var(--sunk);
+  }
+  .movable .slip:hover,
+  .picked {
+    outline: 2px solid var(--on-valley);
+    outline-offset: 1px;
+  }
+  .fates {
+    --focus: var(--action);
+    position: absolute;
+    top: calc(100% + 4px);
+    left: 50%;
+    width: max-content;
+    max-width: 15rem;
+    padding: 2px var(--s-1) var(--s-1);
+    font-size: var(--text-1);
+    text-align: center;
+    transform: translateX(-50%);
+  }
+  .fates div {
+    display: grid;
+    grid-auto-flow: column;
+    gap: var(--s-1);
   }
   .spot {
     position: absolute;

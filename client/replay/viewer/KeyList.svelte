@@ -21,6 +21,8 @@
     ['Home, End', m.replay_key_ends],
     ['0 … 9', m.replay_key_tenth],
     ['<, >', m.replay_key_speed],
+    ['W', m.replay_key_ask],
+    ['Z', m.line_undo],
     ['?', m.replay_key_keys],
   ];
 </script>

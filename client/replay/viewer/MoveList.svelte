@@ -6,12 +6,20 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
-  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import type { Analysis, Branch } from './analysis.svelte.ts';
+  import { lineIndexAt, moverIn, seqOfLine, type BlockedMove, type MoveLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
 
-  /** The game's moves, which follow the playhead. `led`: the list ends at the playhead. */
-  let { position, led }: { position: Position; led: boolean } = $props();
+  /** The moves of the game on screen, which follow the playhead. Every other line is listed where it branches off. */
+  interface Props {
+    position: Position;
+    analysis: Analysis;
+    blocked: readonly BlockedMove[];
+    /** The list ends at the playhead. */
+    led: boolean;
+  }
+  let { position, analysis, blocked, led }: Props = $props();
 
   /** A list of more than `WHOLE` lines shows only those near the playhead, and grows on request. */
   const [WHOLE, NEAR] = [160, 20];
@@ -23,13 +31,22 @@
   // A drag crosses hundreds of a long list's lines in a second, so that list waits for it to end.
   let rested = 0;
   const current = $derived.by(() => {
-    if (!isLong || !head.dragged) rested = lineIndexAt(lines, head.seq);
+    if (!isLong || !head.dragged) rested = position.move;
     return rested;
   });
   const page = $derived(Math.floor(current / NEAR));
   let from = $derived(isLong ? Math.max(0, (page - 1) * NEAR) : 0);
   let to = $derived(isLong ? (page + 2) * NEAR : lines.length);
   const end = $derived(led ? current + 1 : lines.length);
+
+  const shared = $derived(analysis.isEmptyBoard ? Infinity : (game.side?.line.from ?? Infinity));
+  const branches = $derived(led || as !== 'all' ? [] : analysis.branches);
+  const attempts = $derived(blocked.filter(({ seq, seat }) => seq <= shared && (as === 'all' || as === seat)));
+
+  function nameOf({ game: { side } }: Branch): string {
+    if (side === null) return m.why_as_played();
+    return side.line.corrects ? m.line_corrected() : m.line_name();
+  }
 
   let box = $state<HTMLElement>();
   let height = $state(0);
@@ -78,20 +95,21 @@
         first,
         events: [event],
         stops,
-        change,
+        replaces,
+        dropped = [],
       } = line}
       {@const seat = moverIn(line)}
       {@const isCurrent = from + i === current}
       {@const turns = stops.length > 0 && position.track.log === null}
-      <li>
+      <li class:side={first > shared}>
         <button
-          class={['bare-button', change, { turns, captured: event?.type === 'captured' }]}
+          class={['bare-button', { turns, captured: event?.type === 'captured' }]}
           aria-current={isCurrent ? 'step' : undefined}
           tabindex={isCurrent ? 0 : -1}
           onclick={() => head.go(seqOfLine(line))}
           onkeydown={press}
         >
-          <span class="seq" aria-hidden="true">{first || ''}</span>
+          <span class="seq" aria-hidden="true">{from + i || ''}</span>
           <span class="who">
             {#if seat !== null}<Badge {seat} />
             {:else if event !== undefined}<Icon name={event.type === 'captured' ? 'close' : 'slip'} />{/if}
@@ -109,11 +127,28 @@
               {/each}
             {/if}
           </span>
-          {#if change}<i>{change === 'changed' ? m.move_changed() : m.move_dropped()}</i>
+          {#if replaces}<i>{m.move_changed()}</i>
           {:else if turns}<span class="dot" title={m.move_turning()}>
               <span class="hidden">{m.move_turning()}</span>
             </span>{/if}
         </button>
+        {#each dropped as one (one)}
+          <p class="breaks"><s>{analysis.played.words(one, as, cast)}</s> <i>{m.move_dropped()}</i></p>
+        {/each}
+        {#each attempts.filter(({ seq }) => lineIndexAt(lines, seq) === from + i) as { seat: by, rule }, n (n)}
+          <p class="mark warn breaks">
+            <Icon name="warn" />{m.move_blocked({ who: cast.label(by), name: ruleWords(rule) })}
+          </p>
+        {/each}
+        {#each branches.filter(({ after }) => lineIndexAt(lines, after) === from + i) as branch (branch.game)}
+          <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
+            <span class="who"><Icon name="fork" /></span>
+            <span class="told breaks">
+              <span><b>{nameOf(branch)}</b> · {branch.game.words(branch.move, as, cast)}</span>
+              <i>{branch.game.result(cast)}</i>
+            </span>
+          </button>
+        {/each}
       </li>
     {/each}
   </ol>
@@ -144,9 +179,21 @@
   li button:hover {
     background: var(--paper);
   }
-  li .changed,
-  li .dropped {
-    background: var(--army-3-soft);
+  .side {
+    margin-left: var(--s-3);
+    border-left: 2px dashed var(--line);
+  }
+  li p {
+    margin: 2px var(--s-2) 2px 3.75rem;
+    font: var(--text-1) / 1.25rem var(--font-body);
+  }
+  li .branch {
+    grid-template-columns: 1.25rem minmax(0, 1fr);
+    width: calc(100% - 2.25rem);
+    margin: 2px 0 2px 1.75rem;
+    padding-left: 0.35rem;
+    border: 1px dashed var(--line);
+    border-radius: var(--r-control);
   }
   li button[aria-current] {
     border-left-color: var(--action);
@@ -181,9 +228,6 @@
   .remark {
     font: var(--slanted) var(--text-2) / 1.2 var(--font-display);
   }
-  .dropped .move {
-    text-decoration: line-through;
-  }
   .mark {
     display: flex;
     gap: var(--s-1);
@@ -209,7 +253,8 @@
     border-radius: 50%;
   }
   i {
-    color: var(--army-3);
+    color: var(--ink-2);
+    font-style: var(--slanted);
   }
   /* The rest of the replay changes in every frame of a drag, and the list needn't be painted with it. */
   @media screen {

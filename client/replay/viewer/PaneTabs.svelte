@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  export type Pane = 'board' | 'diagram' | 'moves' | 'verdict' | 'facts';
+  export type Pane = 'diagram' | 'moves' | 'verdict' | 'facts';
 </script>
 
 <script lang="ts">
@@ -11,7 +11,6 @@
     $props();
 
   const NAMES = {
-    board: m.replay_show_board,
     diagram: m.replay_show_diagram,
     moves: m.move_list,
     verdict: m.verdict_heading,

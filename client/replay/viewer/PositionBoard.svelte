@@ -4,22 +4,24 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
+  import type { Analysis } from './analysis.svelte.ts';
   import GameBoard from './GameBoard.svelte';
-  import { lettersOnRoads } from './letters-on-roads.ts';
+  import LetterButtons from './LetterButtons.svelte';
+  import { lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
   import type { Position } from './position.svelte.ts';
   import SeatTable from './SeatTable.svelte';
 
-  /** The board at the playhead: without fog, or as one player's table. */
-  let { position }: { position: Position } = $props();
+  /** The board at the playhead: without fog, or as one player's table. With `analysis`, its pieces can be moved. */
+  let { position, analysis }: { position: Position; analysis?: Analysis | undefined } = $props();
 
   const { game, head, track, halts, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
   const standings = $derived(index && game.part.standings(index));
-  const battle = $derived(seq === last ? (story?.battle ?? null) : null);
-  const since = $derived(halts[countUpTo(halts, seq - 1) - 1] ?? 0);
+  const battle = $derived(seq === last && !game.isOpen ? (story?.battle ?? null) : null);
+  const since = $derived(game.side && seq > game.side.line.from ? seq : (halts[countUpTo(halts, seq - 1) - 1] ?? 0));
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
   /** A player sends the letters of one move together, and never sees only the first of them gone. */
-  const shown = $derived(position.head.byEvent ? seq : Math.max(seq, position.line?.last ?? 0));
+  const shown = $derived(Math.max(seq, position.line?.last ?? 0));
 
   /** On a player's table, a seat is the vanguard's for as long as the letter in hand from it is. */
   function isVanguards(seat: Seat): boolean {
@@ -41,7 +43,17 @@
     () => game.setting,
     () => names,
   );
+
+  function ask(seat: Seat): void {
+    if (analysis === undefined) return;
+    head.pause();
+    [analysis.isAsking, analysis.seat] = [true, analysis.seat === seat ? null : seat];
+  }
 </script>
+
+{#snippet fates({ letter, captured }: RoadLetter)}
+  {#if analysis}<LetterButtons {analysis} letter={letter.id} except={captured ? 'capture' : undefined} />{/if}
+{/snippet}
 
 {#if track.log !== null}
   {#key track.log}<WithProtocol of={game.setting}><SeatTable log={track.log} seq={shown} /></WithProtocol>{/key}
@@ -52,5 +64,7 @@
     letters={battle === null ? lettersOnRoads(index, seq, head.moment, since) : []}
     {down}
     {battle}
+    lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
+    hand={analysis && { fates, onseat: ask, onletter: () => head.pause() }}
   />
 {/if}

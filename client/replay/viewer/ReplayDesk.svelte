@@ -1,15 +1,18 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
-  import { offerGoTo } from '../../ui/parts/event-target.ts';
+  import { nameMoments, offerGoTo } from '../../ui/parts/event-target.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import Later from '../../ui/parts/Later.svelte';
   import Soon from '../../ui/parts/Soon.svelte';
   import { viewerProtocol } from '../../protocol.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
+  import { provideOnScreen } from '../library/on-screen.ts';
+  import { Analysis } from './analysis.svelte.ts';
   import Commentary from './Commentary.svelte';
   import Controls from './Controls.svelte';
   import DiagramPanel from './DiagramPanel.svelte';
@@ -17,82 +20,124 @@
   import KeyList from './KeyList.svelte';
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
-  import { seatsIn } from './open-session.ts';
+  import type { BlockedMove } from './moves.ts';
   import PaneTabs, { type Pane } from './PaneTabs.svelte';
-  import { SPEEDS, type Playhead } from './playhead.svelte.ts';
+  import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
+  import { linesToOpen } from './prepared-lines.ts';
+  import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
+  import { keepAddress } from './sync-address.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import VerdictPanel from './VerdictPanel.svelte';
 
-  /** One screen for studying a game: its result, board, diagram and moves. A small screen has them in tabs. */
+  /** One screen for studying a game and its side lines: the result, the board, the diagram and the moves. */
   interface Props {
+    /** The game as played, and its playhead. Another game makes another component. */
     game: ReplayedGame;
     head: Playhead;
     as?: Viewpoint;
     /** The players' names, if the viewer may know them. */
     names?: Names;
+    /** For the teaching team. */
+    blocked?: readonly BlockedMove[] | undefined;
     /** The name of an exported picture. */
     name?: string;
+    /** The address holds the side lines and the position. */
+    addressed?: boolean;
     /** For a viewer who can follow a presenter. A follower sees the events up to this moment, and no later ones. */
     presenter?: { readonly follows: boolean; readonly onrejoin: () => void };
     /** Others follow this viewer's playhead, always in the game as played. */
     presents?: boolean;
     /** Buttons that leave the replay. A phone shows only their icons. */
     exits?: Snippet;
-    /** Things to do with this game. */
+    /** Things to do with the game on screen. */
     actions?: Snippet;
   }
   let {
-    game,
-    head,
+    game: played,
+    head: playedHead,
     as = $bindable('all'),
     names = new Map(),
+    blocked = [],
     name = '',
+    addressed = false,
     presenter,
     presents = false,
     exits,
     actions,
   }: Props = $props();
 
+  const { replay } = viewerProtocol();
+  const analysis = untrack(() => new Analysis(played, playedHead, replay?.analyser?.(played.setting)));
+  const { game, head } = $derived(analysis);
+  // svelte-ignore state_referenced_locally
+  const address = addressed
+    ? keepAddress(analysis, {
+        get as() {
+          return as;
+        },
+        set as(to) {
+          as = to;
+        },
+      })
+    : null;
+
   provideCast(
-    () => game.setting,
+    () => played.setting,
     () => names,
   );
-  offerGoTo((seq) => head.go(seq));
+  provideOnScreen(() => {
+    const [original, { session, side }] = [played.session, game];
+    if (original.kind !== 'record' || session.kind !== 'record') return null;
+    return { played: original.record, line: side?.line ?? null, record: session.record, seq: head.seq, as };
+  });
   const id = $props.id();
-  const Facts = viewerProtocol().replay?.Facts;
+  const Facts = replay?.Facts;
   const cast = castHere();
   const wide = new MediaQuery('print, (min-width: 1000px) and (min-height: 501px)');
   const printed = new MediaQuery('print');
 
   const led = $derived(presenter?.follows === true);
   const withheld = $derived(led && head.seq < head.last);
-  /** The game as played, or a corrected one. Rejoining a presenter ends the correction. */
-  let shown = $derived.by(() => {
-    void led;
-    return game;
+  const position = new Position(() => ({ game, head, as, cast }));
+  offerGoTo((seq) => head.go(seq));
+  nameMoments((seq) => game.momentWords(seq));
+  const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
+  const analyser = $derived(led || whole === null ? undefined : analysis.analyser);
+  const asking = $derived(analyser !== undefined && analysis.isAsking);
+
+  $effect.pre(() => {
+    if (led) untrack(() => analysis.leave());
   });
-  const position = new Position(() => ({ game: shown, head, as, cast }));
-  const whole = $derived(shown.session.kind === 'record' && position.track.log === null ? shown.session : null);
-  const faulty = $derived(!led && (shown !== game || position.lines.some(({ fault }) => fault)));
-  const absent = $derived(game.followsPlan ? cast.offstage(game.setting) : []);
+  onMount(() => {
+    const session = whole?.record.header.id ?? '';
+    const prepared = linesToOpen.get(session);
+    if (prepared === undefined) return;
+    linesToOpen.delete(session);
+    void analysis.open(prepared);
+  });
 
   const panes = $derived.by(() => {
     const offered: Record<Pane, boolean> = {
-      board: !wide.current,
-      diagram: !wide.current && whole !== null,
       moves: true,
+      diagram: !wide.current && whole !== null,
       verdict: whole !== null && !withheld,
       facts: whole !== null && Facts !== undefined && !game.followsPlan && !game.isPlain(cast),
     };
     return (Object.keys(offered) as Pane[]).filter((one) => offered[one]);
   });
-  let asked = $state<Pane>('board');
-  const pane = $derived(panes.includes(asked) && !printed.current ? asked : (panes[0] ?? 'moves'));
-  let toolsOpen = $state(false);
+  let asked = $state<Pane>('moves');
+  const pane = $derived(panes.includes(asked) && !printed.current ? asked : 'moves');
   let listing = $state(false);
+  let paneBox = $state<HTMLElement>();
+
+  /** On a phone, the pane lies below the board. */
+  function pick(one: Pane): void {
+    asked = one;
+    if (!wide.current) paneBox?.scrollIntoView({ block: 'end' });
+  }
 
   function press(event: KeyboardEvent): void {
     const shortcut = shortcutOf(event);
@@ -100,7 +145,9 @@
     event.preventDefault();
     if (shortcut.type === 'keys') listing = true;
     else if (shortcut.type === 'rejoin') presenter?.onrejoin();
-    else runShortcut(shortcut, position);
+    else if (shortcut.type === 'ask') analysis.isAsking = !asking;
+    else if (shortcut.type !== 'undo') runShortcut(shortcut, position);
+    else if (!led) analysis.undo();
   }
 </script>
 
@@ -110,80 +157,69 @@
   {#if whole !== null && led}
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
   {:else if whole !== null}
-    <DiagramPanel session={whole} {head} {name} wide={wide.current} />
+    {#key whole}<DiagramPanel session={whole} {head} {name} wide={false} />{/key}
   {/if}
 {/snippet}
 
-<div
-  class={['desk', { faulty, one: whole === null, corrected: shown !== game }]}
-  role="group"
-  aria-label={m.replay_stage()}
-  {@attach measureTop}
->
-  <div class="result row-2">
-    <ResultLine {position} {withheld} />
-    {#if presents && shown !== game}<p class="private">{m.why_only_you()}</p>{/if}
-    {@render exits?.()}
-    <button
-      class="button more"
-      aria-expanded={toolsOpen}
-      aria-controls="{id}-tools"
-      onclick={() => (toolsOpen = !toolsOpen)}
-    >
-      <Icon name={toolsOpen ? 'close' : 'menu'} />{m.replay_tools()}
-    </button>
-  </div>
-  <div class="tools screen-only" class:open={toolsOpen} id="{id}-tools">
-    {#if game.session.kind === 'record'}
-      <label class="row-2">
-        <span class="eyebrow">{m.replay_as()}</span>
-        <select class="select" bind:value={as}>
-          <option value="all">{m.replay_as_all()}</option>
-          {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
-            <option value={seat}>
-              {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
-            </option>
-          {/each}
-        </select>
-      </label>
-    {/if}
-    {@render actions?.()}
-    <select class="select speed" aria-label={m.replay_speed()} bind:value={head.speed}>
-      {#each SPEEDS as speed (speed)}<option value={speed}>{m.replay_times({ speed })}</option>{/each}
-    </select>
-    <button
-      class="button square keys"
-      aria-label={m.replay_keys()}
-      title={m.replay_keys()}
-      onclick={() => (listing = true)}
-    >
-      ?
-    </button>
-  </div>
-  {#if wide.current}
-    <div class="picture"><PositionBoard {position} /></div>
-    {#if whole !== null}<div class="side">{@render diagram()}</div>{/if}
-  {/if}
-  <PaneTabs {id} {panes} {pane} onpick={(one: Pane) => (asked = one)} />
-  {#key pane}
-    <div class="pane" {id} role="tabpanel" aria-labelledby="{id}-{pane}" tabindex={pane === 'moves' ? -1 : 0}>
-      {#if pane === 'board'}<PositionBoard {position} />
-      {:else if pane === 'diagram'}{@render diagram()}
-      {:else if pane === 'moves'}<Soon now={printed.current}><MoveList {position} {led} /></Soon>
-      {:else if whole !== null}
-        <div class="prose stack-3">
-          {#if pane === 'verdict'}<VerdictPanel {position} session={whole} />
-          {:else if Facts}<Facts index={whole.index} seq={head.seq} {led} />{/if}
-        </div>
-      {/if}
+{#if address?.isReading}
+  <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
+{:else}
+  <div
+    class={['desk', { asking, one: whole === null, sideline: game.side !== null && !analysis.isEmptyBoard }]}
+    role="group"
+    aria-label={m.replay_stage()}
+    {@attach measureTop}
+  >
+    <div class="result row-2">
+      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} />
+      {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
+      {@render exits?.()}
+      <ReplayMenu {analysis} bind:as {actions} onkeys={() => (listing = true)} />
     </div>
-  {/key}
-  <div class="comment"><Commentary {position} {led} onshow={(next: ReplayedGame) => (shown = next)} /></div>
-  <div class="helm"><Controls {position} {led} /></div>
-  {#if printed.current && whole !== null && !withheld}
-    <div class="prose stack-3"><VerdictPanel {position} session={whole} /></div>
-  {/if}
-</div>
+    {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
+    <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>
+    <div class="comment"><Commentary {position} {analysis} {led} /></div>
+    <div class="helm">
+      <Controls {position} {led}>
+        {#if analyser !== undefined}
+          <button class="button ask" aria-expanded={asking} onclick={() => (analysis.isAsking = !asking)}>
+            <Icon name="fork" />{m.line_ask()}
+          </button>
+        {/if}
+      </Controls>
+    </div>
+    {#if analyser !== undefined && asking}
+      <section class="what-if screen-only" aria-label={m.line_ask()}>
+        <Later part={async () => ({ default: (await analyser.load()).WhatIf })}>
+          {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
+        </Later>
+      </section>
+    {/if}
+    <PaneTabs {id} {panes} {pane} onpick={pick} />
+    {#key pane}
+      <div
+        class="pane"
+        {id}
+        role="tabpanel"
+        aria-labelledby="{id}-{pane}"
+        tabindex={pane === 'moves' ? -1 : 0}
+        bind:this={paneBox}
+      >
+        {#if pane === 'diagram'}{@render diagram()}
+        {:else if pane === 'moves'}<Soon now={printed.current}><MoveList {position} {analysis} {blocked} {led} /></Soon>
+        {:else if whole !== null}
+          <div class="prose stack-3">
+            {#if pane === 'verdict'}<VerdictPanel {position} session={whole} />
+            {:else if Facts}<Facts index={whole.index} seq={head.seq} {led} />{/if}
+          </div>
+        {/if}
+      </div>
+    {/key}
+    {#if printed.current && whole !== null && !withheld}
+      <div class="prose stack-3"><VerdictPanel {position} session={whole} /></div>
+    {/if}
+  </div>
+{/if}
 {#if listing}<KeyList bind:open={listing} hasPresenter={presenter !== undefined} />{/if}
 
 <style>
@@ -195,33 +231,14 @@
   .result > :global(.button) {
     flex: none;
   }
-  .corrected .result {
-    background: var(--army-3-soft);
-    color: var(--army-3);
+  .sideline .result {
+    background: var(--sunk);
+    box-shadow: inset 4px 0 var(--action);
   }
   .private {
     max-width: 30%;
     font-size: var(--text-1);
     line-height: 1.2;
-  }
-  .tools {
-    display: flex;
-    grid-area: tools;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s-2);
-    padding: var(--s-1) var(--s-3);
-  }
-  label {
-    min-width: 0;
-    white-space: nowrap;
-  }
-  label select {
-    max-width: 11rem;
-    text-overflow: ellipsis;
-  }
-  .speed {
-    margin-left: auto;
   }
   .picture {
     grid-area: board;
@@ -239,15 +256,29 @@
   .helm {
     grid-area: helm;
   }
-  .tools,
+  .what-if {
+    grid-area: what-if;
+  }
+  .picture,
   .side,
   .comment,
+  .what-if,
   .helm {
     border-top: 1px solid var(--edge);
   }
-  .tools,
+  .what-if,
   .helm {
     background: var(--paper);
+  }
+  .ask {
+    flex: none;
+    gap: var(--s-1);
+    padding: 0 var(--s-2);
+    font-size: var(--text-2);
+  }
+  .ask[aria-expanded='true'] {
+    border-color: var(--action);
+    background: var(--sunk);
   }
   .moment {
     display: flex;
@@ -263,88 +294,86 @@
   }
   @media screen {
     .desk {
-      --comment: 9.5rem;
+      --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
+      --board: clamp(17rem, var(--screen) - 17.5rem, 34rem);
       display: grid;
-      grid-template: 'result' auto 'tools' auto 'tabs' auto 'pane' minmax(0, 1fr) 'comment' auto 'helm' auto / minmax(
-          0,
-          1fr
-        );
-      /* Below the least height, the board no longer fits and the page scrolls. */
-      height: max(var(--least, 33rem), 100svh - var(--top, 0px) - var(--foot, 0px));
+      grid-template:
+        'result' minmax(3.25rem, auto) 'board' var(--board) 'comment' auto 'helm' auto 'what-if' auto 'tabs' auto
+        'pane' max(15rem, var(--screen) - 12rem) / minmax(0, 1fr);
       background: var(--raised);
     }
     .picture,
+    .what-if,
     .pane {
       position: relative;
       overflow: auto;
     }
+  }
+  @media screen and (max-width: 999.9px) and (min-height: 501px) {
+    .asking {
+      --board: clamp(16.5rem, var(--screen) - 22rem, 30rem);
+    }
+    .one {
+      --board: max(21rem, var(--screen) - 14.5rem);
+    }
     .helm {
       position: sticky;
+      z-index: 2;
+      top: var(--pinned, 0);
       bottom: var(--foot, 0);
+    }
+    .what-if {
+      height: max(13rem, var(--screen) - var(--board) - 12rem);
     }
   }
   @media (max-width: 999.9px), (max-height: 500.9px) {
-    .tools:not(.open) {
-      display: none;
-    }
     .result {
       gap: var(--s-1);
       padding-right: var(--s-1);
     }
-    .result > :global(.button) {
+    .result > :global(.button),
+    .result > :global(.menu > .button) {
       gap: 0;
       width: var(--touch);
       padding: 0;
       font-size: 0;
     }
   }
-  @media screen and (max-width: 760px) and (min-height: 501px) and (max-height: 740px) {
+  /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
+  @media screen and (max-height: 500px) and (min-width: 35rem) {
     .desk {
-      --comment: 7.75rem;
-    }
-  }
-  /* A phone held sideways. */
-  @media screen and (max-height: 500px) and (min-width: 38rem) {
-    .desk {
-      --least: 19rem;
-      --comment: 100%;
       grid-template:
-        'tools tools' auto 'pane result' auto 'pane tabs' auto 'pane comment' minmax(0, 1fr)
-        'pane helm' auto / minmax(0, 1fr) 21rem;
+        'board result' auto 'board comment' auto 'board helm' auto 'board what-if' auto 'board tabs' auto
+        'board pane' 15rem / minmax(0, 1fr) 20rem;
     }
-    .helm {
-      position: static;
+    .picture {
+      position: sticky;
+      top: 0;
+      height: max(16.5rem, var(--screen));
     }
   }
   @media screen and (min-width: 1000px) and (min-height: 501px) {
     .desk {
-      --comment: 100%;
       grid-template:
-        'result board' 4.5rem 'diagram board' max(13rem, 33vh) 'diagram tabs' auto 'diagram pane' minmax(0, 1fr)
-        'comment pane' var(--told, 7.5rem) 'tools helm' auto / minmax(0, 1fr) clamp(24rem, 35%, 40rem);
+        'result result result' 4.25rem 'diagram board tabs' auto 'diagram board pane' minmax(0, 2fr)
+        'diagram board pane' minmax(0, 2fr) 'comment comment pane' 6.25rem
+        'comment comment helm' auto / minmax(0, 1fr) minmax(0, 1fr) clamp(22rem, 30%, 34rem);
+      /* Below the least height, the board no longer fits and the page scrolls. */
+      height: max(33rem, var(--screen));
     }
-    /* A mistake takes more explaining. */
-    .faulty {
-      --told: 10rem;
+    .desk.asking {
+      grid-template-areas:
+        'result result result' 'diagram board tabs' 'diagram board pane' 'diagram board what-if'
+        'comment comment what-if' 'comment comment helm';
     }
-    .desk.one {
-      grid-template-areas: 'result tabs' 'result pane' 'board pane' 'comment pane' 'tools helm';
-      grid-template-rows: auto 1.5rem minmax(0, 1fr) 8rem auto;
+    .one .picture {
+      grid-column: 1 / 3;
     }
-    .result,
     .side,
-    .one .picture,
-    .comment,
-    .tools {
-      border-right: 1px solid var(--edge);
-    }
-    .more {
-      display: none;
-    }
-    /* A change inside one part doesn't lay out the whole grid again. */
     .picture,
-    .side,
     .comment {
+      border-right: 1px solid var(--edge);
+      /* A change inside one part doesn't lay out the whole grid again. */
       contain: strict;
     }
   }
@@ -358,12 +387,6 @@
     .desk :global(.button:not(.square, .sign)) {
       padding: 0 0.6rem;
       font-size: var(--text-1);
-    }
-  }
-  /* A phone has no keyboard. */
-  @media (pointer: coarse) {
-    .keys {
-      display: none;
     }
   }
   @media print {

@@ -2,36 +2,52 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import type { Position } from './position.svelte.ts';
-  import { sentenceGap, sentences } from '../../ui/words/text.ts';
+  import { sentences } from '../../ui/words/text.ts';
 
   /** How the game ended, and why. The verdict has the cause in full. `withheld`: the reader mustn't know yet. */
-  let { position, withheld }: { position: Position; withheld: boolean } = $props();
+  interface Props {
+    position: Position;
+    withheld: boolean;
+    isEmptyBoard?: boolean;
+  }
+  let { position, withheld, isEmptyBoard = false }: Props = $props();
 
   const cast = castHere();
   const { game, story, track } = $derived(position);
-  const { correction } = $derived(game);
+  const side = $derived(isEmptyBoard ? null : game.side);
+  const corrects = $derived(side?.line.corrects ?? []);
+
+  function titled(result: string): string {
+    if (side === null) return result;
+    if (corrects.length === 0) return m.line_result({ result });
+    const isDry = side.played.account?.blame.some(({ seq, world }) => world && corrects.includes(seq));
+    return (isDry ? m.why_dry : m.why_corrected)({ result });
+  }
+
+  const details = $derived.by(() => {
+    if (side === null)
+      return game.isOpen && story?.upset !== 'broken'
+        ? [m.line_empty_words()]
+        : (story?.cause.map(cast.sentence) ?? []);
+    const before = side.played.result(cast);
+    return [
+      corrects.length > 1 && m.why_several({ count: corrects.length }),
+      before === game.result(cast) ? m.why_same_result() : m.why_played_result({ result: before }),
+    ];
+  });
 </script>
 
 <div class="breaks" aria-live="polite">
   {#if track.log !== null}
-    <h2>{correction ? m.why_corrected({ result: '' }) : ''}{m.replay_seen_by({ who: cast.label(track.log.seat) })}</h2>
+    <h2>{titled(m.replay_seen_by({ who: cast.label(track.log.seat) }))}</h2>
     <p>{m.replay_only_own({ who: cast.label(track.log.seat) })}</p>
   {:else if withheld}
     <p>{m.replay_result_later()}</p>
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
-  {:else if correction !== null}
-    {@const before = correction.played.story(cast)?.headline.words ?? ''}
-    <h2>{(correction.line.fault?.world ? m.why_dry : m.why_corrected)({ result: story.headline.words })}</h2>
-    <p>
-      {#if correction.count > 1}{m.why_several({ count: correction.count })}{/if}{sentenceGap()}{before ===
-      story.headline.words
-        ? m.why_same_result()
-        : m.why_played_result({ result: before })}
-    </p>
   {:else}
-    <h2 class:fault-text={story.upset === 'broken'}>{story.headline.words}</h2>
-    <p data-cuts>{sentences(story.cause.map(cast.sentence))}</p>
+    <h2 class:fault-text={story.upset === 'broken'}>{titled(game.result(cast))}</h2>
+    <p data-cuts>{sentences(details)}</p>
   {/if}
 </div>
 

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
-  import { viewerProtocol } from '../../protocol.ts';
   import FactList from './FactList.svelte';
   import type { FullSession } from './open-session.ts';
   import type { Position } from './position.svelte.ts';
@@ -12,17 +11,19 @@
   let { position, session }: { position: Position; session: FullSession } = $props();
 
   const cast = castHere();
-  const BesideParent = viewerProtocol().replay?.BesideParent;
   const { game, story } = $derived(position);
 </script>
 
 {#if story !== null && game.verdict !== null && game.account !== null}
-  {@const takeaways = game.part.takeaways(session.index, game.account)}
+  {@const takeaways = game.isOpen ? [] : game.part.takeaways(session.index, game.account)}
   <p class="breaks">
-    {sentences([...(game.followsPlan ? [m.replay_plan_followed()] : []), ...story.cause.map(cast.sentence)])}
+    {#if game.isOpen && story.upset !== 'broken'}{m.line_verdict_open()}
+    {:else}{sentences([
+        ...(game.followsPlan ? [m.replay_plan_followed()] : []),
+        ...story.cause.map(cast.sentence),
+      ])}{/if}
   </p>
-  {#if BesideParent && game.correction === null}<BesideParent {session} />{/if}
-  {#if game.followsPlan || game.correction !== null}<FactList facts={story.facts} />
+  {#if game.followsPlan}<FactList facts={story.facts} />
   {:else if !game.isPlain(cast)}<VerdictSheet verdict={game.verdict} told={story} under={2} />{/if}
   {#if takeaways.length > 0}
     <section class="stack-2 ruled" aria-labelledby="take-heading">

@@ -1,4 +1,4 @@
-/** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1`. */
+/** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1&line=2#~PACKED-LINES`. */
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { seatsIn, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
@@ -6,6 +6,8 @@ import type { Viewpoint } from './track.ts';
 export interface ReplayPlace {
   readonly seq: number;
   readonly as: Viewpoint;
+  /** Which of the side lines, from 1. */
+  readonly line?: number;
 }
 
 /** An invalid URL gives the nearest valid position. */
@@ -19,13 +21,31 @@ export function placeIn(search: string, session: Session): ReplayPlace {
 }
 
 /** Keeps the other query parameters. */
-export function searchWith(search: string, { seq, as }: ReplayPlace): string {
+export function searchWith(search: string, { seq, as, line = 0 }: ReplayPlace): string {
   const query = new URLSearchParams(search);
   query.set('at', String(seq));
   if (as === 'all') query.delete('as');
   else query.set('as', as);
+  if (line === 0) query.delete('line');
+  else query.set('line', String(line));
   const text = query.toString();
   return text === '' ? '' : `?${text}`;
+}
+
+export const linesIn = (hash: string): string => /~([\w-]*)/.exec(hash)?.[1] ?? '';
+
+/** Keeps what the fragment has before its side lines, such as a link's game. */
+export function hashWith(hash: string, lines: string): string {
+  const text = hash.slice(1).replace(/~.*/, '') + (lines && `~${lines}`);
+  return text && `#${text}`;
+}
+
+/** The address of the same page once the replay is closed, or shows another game. */
+export function withoutPlace(address: string | URL): URL {
+  const url = new URL(address);
+  for (const name of ['at', 'as', 'line']) url.searchParams.delete(name);
+  url.hash = hashWith(url.hash, '');
+  return url;
 }
 
 function lastOf(session: Session): number {

@@ -1,33 +1,30 @@
 /** A finished game as the player shows it: its account, and its events and turning points from each viewpoint. */
 import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
+import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isProposer } from '../../../shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import { perspectiveOf, type Perspective } from '../../../shared/engine/replay/perspective.ts';
+import { recordOfLine, sideLineOf, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { vanguardCast } from '../../ui/words/vanguard.ts';
-import type { FullSession, Session } from './open-session.ts';
+import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { followsPlan, replayFor } from './plan-game.ts';
 import { mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
 import { moverOf } from './voice.ts';
-import { linesOf, moveWords, withChanges, type MoveLine } from './moves.ts';
+import { lineIndexAt, linesOf, moveWords, noteChanges, type MoveLine } from './moves.ts';
 
 const judge = judgeInWorker();
 /** Up to this many events, judging takes less time than fetching and starting the worker. */
 const JUDGED_IN_PAGE = 10_000;
 
-/** How a corrected game came from the game as played. */
-interface Correction {
+interface Side {
   readonly played: ReplayedGame;
-  /** The mistake at which it was asked for. */
-  readonly line: MoveLine;
-  /** The number of corrected moves, and the first event that differs. */
-  readonly count: number;
-  readonly from: number;
+  readonly line: SideLine;
 }
 
 export class ReplayedGame<S extends Session = Session> {
@@ -37,19 +34,23 @@ export class ReplayedGame<S extends Session = Session> {
   /** The game comes from a puzzle or the workshop, so the referee's rules don't apply. */
   readonly followsPlan: boolean;
   /** Null for the game as played. */
-  readonly correction: Correction | null;
+  readonly side: Side | null;
+  /** A side line that can still go on, or an empty board. Nothing is said of its ending. */
+  readonly isOpen: boolean;
   /** Null until the record is judged. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
   failed = $state(false);
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
   readonly #tracks = new Map<Viewpoint, Track>();
   #account: Account | null = null;
+  #lines: readonly MoveLine[] | null = null;
 
   /** `verdict`: the caller has it already. */
-  constructor(session: S, verdict?: Verdict, correction: Correction | null = null) {
-    this.correction = correction;
+  constructor(session: S, verdict?: Verdict, side: Side | null = null) {
+    this.side = side;
     this.session = session;
-    const { header } = session.kind === 'own' ? session.log : session.record;
+    const { header, events } = session.kind === 'own' ? session.log : session.record;
+    this.isOpen = side === null ? events.length === 0 : !side.line.corrects && events.at(-1)?.type !== 'ended';
     this.followsPlan = followsPlan(session.protocol.outline, header);
     // A plan's record doesn't name its cast, so the officers are those who send or get a letter.
     const cast =
@@ -81,10 +82,8 @@ export class ReplayedGame<S extends Session = Session> {
     const [{ session, account }, track] = [this, this.track(as)];
     if (track.log !== null) return this.#ownStops(track, track.log);
     if (account === null || session.kind !== 'record') return [];
-    const stops = this.part.stops(session.index, account).map((stop): Stop => ({
-      ...stop,
-      words: (cast) => stop.words(namedCastAt(account, cast, stop)),
-    }));
+    const stops = this.#turningPoints();
+    if (this.isOpen) return stops.filter(({ tellsEnd }) => tellsEnd !== true);
     const ending: Stop = {
       seq: track.seqs.at(-1) ?? 0,
       words: (cast) => endingWords(this.story(cast)),
@@ -93,9 +92,35 @@ export class ReplayedGame<S extends Session = Session> {
     return [...stops, ending];
   }
 
+  /** Up to its branch, a side line has those of the game as played, so that their moves have the same numbers. */
+  #turningPoints(): readonly Stop[] {
+    const { session, account, side } = this;
+    if (account === null || session.kind !== 'record') return [];
+    const stops = this.part.stops(session.index, account).map((stop): Stop => ({
+      ...stop,
+      words: (cast) => stop.words(namedCastAt(account, cast, stop)),
+    }));
+    if (side === null) return stops;
+    const shared = side.played.#turningPoints().filter(({ seq, tellsEnd }) => seq <= side.line.from && !tellsEnd);
+    return [...shared, ...stops.filter(({ seq }) => seq > side.line.from)];
+  }
+
+  /** The result in a few words, or how an open line stands. Empty until the game is judged. */
+  result(cast: NamedCast): string {
+    const story = this.story(cast);
+    if (story === null) return '';
+    if (!this.isOpen || story.upset === 'broken') return story.headline.words;
+    return this.verdict?.outcome === 'undecided' ? m.line_undecided() : story.outcome;
+  }
+
   /** Null until the game is judged. */
   story(cast: NamedCast): Story | null {
-    return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast) });
+    const moment = (seq: number): string => this.momentWords(seq);
+    return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast), moment });
+  }
+
+  momentWords(seq: number): string {
+    return m.move_number({ move: lineIndexAt(this.lines('all'), seq) });
   }
 
   /** The game had only announcements, so the protocol's terms don't fit it. */
@@ -109,20 +134,24 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** The list of moves. */
-  lines(as: Viewpoint, stops = this.stops(as)): readonly MoveLine[] {
-    const track = this.track(as);
+  lines(as: Viewpoint): readonly MoveLine[] {
+    return as === 'all' && this.verdict !== null ? (this.#lines ??= this.#linesAs(as)) : this.#linesAs(as);
+  }
+
+  #linesAs(as: Viewpoint): readonly MoveLine[] {
+    const [track, stops] = [this.track(as), this.stops(as)];
     const rain = track.log === null ? (this.account?.blame.filter(({ world }) => world) ?? []) : [];
     const lines = linesOf(track, stops, [...this.#mistakes(track), ...rain]);
-    return this.correction === null ? lines : withChanges(lines, this.correction.played.lines(as));
+    if (this.side?.line.corrects) noteChanges(lines, this.side.played.lines(as));
+    return lines;
   }
 
   /** A move as a sentence, with the names of those who had the seats then. */
   words(line: MoveLine, as: Viewpoint, cast: NamedCast): string {
-    const game = (line.change === 'dropped' ? this.correction?.played : null) ?? this;
-    const named = game.account === null ? cast : namedCastAt(game.account, cast, { seq: line.first });
-    const track = game.track(as);
+    const named = this.account === null ? cast : namedCastAt(this.account, cast, { seq: line.first });
+    const track = this.track(as);
     return cast.sentence(
-      moveWords(line, game.session, track, line.first <= track.vanguard ? vanguardCast(cast) : named),
+      moveWords(line, this.session, track, line.first <= track.vanguard ? vanguardCast(cast) : named),
     );
   }
 
@@ -135,22 +164,25 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** The game with a mistake corrected. Moves that share the blame are corrected together, since no fewer would do. */
-  corrected(line: MoveLine): ReplayedGame {
+  correctionOf(mistake: number): SideLine | null {
     const session: Session = this.session;
     const { part, account } = this;
-    if (session.kind !== 'record' || part.correct === undefined || account === null) return this;
+    if (session.kind !== 'record' || part.correct === undefined || account === null) return null;
     const blamed = account.blame.map(({ seq }) => seq);
-    const own = line.events.map(({ seq }) => seq);
-    const isBlamed = own.some((seq) => blamed.includes(seq));
-    const seqs = isBlamed ? [...blamed, ...own] : own;
+    const lines = this.lines('all');
+    const own = lines[lineIndexAt(lines, mistake)]?.events.map(({ seq }) => seq) ?? [];
+    const corrects = own.some((seq) => blamed.includes(seq)) ? blamed : [mistake];
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- An argument, which never changes.
-    const record = part.correct(session.record, new Set(seqs), account);
-    const correction = { played: this, line, count: isBlamed ? blamed.length : 1, from: Math.min(...seqs) };
-    return new ReplayedGame(
-      { ...session, record, index: part.index(record) },
-      session.protocol.judge(record),
-      correction,
-    );
+    const record = part.correct(session.record, new Set([...corrects, ...own]), account);
+    return { ...sideLineOf(session.record, record.events), corrects };
+  }
+
+  /** One of this game's side lines. It is read as its file would be, and is null if that refuses it. */
+  along(line: SideLine): ReplayedGame | null {
+    const session: Session = this.session;
+    if (session.kind !== 'record') return null;
+    const opened = sessionFrom([session.protocol], writeRecord(recordOfLine(session.record, line)));
+    return opened.ok ? new ReplayedGame(opened.session, undefined, { played: this, line }) : null;
   }
 
   #mistakes({ log }: Track): readonly Violation[] {

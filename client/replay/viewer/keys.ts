@@ -1,10 +1,9 @@
 /** Keyboard shortcuts for the replay, like those of video players. */
-import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { keyOf } from '../../platform/browser/keyboard.ts';
 import type { Position } from './position.svelte.ts';
 
 type Shortcut =
-  | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' }
+  | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' | 'ask' | 'undo' }
   | { readonly type: 'step' | 'other-step' | 'ten' | 'moment' | 'speed'; readonly by: 1 | -1 }
   | { readonly type: 'tenth'; readonly tenth: number };
 
@@ -26,6 +25,8 @@ const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
   n: { type: 'moment', by: 1 },
   p: { type: 'moment', by: -1 },
   b: { type: 'rejoin' },
+  w: { type: 'ask' },
+  z: { type: 'undo' },
   '?': { type: 'keys' },
 };
 
@@ -48,25 +49,25 @@ export function shortcutOf(event: KeyboardEvent): Shortcut | null {
 }
 
 /** Carries out the shortcuts that move the playhead. */
-export function runShortcut(shortcut: Shortcut, { head, track, halts }: Position): void {
-  const { seqs, steps } = track;
+export function runShortcut(shortcut: Shortcut, position: Position): void {
+  const { head, track, halts, moves } = position;
   switch (shortcut.type) {
     case 'toggle':
       return head.toggle(halts);
     case 'first':
       return head.go(0);
     case 'last':
-      return head.go(head.last);
+      return position.step(moves);
     case 'step':
-      return head.step(head.byEvent ? steps.letters : steps.acts, shortcut.by);
+      return position.step(shortcut.by);
     case 'other-step':
-      return head.step(head.byEvent ? steps.acts : steps.letters, shortcut.by);
+      return head.step(track.steps.letters, shortcut.by);
     case 'ten':
-      return head.go(seqs[countUpTo(seqs, head.seq) - 1 + 10 * shortcut.by] ?? (shortcut.by < 0 ? 0 : head.last));
+      return position.step(10 * shortcut.by);
     case 'moment':
       return head.step(halts, shortcut.by);
     case 'tenth':
-      return head.go(seqs[Math.ceil((seqs.length * shortcut.tenth) / 10) - 1] ?? 0);
+      return head.go(position.seqOf(Math.ceil((moves * shortcut.tenth) / 10)));
     case 'speed':
       return head.changeSpeed(shortcut.by);
     default:

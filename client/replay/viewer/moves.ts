@@ -1,10 +1,10 @@
 /** The lines of a replay's list of moves. Their words are made only when they are shown, because a game may be long. */
 import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import { letterSentBy, type GameEvent } from '../../../shared/engine/game/events.ts';
+import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/engine/game/events.ts';
 import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Violation } from '../../../shared/engine/game/verdict.ts';
+import type { RuleId, Violation } from '../../../shared/engine/game/verdict.ts';
 import type { Mistake } from '../../../shared/engine/replay/account.ts';
-import { isAct, isSameAct } from '../../../shared/engine/replay/steps.ts';
+import { arriveTogether, isAct, isSameAct } from '../../../shared/engine/replay/steps.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
@@ -21,8 +21,16 @@ export interface MoveLine {
   readonly stops: Stop[];
   /** The move is a mistake, or rain that erased a notebook. */
   fault?: Violation;
-  /** How a corrected game differs here. A dropped line has the events of the game as played. */
-  change?: 'changed' | 'dropped';
+  /** In a corrected game: the move as it was played, if it differs, and those after it that no longer happen. */
+  replaces?: MoveLine;
+  dropped?: MoveLine[];
+}
+
+/** A wrong move that the game didn't allow, so it isn't in the record. `seq` is the last event before it. */
+export interface BlockedMove {
+  readonly seq: number;
+  readonly seat: Seat;
+  readonly rule: RuleId;
 }
 
 export function linesOf(
@@ -39,7 +47,8 @@ export function linesOf(
   let line = lineFor(0);
   for (const event of track.events) {
     if (!isListed(event, track)) continue;
-    const goesOn = line.events.length > 0 && line.events.every((one) => isSameAct(one, event));
+    const goesOn =
+      line.events.length > 0 && line.events.every((one) => isSameAct(one, event) || arriveTogether(one, event));
     if (goesOn) bySeq.set(event.seq, line);
     else line = lineFor(event.seq);
     line.events.push(event);
@@ -59,25 +68,30 @@ export function linesOf(
   return [...new Set(bySeq.values())].sort((a, b) => a.first - b.first);
 }
 
-/** An arrival is news only from one seat's viewpoint. */
+/** An arrival is news only from one seat's viewpoint, or if it is the reader's own doing. */
 function isListed(event: GameEvent, { log }: Track): boolean {
-  if (event.type === 'delivered') return log !== null;
+  if (event.type === 'delivered') return log !== null || event.byHand === true;
   if (event.type === 'departed') return event.copy > 1;
   return isAct(event) || event.type === 'captured' || event.type === 'recovered';
 }
 
-/** Marks the lines of a corrected game that differ, and adds the moves that no longer happen. */
-export function withChanges(lines: readonly MoveLine[], played: readonly MoveLine[]): MoveLine[] {
-  const eventsIn = (some: readonly MoveLine[]) => some.flatMap(({ events }) => events);
-  const before = new Set(eventsIn(played).map((event) => JSON.stringify(event)));
-  const kept = new Set(eventsIn(lines).map(({ seq }) => seq));
-  const dropped = played.filter(({ events }) => events.length > 0 && !events.some(({ seq }) => kept.has(seq)));
-  return [
-    ...lines.map((line): MoveLine =>
-      line.events.every((event) => before.has(JSON.stringify(event))) ? line : { ...line, change: 'changed' },
-    ),
-    ...dropped.map(({ first, last, events }): MoveLine => ({ first, last, events, stops: [], change: 'dropped' })),
-  ].sort((a, b) => a.first - b.first);
+/** A corrected move keeps its time, and its letter or its player. */
+function identityOf(event: GameEvent): string {
+  const about = event.type === 'sent' ? event.letter.id : 'letter' in event ? event.letter : 're' in event && event.re;
+  return [event.at, event.type, about, seatChangedBy(event)].join(' ');
+}
+
+/** Notes on the lines of a corrected game how they differ from those that were played. */
+export function noteChanges(lines: readonly MoveLine[], played: readonly MoveLine[]): void {
+  const byIdentity = new Map(lines.flatMap((line) => line.events.map((event) => [identityOf(event), line] as const)));
+  const contentOf = ({ events }: MoveLine): string => JSON.stringify({ ...events[0], seq: 0 });
+  let [last] = lines;
+  for (const before of played.filter(({ events }) => events.length > 0)) {
+    const [now] = before.events.flatMap((event) => byIdentity.get(identityOf(event)) ?? []);
+    if (now === undefined && last !== undefined) (last.dropped ??= []).push(before);
+    if (now !== undefined && now !== last && contentOf(now) !== contentOf(before)) now.replaces = before;
+    last = now ?? last;
+  }
 }
 
 /** The index of the last line that has begun by this event. */
@@ -85,7 +99,8 @@ export const lineIndexAt = (lines: readonly MoveLine[], seq: number): number =>
   binarySearch(lines, ({ first }) => first > seq) - 1;
 
 /** Where the playhead goes to show a line. */
-export const seqOfLine = ({ stops, last }: MoveLine): number => stops.at(-1)?.seq ?? last;
+export const seqOfLine = ({ stops, last, events }: MoveLine): number =>
+  events[0]?.type === 'delivered' ? last : (stops.at(-1)?.seq ?? last);
 
 export function moverIn({ events: [event] }: MoveLine): Seat | null {
   if (event === undefined || !isAct(event)) return null;
@@ -96,6 +111,7 @@ export function moverIn({ events: [event] }: MoveLine): Seat | null {
 export function moveWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
   const { words, replay } = session.protocol;
   const [event] = events;
+  if (event?.type === 'delivered' && events.length > 1) return m.move_arrivals({ count: events.length });
   const letter = event && letterSentBy(event);
   if (!letter || (event.type === 'answered' && words.retell?.(event, cast, track.find)))
     return track.words(first, cast);

@@ -24,8 +24,6 @@ export class Playhead {
   moment = $state(0);
   playing = $state(false);
   speed = $state<number>(1);
-  /** The replay goes event by event and in game time, instead of from one turning point to the next. */
-  byEvent = $state(false);
   /** The slider is being dragged. */
   dragged = $state(false);
   #halts: readonly number[] = [];
@@ -121,7 +119,7 @@ export class Playhead {
   readonly #tick = (now: number): void => {
     const passed = Math.max(0, now - this.#lastFrameAt) * this.speed;
     this.#lastFrameAt = now;
-    const { to, pace, wait } = this.byEvent ? { to: this.last, pace: 1, wait: 0 } : this.#leg;
+    const { to, pace, wait } = this.#leg;
     if (wait > 0) this.#leg.wait -= passed;
     else this.#advance(passed * pace, countUpTo(this.#seqs, to));
     if (this.seq >= this.last) return this.pause();

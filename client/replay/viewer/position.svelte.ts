@@ -3,7 +3,7 @@ import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
-import { lineIndexAt } from './moves.ts';
+import { lineIndexAt, seqOfLine } from './moves.ts';
 import type { Playhead } from './playhead.svelte.ts';
 import type { Viewpoint } from './track.ts';
 import { sentences } from '../../ui/words/text.ts';
@@ -30,22 +30,23 @@ export class Position {
   readonly story = $derived(this.game.story(this.#source.cast));
   readonly track = $derived(this.game.track(this.as));
   readonly stops = $derived(this.game.stops(this.as));
-  readonly lines = $derived(this.game.lines(this.as, this.stops));
+  readonly lines = $derived(this.game.lines(this.as));
   /** The seqs of the turning points. */
   readonly halts = $derived(this.stops.map(({ seq }) => seq).filter((seq, i, all) => seq !== all[i - 1]));
 
   /** The track's last event so far. A player doesn't know of the others. */
   readonly seq = $derived(this.track.seqs[countUpTo(this.track.seqs, this.head.seq) - 1] ?? 0);
   readonly last = $derived(this.track.seqs.at(-1) ?? 0);
+  /** The number of the last move so far, and of the game's last. */
+  readonly move = $derived(lineIndexAt(this.lines, this.head.seq));
+  readonly moves = $derived(this.lines.length - 1);
   /** The vanguard still has the seats. */
   readonly isYesterday = $derived(this.track.vanguard > 0 && this.seq <= this.track.vanguard);
 
   /** The event that the caption tells. It stays on the last turning point while the game runs on to the next. */
   readonly #told = $derived.by(() => {
-    const { head, halts, seq, lines } = this;
-    if (head.playing && !head.byEvent) return halts[countUpTo(halts, seq) - 1] ?? seq;
-    const line = lines[lineIndexAt(lines, head.seq)];
-    return line?.change === 'dropped' && head.seq <= line.last ? head.seq : seq;
+    const { head, halts, seq } = this;
+    return head.playing ? (halts[countUpTo(halts, seq) - 1] ?? seq) : seq;
   });
 
   /** The line that the caption tells. Null between two lines. */
@@ -58,12 +59,19 @@ export class Position {
   readonly here = $derived(this.line?.stops.filter(({ seq }) => seq <= this.#told) ?? []);
 
   readonly caption = $derived.by(() => {
-    const [{ game, head, as, cast }, { here, line }] = [this.#source, this];
+    const [{ game, as, cast }, { here, line }] = [this.#source, this];
     if (here.length > 0) return sentences(here.map((stop) => cast.sentence(stop.words(cast))));
-    if (line?.change === 'dropped') return m.why_change_gone();
     if (this.#told === 0) return m.replay_before();
-    return line === null || head.byEvent
-      ? cast.sentence(this.track.words(this.#told, cast))
-      : game.words(line, as, cast);
+    return line === null ? cast.sentence(this.track.words(this.#told, cast)) : game.words(line, as, cast);
   });
+
+  /** Where the playhead goes to show a move, or the nearest one that there is. */
+  seqOf(move: number): number {
+    const line = this.lines[Math.min(Math.max(0, move), this.moves)];
+    return line === undefined ? 0 : seqOfLine(line);
+  }
+
+  step(by: number): void {
+    this.head.go(this.seqOf(this.move + by));
+  }
 }

@@ -26,6 +26,8 @@ export interface Stop {
   readonly words: (cast: NamedCast) => string;
   /** Earlier moves that the words mention. Their seats may have changed hands since. */
   readonly moves?: readonly Move[];
+  /** It holds only because the game ended as it did. */
+  readonly tellsEnd?: boolean;
   /** Why it matters. */
   readonly reason?: (cast: NamedCast) => string | null;
 }

@@ -5,6 +5,7 @@ import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Battle } from '../../ui/board/battle.ts';
+import type { PreparedLine } from './prepared-lines.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
@@ -100,6 +101,8 @@ export interface Reader {
   readonly plain?: boolean;
   /** The game was a scene of the story, which the verdict alone doesn't show. */
   readonly isScene?: boolean;
+  /** Names a moment, for a reader who sees numbered moves instead of events. */
+  readonly moment?: (seq: number) => string;
 }
 
 /** A battle in brief, for one reader. */
@@ -110,6 +113,8 @@ export interface Recap {
     readonly isMistake: boolean;
     readonly move: string;
     readonly claim: string | null;
+    /** The side line in which the claim comes true. */
+    readonly line?: PreparedLine | null;
     readonly reason: string | null;
   } | null;
   /** The few turning points that its film shows. */

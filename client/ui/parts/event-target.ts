@@ -1,5 +1,6 @@
 /** Context key for the function that jumps to an event. Without that context, an event reference is plain text. */
 import { getContext, setContext } from 'svelte';
+import { m } from '../../platform/i18n/generated/messages.js';
 
 const KEY = Symbol('go to an event');
 
@@ -11,4 +12,15 @@ export function offerGoTo(goTo: GoTo): void {
 
 export function goToOffered(): GoTo | null {
   return getContext<GoTo | undefined>(KEY) ?? null;
+}
+
+const MOMENT = Symbol('the name of a moment');
+
+/** For a page that numbers a game's moves. Any other names a moment by its event, as the record does. */
+export function nameMoments(name: (seq: number) => string): void {
+  setContext(MOMENT, name);
+}
+
+export function momentNames(): (seq: number) => string {
+  return getContext<((seq: number) => string) | undefined>(MOMENT) ?? ((seq) => m.at_event({ seq }));
 }

@@ -10,6 +10,9 @@ export interface MessengerProgress {
   readonly gone: number;
 }
 
+/** Where a messenger of a side line stands. */
+const WAITS_AT = 0.45;
+
 /** The progress of a messenger that departs, or that is diverted at its current position. */
 export function walkOn(
   before: MessengerProgress | null,
@@ -17,6 +20,7 @@ export function walkOn(
   letter: Letter,
   at: number,
 ): MessengerProgress {
+  if (messenger.byHand === true) return { messenger, letter, since: at, gone: WAITS_AT };
   return { messenger, letter, since: at, gone: before === null ? 0 : progressOf(before, at) };
 }
 

@@ -143,7 +143,8 @@ interface ByMessenger {
 
 /** Every event that is not a player's move in the protocol. */
 export type WorldEvent<C = Cue> =
-  | (Delivered & ByMessenger)
+  /** `byHand`: the reader of a side line delivered it. */
+  | (Delivered & ByMessenger & { readonly byHand?: true })
   /** `byRed`: it was one of the red army's limited catches in a campaign. */
   | (Captured & ByMessenger & { readonly byRed?: true })
   | Departed

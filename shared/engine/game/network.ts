@@ -64,6 +64,8 @@ export interface Messenger {
   readonly fate: 'arrive' | 'capture';
   /** The event that releases it, while it is held. */
   readonly until: Until | null;
+  /** In a side line: it waits in the valley for the reader. */
+  readonly byHand?: true;
 }
 
 export function matches(match: LetterMatch, letter: Letter): boolean {

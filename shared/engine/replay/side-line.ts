@@ -3,7 +3,9 @@
  * and not the commands that made them, so it opens without the engine, and no later release can change its outcome.
  */
 import { chanceOf, sha256 } from '../game/chance.ts';
+import type { Move } from '../game/commands.ts';
 import type { RecordEvent, SessionRecord } from '../game/record.ts';
+import type { Seat } from '../game/seats.ts';
 
 export interface SideLine {
   /** How many events it shares with the game as played. */
@@ -39,3 +41,13 @@ export function isSideLine(value: unknown): value is SideLine {
   const isCount = (n: unknown): boolean => Number.isSafeInteger(n) && Number(n) >= 0;
   return isCount(from) && Array.isArray(events) && Array.isArray(corrects) && corrects.every(isCount);
 }
+
+/** What a reader can do at a moment of a game. A letter is named by its id, and stands for one of its copies. */
+export type Action =
+  | { readonly type: 'deliver' | 'capture' | 'copy'; readonly letter: string }
+  | { readonly type: 'raid' | 'recover' | 'rain'; readonly seat: Seat }
+  | { readonly type: 'move'; readonly seat: Seat; readonly move: Move }
+  /** `finish`: correct players go on to the end, and no more letters are lost. */
+  | { readonly type: 'deliver-all' | 'finish' }
+  /** Acts out the protocol's events of a line that was prepared without messengers. */
+  | { readonly type: 'follow'; readonly events: readonly RecordEvent[] };

@@ -2,6 +2,7 @@
 import type { GameEvent } from '../game/events.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { PlayerEvent } from '../game/redact.ts';
+import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from './value-timeline.ts';
 
 export interface Steps {
@@ -29,6 +30,24 @@ export function stepFrom(steps: readonly number[], seq: number, by: 1 | -1): num
   const upTo = countUpTo(steps, by === 1 ? seq : seq - 1);
   return steps[by === 1 ? upTo : upTo - 1] ?? seq;
 }
+
+/** The last event of the move that `seq` belongs to. Its letters leave one by one, and then their messengers. */
+export function endOfMove({ events, seqs }: Pick<SessionIndex, 'events' | 'seqs'>, seq: number): number {
+  let count = countUpTo(seqs, seq);
+  const act = events[countUpTo(seqs, seq - 1)];
+  if (count === 0 || act === undefined) return seq;
+  let last = act;
+  for (let next = events[count]; next !== undefined; next = events[count]) {
+    const isOnItsWay = (next.type === 'departed' && next.copy === 1) || (next.type === 'delivered' && next.copy === 0);
+    if (!(isOnItsWay && next.at === last.at) && !isSameAct(act, next) && !arriveTogether(act, next)) break;
+    [last, count] = [next, count + 1];
+  }
+  return Math.max(seq, seqs[count - 1] ?? 0);
+}
+
+/** In a side line, delivering several letters at once is one move. */
+export const arriveTogether = (one: GameEvent, other: GameEvent): boolean =>
+  one.type === 'delivered' && other.type === 'delivered' && one.byHand === true && one.at === other.at;
 
 function isMovement(event: Steppable): boolean {
   switch (event.type) {

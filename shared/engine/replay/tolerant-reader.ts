@@ -47,27 +47,31 @@ export function replayable(
     if (record.knows(event)) return true;
     return Object.hasOwn(SHAPES, event.type) && SHAPES[event.type]?.(event as unknown as Fields, seats) === true;
   });
-  return known.some(({ type }) => type === 'departed') ? known : withMessengers(known);
+  return known.some((event) => event.type === 'departed' && !event.byHand) ? known : withMessengers(known);
 }
 
-/** A record without messengers gets one for each letter, which walks until the letter first arrives. */
+/**
+ * A record without messengers gets one for each letter, which walks until the letter first arrives. In a side line of
+ * such a record, it walks until the reader takes over.
+ */
 function withMessengers(events: readonly GameEvent[]): readonly GameEvent[] {
-  const landings = new Map<string, Extract<GameEvent, { type: 'delivered' | 'captured' }>>();
+  const landings = new Map<string, Extract<GameEvent, { type: 'delivered' | 'captured' | 'departed' }>>();
   for (const event of events) {
-    if (event.type !== 'delivered' && event.type !== 'captured') continue;
+    if (event.type !== 'delivered' && event.type !== 'captured' && event.type !== 'departed') continue;
     if (!landings.has(event.letter)) landings.set(event.letter, event);
   }
   const landed = new Set<string>();
   return events.flatMap((event): readonly GameEvent[] => {
     if (event.type === 'delivered' || event.type === 'captured') {
+      if (landings.get(event.letter)?.type === 'departed') return [event];
       const copy = landed.has(event.letter) ? 2 : 1;
       landed.add(event.letter);
       return [{ ...event, copy }];
     }
     const letter = letterSentBy(event);
     const landing = letter === null ? undefined : landings.get(letter.id);
-    if (letter === null || landing === undefined) return [event];
     const { seq, at } = event;
+    if (letter === null || landing === undefined || (landing.type === 'departed' && landing.at === at)) return [event];
     const fate = landing.type === 'captured' ? 'capture' : 'arrive';
     return [event, { seq, at, type: 'departed', letter: letter.id, copy: 1, due: landing.at, fate, until: null }];
   });

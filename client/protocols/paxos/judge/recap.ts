@@ -18,11 +18,12 @@ import {
   type OwnMove,
 } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import { revealIn, type Point } from '../../../../shared/protocols/paxos/account/points.ts';
-import type { SideLine } from '../../../../shared/protocols/paxos/account/side-line.ts';
+import type { LoneAttack } from '../../../../shared/protocols/paxos/account/side-line.ts';
 import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
 import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import type { PreparedLine } from '../../../replay/viewer/prepared-lines.ts';
 import { plainRecap, type Beat, type Recap, type Recapping } from '../../../replay/viewer/story.ts';
 import { isOwnMove } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
@@ -69,6 +70,7 @@ export function recapOf(index: SessionIndex, verdict: Verdict, account: Account,
           rightMoveWords(mistake, correction, game),
         ]),
         claim: isBroken && correction.agrees ? m.own_would_hold() : risk && m.own_risk({ harm: harmWords(risk) }),
+        line: isBroken && correction.agrees ? { corrects: mistake.seq } : risk && prepared(risk),
         reason: mistake.rule === 'O7' || mistake.rule === 'O8' ? m.own_unproven_why() : ruleWords(mistake.rule, 'why'),
       };
     return {
@@ -170,7 +172,12 @@ function rightMoveWords({ rule, letter, value, ignored }: Mistake, { move }: Cor
   return ruleWords(rule, 'right');
 }
 
-const harmWords = ({ army, value }: SideLine): string => m.own_harm({ army, value });
+const prepared = ({ from, record }: LoneAttack): PreparedLine => ({
+  after: from - 1,
+  events: record.events.filter(({ seq }) => seq >= from),
+});
+
+const harmWords = ({ army, value }: LoneAttack): string => m.own_harm({ army, value });
 
 function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove, hasLoss: boolean): Recap['own'] {
   const [move, reason, claim] = (
@@ -193,6 +200,7 @@ function moveWords({ kind, n, value, instead = '', sideLine }: OwnMove, hasLoss:
     isMistake: false,
     move: move(about),
     claim: sideLine && claim ? claim({ ...about, harm: hasLoss ? m.own_harm_too() : harmWords(sideLine) }) : null,
+    line: sideLine && claim && prepared(sideLine),
     reason: reason(),
   };
 }

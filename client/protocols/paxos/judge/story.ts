@@ -53,7 +53,7 @@ export function storyOf(account: Account, reader: Reader): Story {
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
     battle: isFought ? battleOf(account, won && !account.isParted) : null,
     credits: telling.credits(account.deeds, deedWords),
-    facts: factsOf(account),
+    facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
     upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
   };
@@ -251,18 +251,22 @@ function battleOf({ armies, attacked }: Account, won: boolean): Battle {
 /** A time that is chosen again is shown this often. */
 const SHOWN = 3;
 
-function factsOf(account: Account): readonly Fact[] {
+function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Reader): readonly Fact[] {
   const { fort, chosen, known, told, armies } = account;
   const since = ({ seat, value, seq }: Account['known'][number]) => ({
     who: seat,
     seq,
-    words: m.knew_since({ value, seq }),
+    words: m.knew_since({ value, moment: moment(seq) }),
   });
   const choices = timesOf(account).flatMap((time) =>
     chosen
       .filter(({ value }) => value === time)
       .slice(0, SHOWN)
-      .map(({ n, seq }, i) => ({ chosen: time, seq, words: (i === 0 ? m.chosen_first : m.chosen_again)({ n, seq }) })),
+      .map(({ n, seq }, i) => ({
+        chosen: time,
+        seq,
+        words: (i === 0 ? m.chosen_first : m.chosen_again)({ n, moment: moment(seq) }),
+      })),
   );
   const orders = armies.flatMap(({ army, value, basis }) => {
     const say = basis === 'guess' ? m.army_attacked_guessing : m.army_attacked;

@@ -3,6 +3,7 @@
   import { lozenge } from '../../../../shared/engine/diagram/geometry.ts';
   import { timeOfSeq } from '../../../../shared/engine/diagram/time-scale.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { momentNames } from '../../../ui/parts/event-target.ts';
   import { barsIn, type Bar } from './bars.ts';
 
   /** Shows how long each time could be chosen. The chosen time's bar turns gold. */
@@ -22,11 +23,13 @@
 
   const nameOf = ({ value }: Bar) => (value === 'open' ? m.replay_any_other() : value);
 
+  const moment = momentNames();
+
   function wordsOf(bar: Bar): string {
     const value = nameOf(bar);
-    if (bar.chosen !== null) return m.replay_bar_chosen({ value, seq: bar.chosen });
+    if (bar.chosen !== null) return m.replay_bar_chosen({ value, moment: moment(bar.chosen) });
     const until = bar.spans.at(-1)?.until ?? null;
-    return until === null ? m.replay_bar_open({ value }) : m.replay_bar_ended({ value, seq: until });
+    return until === null ? m.replay_bar_open({ value }) : m.replay_bar_ended({ value, moment: moment(until) });
   }
 </script>
 
@@ -55,7 +58,9 @@
   </ul>
   {#each facts.bars as { value, spans: [first, second] } (value)}
     {#if first?.until && second && value !== 'open'}
-      <p class="small fault-text">{m.replay_bar_again({ value, ended: first.until, seq: second.from })}</p>
+      <p class="small fault-text">
+        {m.replay_bar_again({ value, ended: moment(first.until), moment: moment(second.from) })}
+      </p>
     {/if}
   {/each}
   {#if facts.more > 0}<p class="quiet small">{m.replay_bars_more({ count: facts.more })}</p>{/if}

@@ -10,11 +10,10 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
 import type * as Replay from '../../../replay/viewer/replay-part.ts';
 import Facts from './Facts.svelte';
-import TryAgain from './retry/TryAgain.svelte';
+import PlayLive from './PlayLive.svelte';
 import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
 import { planStops } from './plan-stops.ts';
-import BesideParent from './retry/BesideParent.svelte';
 import { stopsOf, takeawayWords } from './stop-words.ts';
 import { fortIn } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { noteName } from '../words/forts.ts';
@@ -22,7 +21,9 @@ import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.t
 import { chainsOf } from '../../../../shared/protocols/paxos/replay/causes.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { moveWords } from './move-words.ts';
-import PlayOn from './retry/PlayOn.svelte';
+import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
+
+const analyser = new Lazy(() => import('./what-if/analyser.ts'));
 
 export default {
   index: sessionIndexOf,
@@ -50,8 +51,8 @@ export default {
     return own.length === 0 ? [] : chainsOf(index, { chosen, blame: own }).flatMap(({ acts }) => [...acts].reverse());
   },
   correct: repairedGame,
+  // A game of announcements has no correct way to finish.
+  analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
   Facts,
-  TryAgain,
-  PlayOn,
-  BesideParent,
+  PlayLive,
 } satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault' | 'recap'>, unknown>;

@@ -19,6 +19,7 @@ export function stopsOf({ header: { armies, letters } }: SessionIndex, account: 
     seq: point.seq,
     icon: iconOf(point),
     moves: movesBehind(point),
+    tellsEnd: point.type === 'stall' && point.stall.type !== 'captured',
     words: (cast) => beatOf(point, tellingOf(account, { cast })).words,
     reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account, cast)),
   }));

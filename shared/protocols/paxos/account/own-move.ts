@@ -11,7 +11,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { advance, agreementHolds, findings, newReferee, officerIn, type Referee } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { wishOf } from './ballots.ts';
-import { sideLineAfter, type SideLine } from './side-line.ts';
+import { loneAttackAfter, type LoneAttack } from './side-line.ts';
 
 /**
  * What a player did right, the most telling first, with the tempting alternative.
@@ -44,7 +44,7 @@ export interface OwnMove extends Omit<Choice, 'wrong'> {
   /** The real move. For a player who waited, it is their next one. */
   readonly seq: number;
   /** Null unless the judge confirms that the wrong move could have left an army alone. */
-  readonly sideLine: SideLine | null;
+  readonly sideLine: LoneAttack | null;
 }
 
 export interface Correction {
@@ -68,7 +68,7 @@ export function ownMoveIn(
   const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
   const choices = choicesIn(record, seat).filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq));
   const ranked = KINDS.flatMap((kind) => choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND));
-  const told = ({ kind, n, value, instead, seq }: Placed, sideLine: SideLine | null): OwnMove => ({
+  const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): OwnMove => ({
     ...{ kind, n, value, seq, sideLine },
     ...(instead !== undefined && { instead }),
   });
@@ -80,7 +80,7 @@ export function ownMoveIn(
 }
 
 /** What a mistake that was really made could have led to. */
-export function riskOf(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): SideLine | null {
+export function riskOf(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): LoneAttack | null {
   const wrong = record.events.filter(isProtocolEvent).filter((event) => event.seq === seq);
   return branch(record, verdict, seat, seq, wrong);
 }
@@ -111,7 +111,7 @@ function branch(
   seat: Seat,
   from: number,
   wrong: readonly ProtocolAct[],
-): SideLine | null {
+): LoneAttack | null {
   const past = events.filter(({ seq }) => seq < from);
   const unsafe = violations.filter(({ seq, severity }) => seq < from && severity === 'unsafe');
   // The judge ignores raids, so it couldn't confirm that a raided seat was able to play on.
@@ -119,7 +119,7 @@ function branch(
   if (isRaided || past.length > MOST_EVENTS || unsafe.length > MOST_MISTAKES) return null;
   const rank = (time: string): number => Number(time === chosen[0]?.value);
   const times = timesSeen({ header, events }, seat).toSorted((a, b) => rank(a) - rank(b));
-  return sideLineAfter({ header, events: past }, wrong, times);
+  return loneAttackAfter({ header, events: past }, wrong, times);
 }
 
 /** `from`: the seq that the wrong move would have had. */

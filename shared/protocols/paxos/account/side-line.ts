@@ -19,7 +19,7 @@ import { SETTINGS } from '../settings.ts';
 import { gameOf, wishOf } from './ballots.ts';
 import { plansAfter, type Step } from './near-miss.ts';
 
-export interface SideLine {
+export interface LoneAttack {
   /** This army is the only one to attack at `value`. */
   readonly army: number;
   readonly value: string;
@@ -37,11 +37,11 @@ interface Line {
 const MOST_PLANS = 4;
 
 /** `wrong` is one move, made after `past`. The lone army attacks at one of the `wanted` times, which are in order of preference. */
-export function sideLineAfter(
+export function loneAttackAfter(
   past: SessionRecord,
   wrong: readonly ProtocolAct[],
   wanted: readonly string[],
-): SideLine | null {
+): LoneAttack | null {
   const { header } = past;
   const from = (past.events.at(-1)?.seq ?? 0) + 1;
   const begin = (): Line => {
@@ -73,7 +73,7 @@ export function sideLineAfter(
 }
 
 /** Null unless the judge finds that this army attacked alone, and that the move at `from` is the last fault and the cause. */
-function confirm(record: SessionRecord, from: number, army: number): SideLine | null {
+function confirm(record: SessionRecord, from: number, army: number): LoneAttack | null {
   const { violations, blame, battle } = judgeRecord(record);
   const value = battle.armies[army - 1]?.value ?? null;
   const isAlone = battle.armies.every((one) => one.army === army || (one.value !== null && one.value !== value));

@@ -1,0 +1,110 @@
+/** The rows of "What if?": each letter that is waiting for something, and each officer, with what they can do. */
+import { acceptorsOf, isProposer, type Seat } from '../../../../../shared/engine/game/seats.ts';
+import { viewAt } from '../../../../../shared/engine/game/state.ts';
+import type { Action } from '../../../../../shared/engine/replay/side-line.ts';
+import { isRequest, type Letter } from '../../../../../shared/protocols/paxos/letters.ts';
+import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import { letterSentBy, type GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
+import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
+import { boardAfter, moveBy, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
+import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
+import { m } from '../../../../platform/i18n/generated/messages.js';
+import { letterLabel } from '../../words/letters.ts';
+
+interface Choice {
+  readonly label: string;
+  readonly action: Action;
+  readonly breaks?: RuleId | null;
+}
+
+export interface Row {
+  readonly key: string;
+  readonly seat: Seat;
+  readonly letter?: Letter;
+  /** How many copies of the letter are under way. */
+  readonly copies?: number;
+  readonly choices: readonly Choice[];
+}
+
+function labelOf(board: Board, seat: Seat, move: PlayerCommand): string {
+  if (move.type === 'prepare') return m.if_ask(move);
+  if (move.type === 'write') return m.if_kind_write();
+  if (move.type !== 'answer') {
+    const say = { accept: m.if_propose, claim: m.if_claim, announce: m.if_announce, order: m.if_order }[move.type];
+    return move.value === null ? m.if_kind_hold() : say({ value: move.value });
+  }
+  const { reply } = move;
+  if (reply?.kind !== 'promise') return reply?.kind === 'accepted' ? m.if_accept() : m.if_refuse();
+  return reply.accepted === null && viewAt(board, seat).acceptor.accepted !== null ? m.if_hide() : m.if_promise();
+}
+
+/** Leaves out a move that would send the letter `except`. */
+function choicesOf(board: Board, seat: Seat, moves: readonly PlayerCommand[], except?: Letter | null): Choice[] {
+  return moves.flatMap((move) => {
+    const preview = previewOf(board, seat, move);
+    if ('code' in preview) return [];
+    const [sent] = preview.acts.map(letterSentBy);
+    if (sent && except && letterLabel(sent) === letterLabel(except)) return [];
+    return [{ label: labelOf(board, seat, move), action: moveBy(seat, move), breaks: preview.breaks }];
+  });
+}
+
+/** A request, its answer and the reply take the same place in turn, so that the list doesn't jump. */
+export function letterRows(board: Board): readonly Row[] {
+  const { header, messengers, referee } = board.state;
+  const { letters } = referee.messages;
+  const walking = [...messengers.values()].map(({ letter }) => letter);
+  const underWay = [...new Set(walking)].flatMap((id): Row[] => {
+    const [letter, copies] = [letters.get(id), walking.filter((one) => one === id).length];
+    return letter ? [{ key: id, seat: letter.from, letter, copies, choices: [] }] : [];
+  });
+  const answers = new Map<string, number>();
+  for (const event of board.events as readonly GameEvent[])
+    if (event.type === 'answered') answers.set(event.re, event.seq);
+    // A copy that the reader delivers may be answered again.
+    else if (event.type === 'delivered' && event.byHand) answers.delete(event.letter);
+  const arrived = acceptorsOf(header.armies).flatMap((seat) =>
+    [...viewAt(board, seat).received.values()].flatMap(({ letter }): Row[] =>
+      isRequest(letter) && !answers.has(letter.id)
+        ? [{ key: `${letter.id} arrived`, seat, letter, choices: choicesOf(board, seat, answersTo(board, letter)) }]
+        : [],
+    ),
+  );
+  const ids = [...letters.keys()];
+  const placeOf = ({ letter }: Row): number => ids.indexOf(letter && 're' in letter ? letter.re : (letter?.id ?? ''));
+  return [...arrived, ...underWay].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+/** The officers, and any seat that a raid has taken down. */
+export function seatRows(board: Board, seats: readonly Seat[]): readonly Row[] {
+  return seats.flatMap((seat): Row[] => {
+    if (viewAt(board, seat).down)
+      return [{ key: seat, seat, choices: [{ label: m.if_recover(), action: { type: 'recover', seat } }] }];
+    return isProposer(seat) ? [{ key: seat, seat, choices: choicesOf(board, seat, officerMoves(board, seat)) }] : [];
+  });
+}
+
+/** What could have happened in place of an event. Its choices are made just before that event. */
+export function insteadOf(record: SessionRecord, event: GameEvent): Row | null {
+  const board = boardAfter(record, event.seq - 1);
+  const key = 'instead';
+  if (event.type === 'sent') {
+    if (event.letter.kind !== 'accept') return null;
+    const seat = event.letter.from;
+    const choices = choicesOf(board, seat, officerMoves(board, seat), event.letter);
+    return choices.length === 0 ? null : { key, seat, choices };
+  }
+  if (event.type !== 'answered' && event.type !== 'captured' && event.type !== 'delivered') return null;
+  const letter = board.state.referee.messages.letters.get(event.type === 'answered' ? event.re : event.letter);
+  if (letter === undefined) return null;
+  const fate: Choice =
+    event.type === 'captured'
+      ? { label: m.line_deliver(), action: { type: 'deliver', letter: letter.id } }
+      : { label: m.line_lose(), action: { type: 'capture', letter: letter.id } };
+  const answers =
+    event.type === 'answered' && isRequest(letter)
+      ? choicesOf(board, event.by, answersTo(board, letter), event.reply)
+      : [];
+  return { key, seat: letter.from, letter, choices: [fate, ...answers] };
+}

@@ -1,0 +1,122 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { Analysis } from './analysis.svelte.ts';
+  import { seatsIn } from './open-session.ts';
+  import { SPEEDS } from './playhead.svelte.ts';
+  import type { Viewpoint } from './track.ts';
+
+  /** Everything that a reader needs only now and then. `actions` may open dialogs, so it stays open behind those. */
+  interface Props {
+    analysis: Analysis;
+    as: Viewpoint;
+    onkeys: () => void;
+    actions: Snippet | undefined;
+  }
+  let { analysis, as = $bindable(), onkeys, actions }: Props = $props();
+
+  const id = $props.id();
+  const cast = castHere();
+  const { game, head } = $derived(analysis);
+  const absent = $derived(game.followsPlan ? cast.offstage(game.setting) : []);
+
+  let open = $state(false);
+  let root: HTMLElement;
+  let opener: HTMLElement;
+
+  function close(): void {
+    open = false;
+    opener.focus();
+  }
+
+  function leave(event: Event): void {
+    if (!event.composedPath().includes(root)) open = false;
+  }
+
+  function press(event: KeyboardEvent): void {
+    if (open && keyOf(event) === 'Escape' && root.querySelector('dialog[open]') === null) close();
+  }
+
+  const closing = (act: () => void) => (): void => {
+    close();
+    act();
+  };
+</script>
+
+<svelte:window onpointerdown={leave} onfocusin={leave} onkeydown={press} />
+
+<div class="menu screen-only" bind:this={root}>
+  <button class="button" aria-expanded={open} aria-controls={id} bind:this={opener} onclick={() => (open = !open)}>
+    <Icon name="menu" />{m.replay_tools()}
+  </button>
+  <div class="items floating" class:open {id}>
+    {@render actions?.()}
+    {#if game.side !== null}
+      <button class="button" onclick={closing(() => analysis.remove())}>
+        <Icon name="bin" />{analysis.isEmptyBoard ? m.line_clear() : m.line_delete()}
+      </button>
+    {/if}
+    {#if game.session.kind === 'record'}
+      <label class="spread">
+        {m.replay_as()}
+        <select class="select" bind:value={as}>
+          <option value="all">{m.replay_as_all()}</option>
+          {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
+            <option value={seat}>
+              {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
+            </option>
+          {/each}
+        </select>
+      </label>
+    {/if}
+    <label class="spread">
+      {m.replay_speed()}
+      <select class="select" bind:value={head.speed}>
+        {#each SPEEDS as speed (speed)}<option value={speed}>{m.replay_times({ speed })}</option>{/each}
+      </select>
+    </label>
+    <button class="button keys" onclick={closing(onkeys)}><Icon name="ask" />{m.replay_keys()}</button>
+  </div>
+</div>
+
+<style>
+  .menu {
+    position: relative;
+    flex: none;
+  }
+  .items {
+    position: absolute;
+    z-index: 4;
+    top: calc(100% + 2px);
+    right: 0;
+    display: grid;
+    gap: var(--s-1);
+    width: 17.5rem;
+    padding: var(--s-2);
+    font-size: var(--text-2);
+  }
+  .items:not(.open) {
+    display: none;
+  }
+  .items > :global(*:not(dialog)) {
+    padding-inline: var(--s-2);
+  }
+  .items > :global(.button) {
+    justify-content: start;
+    border-color: transparent;
+    text-align: left;
+  }
+  select {
+    max-width: 11rem;
+    text-overflow: ellipsis;
+  }
+  /* A phone has no keyboard. */
+  @media (pointer: coarse) {
+    .keys {
+      display: none;
+    }
+  }
+</style>

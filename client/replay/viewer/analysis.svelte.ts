@@ -1,0 +1,175 @@
+/** A game as played, its side lines, and which of them is on screen. The game as played never changes. */
+import type { Component } from 'svelte';
+import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
+import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import { endOfMove } from '../../../shared/engine/replay/steps.ts';
+import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { ReplayedGame } from './game.svelte.ts';
+import { seqOfLine, type MoveLine } from './moves.ts';
+import { stampsOf } from './open-session.ts';
+import { Playhead } from './playhead.svelte.ts';
+import type { Position } from './position.svelte.ts';
+import type { PreparedLine } from './prepared-lines.ts';
+
+/** What plays a protocol's side lines. It has the engine, so it loads on first use. */
+export interface Analyser {
+  /** The game's events after an action at the event `seq`, or why it is impossible. */
+  playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
+  /** Offers the moves that can be made at the playhead. */
+  readonly WhatIf: Component<{ analysis: Analysis; position: Position }>;
+}
+
+/** Beyond this, the oldest line gives way, so that the address can hold them all. */
+export const MOST_LINES = 20;
+
+interface Shown {
+  readonly game: ReplayedGame;
+  readonly head: Playhead;
+}
+
+/** Another line, at the place where it parts from the one on screen. */
+export interface Branch {
+  readonly game: ReplayedGame;
+  /** The last event that they share. */
+  readonly after: number;
+  /** Its first move from there. */
+  readonly move: MoveLine;
+}
+
+const eventsOf = ({ session }: ReplayedGame): readonly RecordEvent[] =>
+  session.kind === 'record' ? session.record.events : [];
+
+const beginsWith = (game: ReplayedGame, start: ReplayedGame): boolean =>
+  sharedBy(eventsOf(start), eventsOf(game)) === eventsOf(start).length;
+
+const moveAfter = (game: ReplayedGame, seq: number): MoveLine | undefined =>
+  game.lines('all').find(({ last }) => last > seq);
+
+export class Analysis {
+  readonly played: ReplayedGame;
+  /** Undefined if no move can be made in this game. */
+  readonly analyser: Lazy<Analyser> | undefined;
+  /** Nothing was played, so there are only side lines. */
+  readonly isEmptyBoard: boolean;
+  lines = $state.raw<readonly ReplayedGame[]>([]);
+  /** The moves that can be made are on show. */
+  isAsking = $state(false);
+  /** The seat whose move is being written out. */
+  seat = $state<Seat | null>(null);
+  error = $state.raw<(() => string) | null>(null);
+  readonly #playedHead: Playhead;
+  #shown: Shown;
+  #history = $state.raw<readonly { lines: readonly ReplayedGame[]; game: ReplayedGame; seq: number }[]>([]);
+
+  /** `head` stays in the game as played, where others may be following it. */
+  constructor(played: ReplayedGame, head: Playhead, analyser?: Lazy<Analyser>) {
+    this.played = played;
+    this.#playedHead = head;
+    this.#shown = $state.raw({ game: played, head });
+    this.analyser = played.session.kind === 'record' && !played.followsPlan ? analyser : undefined;
+    this.isEmptyBoard = this.analyser !== undefined && eventsOf(played).length === 0;
+    this.isAsking = this.isEmptyBoard;
+  }
+
+  get game(): ReplayedGame {
+    return this.#shown.game;
+  }
+
+  get head(): Playhead {
+    return this.#shown.head;
+  }
+
+  /** The event after which a new move is made. The letters of one move are never parted. */
+  get seq(): number {
+    const { session } = this.game;
+    return session.kind === 'record' ? endOfMove(session.index, this.head.seq) : this.head.seq;
+  }
+
+  get canUndo(): boolean {
+    return this.#history.length > 0;
+  }
+
+  readonly branches: readonly Branch[] = $derived.by(() =>
+    [this.played, ...this.lines].flatMap((game) => {
+      if (game === this.game) return [];
+      const after = sharedBy(eventsOf(game), eventsOf(this.game));
+      const move = moveAfter(game, after);
+      return move === undefined ? [] : [{ game, after, move }];
+    }),
+  );
+
+  show(game: ReplayedGame, seq: number): void {
+    if (game !== this.game) {
+      const head = game === this.played ? this.#playedHead : new Playhead(stampsOf(game.session));
+      this.head.pause();
+      head.speed = this.head.speed;
+      this.#shown = { game, head };
+    }
+    this.head.go(seq);
+    [this.seat, this.error] = [null, null];
+  }
+
+  /** Returns to where the reader left the game as played. */
+  leave(): void {
+    this.show(this.played, this.#playedHead.seq);
+  }
+
+  /** Takes the lines of an address. `shown` counts them from 1. */
+  restore(lines: readonly ReplayedGame[], shown: number): void {
+    const game = lines[shown - 1];
+    this.lines = lines;
+    if (!game?.side) return this.leave();
+    this.#playedHead.go(game.side.line.corrects?.[0] ?? game.side.line.from);
+    this.show(game, Infinity);
+  }
+
+  async play(action: Action, after = this.seq): Promise<void> {
+    const [{ game, analyser }, played] = [this, this.played.session];
+    if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
+    if (action.type !== 'follow') this.isAsking = action.type !== 'finish' || this.isEmptyBoard;
+    const engine = analyser.value ?? (await analyser.load().catch(() => null));
+    if (game !== this.game) return;
+    const events = engine?.playOn(game.session.record, after, action) ?? m.part_lost;
+    if (typeof events === 'function') this.error = events;
+    else this.#add(sideLineOf(played.record, events), action.type === 'follow' ? 'start' : 'end');
+  }
+
+  async open(prepared: PreparedLine): Promise<void> {
+    this.show(this.played, 'corrects' in prepared ? prepared.corrects : prepared.after + 1);
+    if ('events' in prepared) return this.play({ type: 'follow', events: prepared.events }, prepared.after);
+    const line = this.played.correctionOf(prepared.corrects);
+    if (line !== null) this.#add(line, 'start');
+  }
+
+  /** Deletes the line on screen, or clears an empty board of all its lines. */
+  remove(): void {
+    this.#remember();
+    this.lines = this.isEmptyBoard ? [] : this.lines.filter((one) => one !== this.game);
+    this.leave();
+  }
+
+  undo(): void {
+    const before = this.#history.at(-1);
+    if (before === undefined) return;
+    [this.#history, this.lines] = [this.#history.slice(0, -1), before.lines];
+    this.show(before.game, before.seq);
+  }
+
+  #remember(): void {
+    this.#history = [...this.#history, { lines: this.lines, game: this.game, seq: this.head.seq }];
+  }
+
+  /** A line replaces those that it continues. If another has made the same moves already, the reader follows that one. */
+  #add(line: SideLine, at: 'start' | 'end'): void {
+    const made = this.played.along(line);
+    if (made === null) return void (this.error = m.line_failed);
+    this.#remember();
+    const known = [this.game, ...this.lines].find((one) => one.side !== null && beginsWith(one, made));
+    if (known === undefined)
+      this.lines = [...this.lines.filter((one) => !beginsWith(made, one)), made].slice(-MOST_LINES);
+    const move = (at === 'start' ? moveAfter(made, line.from) : undefined) ?? made.lines('all').at(-1);
+    this.show(known ?? made, move ? seqOfLine(move) : 0);
+  }
+}
