@@ -165,7 +165,7 @@
   /* The height is fixed, so that the step buttons below stay under the thumb. */
   @media screen and (max-width: 999.9px), screen and (max-height: 500.9px) {
     .commentary {
-      height: 8rem;
+      height: 8.75rem;
     }
     .brief {
       height: 6.25rem;

@@ -44,7 +44,7 @@
   }: Props = $props();
 
   /** The room that a letter takes, in pixels. */
-  const LETTER = { width: 84, height: 38 };
+  const LETTER = { width: 108, height: 38 };
 
   const cast = castHere();
   const { words } = viewerProtocol();

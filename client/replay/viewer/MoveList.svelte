@@ -100,7 +100,7 @@
       } = line}
       {@const seat = moverIn(line)}
       {@const isCurrent = from + i === current}
-      {@const turns = stops.length > 0 && position.track.log === null}
+      {@const turns = !led && stops.length > 0 && position.track.log === null}
       <li class:side={first > shared}>
         <button
           class={['bare-button', { turns, captured: event?.type === 'captured' }]}

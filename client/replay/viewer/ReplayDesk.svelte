@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack, type Snippet } from 'svelte';
+  import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
@@ -136,7 +136,11 @@
   /** On a phone, the pane lies below the board. */
   function pick(one: Pane): void {
     asked = one;
-    if (!wide.current) paneBox?.scrollIntoView({ block: 'end' });
+    if (!wide.current) void tick().then(() => paneBox?.scrollIntoView({ block: 'end' }));
+  }
+
+  function reveal(moves: HTMLElement): void {
+    if (!wide.current && !analysis.isEmptyBoard) moves.scrollIntoView({ block: 'nearest' });
   }
 
   function press(event: KeyboardEvent): void {
@@ -174,7 +178,7 @@
       <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} />
       {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
       {@render exits?.()}
-      <ReplayMenu {analysis} bind:as {actions} onkeys={() => (listing = true)} />
+      <ReplayMenu {analysis} bind:as {actions} wide={wide.current} onkeys={() => (listing = true)} />
     </div>
     {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
     <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>
@@ -189,7 +193,7 @@
       </Controls>
     </div>
     {#if analyser !== undefined && asking}
-      <section class="what-if screen-only" aria-label={m.line_ask()}>
+      <section class="what-if screen-only" aria-label={m.line_ask()} {@attach reveal}>
         <Later part={async () => ({ default: (await analyser.load()).WhatIf })}>
           {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
         </Later>
@@ -295,7 +299,7 @@
   @media screen {
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
-      --board: clamp(17rem, var(--screen) - 17.5rem, 34rem);
+      --board: clamp(17rem, var(--screen) - 18.5rem, 34rem);
       display: grid;
       grid-template:
         'result' minmax(3.25rem, auto) 'board' var(--board) 'comment' auto 'helm' auto 'what-if' auto 'tabs' auto
@@ -311,7 +315,11 @@
   }
   @media screen and (max-width: 999.9px) and (min-height: 501px) {
     .asking {
-      --board: clamp(16.5rem, var(--screen) - 22rem, 30rem);
+      --board: clamp(17rem, 100svh - 23.5rem, 30rem);
+    }
+    /* The valley needs the room more than it needs a steady height. */
+    .picture :global(.note:empty) {
+      display: none;
     }
     .one {
       --board: max(21rem, var(--screen) - 14.5rem);
@@ -323,7 +331,7 @@
       bottom: var(--foot, 0);
     }
     .what-if {
-      height: max(13rem, var(--screen) - var(--board) - 12rem);
+      height: max(10rem, 100svh - var(--board) - 13rem);
     }
   }
   @media (max-width: 999.9px), (max-height: 500.9px) {

@@ -13,10 +13,12 @@
   interface Props {
     analysis: Analysis;
     as: Viewpoint;
+    /** The viewpoint has room beside the menu. */
+    wide: boolean;
     onkeys: () => void;
     actions: Snippet | undefined;
   }
-  let { analysis, as = $bindable(), onkeys, actions }: Props = $props();
+  let { analysis, as = $bindable(), wide, onkeys, actions }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -48,6 +50,23 @@
 
 <svelte:window onpointerdown={leave} onfocusin={leave} onkeydown={press} />
 
+{#snippet viewpoint()}
+  {#if game.session.kind === 'record'}
+    <label class="spread screen-only">
+      {m.replay_as()}
+      <select class="select" bind:value={as}>
+        <option value="all">{m.replay_as_all()}</option>
+        {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
+          <option value={seat}>
+            {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
+          </option>
+        {/each}
+      </select>
+    </label>
+  {/if}
+{/snippet}
+
+{#if wide}{@render viewpoint()}{/if}
 <div class="menu screen-only" bind:this={root}>
   <button class="button" aria-expanded={open} aria-controls={id} bind:this={opener} onclick={() => (open = !open)}>
     <Icon name="menu" />{m.replay_tools()}
@@ -59,19 +78,7 @@
         <Icon name="bin" />{analysis.isEmptyBoard ? m.line_clear() : m.line_delete()}
       </button>
     {/if}
-    {#if game.session.kind === 'record'}
-      <label class="spread">
-        {m.replay_as()}
-        <select class="select" bind:value={as}>
-          <option value="all">{m.replay_as_all()}</option>
-          {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
-            <option value={seat}>
-              {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
-            </option>
-          {/each}
-        </select>
-      </label>
-    {/if}
+    {#if !wide}{@render viewpoint()}{/if}
     <label class="spread">
       {m.replay_speed()}
       <select class="select" bind:value={head.speed}>
@@ -108,6 +115,11 @@
     justify-content: start;
     border-color: transparent;
     text-align: left;
+  }
+  label {
+    flex: none;
+    column-gap: var(--s-2);
+    font-size: var(--text-2);
   }
   select {
     max-width: 11rem;

@@ -65,9 +65,9 @@ test('the desk goes along with the clicker, and takes over by a press', async ()
   render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
   await screen.findByText(/^Turning point 1 of/);
   debrief.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
-  await screen.findByText('Event 29 of 29');
+  await screen.findByText(/^Move (\d+) of \1$/);
   expect(debrief.leading).toBe(false);
-  await fireEvent.click(screen.getByRole('button', { name: 'Previous turning point' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Previous move' }));
   expect(debrief.leading).toBe(true);
 });
 

@@ -185,7 +185,7 @@ describe('whoever is led', () => {
     return page;
   }
 
-  const stands = () => screen.getByText(/^Event \d+ of/).textContent;
+  const stands = () => screen.getByText(/^Move \d+ of/).textContent;
   const press = (key: string) => {
     dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
     flushSync();
@@ -193,25 +193,25 @@ describe('whoever is led', () => {
 
   test('goes along, wanders with the first move of its own, and comes back with B', async () => {
     await opened();
-    expect(stands()).toBe('Event 10 of 57');
+    expect(stands()).toBe('Move 5 of 25');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     led.take({ room: null, cursor: at(20, { eyes: 'P1' }) });
     flushSync();
     expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'View as' }).value).toBe('P1');
     led.take({ room: null, cursor: at(20) });
     flushSync();
-    expect(stands()).toBe('Event 20 of 57');
+    expect(stands()).toBe('Move 9 of 25');
     expect(line.asked).toEqual([]);
     press('Home');
     expect(line.take('follow').request).toEqual({ stance: 'wanders' });
     expect(screen.getByText('You’re exploring on your own.')).toBeTruthy();
     led.take({ room: null, cursor: at(30) });
     flushSync();
-    expect(stands()).toBe('Event 0 of 57');
-    expect(screen.getByText('Everyone else is at event 30.')).toBeTruthy();
+    expect(stands()).toBe('Move 0 of 25');
+    expect(screen.getByText('Everyone else is at move 12.')).toBeTruthy();
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
-    expect(stands()).toBe('Event 30 of 57');
+    expect(stands()).toBe('Move 12 of 25');
   });
 
   test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {

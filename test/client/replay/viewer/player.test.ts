@@ -1,4 +1,4 @@
-/** The player: one board, one caption, and controls that step through a game's turning points. */
+/** The player: one board, one caption, and controls that step through a game's moves. */
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -20,37 +20,45 @@ const seatsWith = (selector: string) =>
   [...document.querySelectorAll(`[data-seat] ${selector}`)].map((one) => one.closest('[data-seat]').dataset.seat);
 
 describe('the controls', () => {
-  test('go from one turning point to the next and back, and stop at the end', async () => {
+  test('go from one move to the next and back, and stop at the end', async () => {
     const { head } = openDesk(crossing);
     expect(caption()).toContain('There are 3 armies.');
-    for (let i = 0; i < 4; i += 1) await press('Next turning point');
+    for (let i = 0; i < 14; i += 1) await press('Next move');
     expect(head.seq).toBe(32);
     expect(screen.getByText(/^Turning point 5 of/)).toBeTruthy();
     expect(caption()).toMatch(/^General 2 and general 3 accepted #2\s07:00, and so it was chosen\.$/);
     expect(screen.getByText(/^From this moment the time is fixed/)).toBeTruthy();
-    await press('Previous turning point');
-    expect(head.seq).toBe(27);
-    for (let i = 0; i < 9; i += 1) await press('Next turning point');
+    await press('Previous move');
+    expect(head.seq).toBe(31);
+    for (let i = 0; i < 15; i += 1) await press('Next move');
     expect(head.seq).toBe(57);
-    expect(screen.getByRole('button', { name: 'Next turning point' }).getAttribute('aria-disabled')).toBe('true');
+    expect(screen.getByRole('button', { name: 'Next move' }).getAttribute('aria-disabled')).toBe('true');
   });
 
-  test('go event by event on request, and the caption then tells the event', async () => {
-    const { head } = openDesk(crossing, { at: 28 });
-    await press('Event by event');
-    await press('Next event');
-    expect([head.seq, caption()]).toEqual([29, 'Accept #2, 07:00 from officer 2 reaches general 2']);
+  test('step through every move of the list, which numbers them from 1', async () => {
+    openDesk(stubborn);
+    const numbers = texts('.seq').slice(1);
+    expect(numbers).toEqual(Array.from({ length: 24 }, (_, i) => `${i + 1}`));
+    for (const number of numbers) {
+      await press('Next move');
+      expect(texts('[aria-current] .seq')).toEqual([number]);
+    }
+  });
+
+  test('tell an event that lies between two moves', () => {
+    openDesk(crossing, { at: 29 });
+    expect(caption()).toBe('Accept #2, 07:00 from officer 2 reaches general 2');
   });
 
   test('have a slider that says where it is, in the language of the page', async () => {
     const { head } = openDesk(crossing);
     const slider = screen.getByRole('slider');
-    await fireEvent.input(slider, { target: { value: '29' } });
-    expect(head.seq).toBe(29);
-    expect(slider.getAttribute('aria-valuetext')).toBe(`Event 29 of 57: ${caption()}`);
+    await fireEvent.input(slider, { target: { value: '13' } });
+    expect(head.seq).toBe(31);
+    expect(slider.getAttribute('aria-valuetext')).toBe(`Move 13 of 25: ${caption()}`);
     language.choose('zh');
     flushSync();
-    expect(slider.getAttribute('aria-valuetext')).toMatch(/^第 29 个事件，共 57 个：.*将军2/);
+    expect(slider.getAttribute('aria-valuetext')).toMatch(/^第 13 步，共 25 步：.*将军2/);
   });
 
   test('mark a broken rule only if there was one', () => {

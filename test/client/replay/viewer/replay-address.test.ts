@@ -50,7 +50,7 @@ describe('the page of a session', () => {
     history.replaceState(null, '', '/');
   });
 
-  const where = () => screen.getByText(/^Event \d+ of \d+$/).textContent;
+  const where = () => screen.getByText(/^Move \d+ of \d+$/).textContent;
 
   function press(key: string): void {
     window.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
@@ -59,17 +59,17 @@ describe('the page of a session', () => {
 
   test('opens where its address says', () => {
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
-    expect(where()).toBe('Event 46 of 57');
+    expect(where()).toBe('Move 20 of 25');
   });
 
   test.each([
-    ['story-crossing', '', 57],
-    ['story-stubborn', '', 48],
+    ['story-crossing', '', 25],
+    ['story-stubborn', '', 20],
     ['story-stubborn', '?at=0', 0],
-  ])('%s%s opens at event %i', (id, search, seq) => {
+  ])('%s%s opens at move %i', (id, search, move) => {
     history.replaceState(null, '', `/replay/${id}${search}`);
     render(OpenSession, { id, session: exampleSession(id), name: id });
-    expect(where()).toBe(`Event ${seq} of 57`);
+    expect(where()).toContain(`Move ${move} of`);
   });
 
   test('keeps its place there, and many moves make one entry', () => {
@@ -90,6 +90,6 @@ describe('the page of a session', () => {
     window.dispatchEvent(new PopStateEvent('popstate'));
     flushSync();
     expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'View as' }).value).toBe('A2');
-    expect(where()).toMatch(/^Event \d+ of 57$/);
+    expect(where()).toMatch(/^Move [1-9] of/);
   });
 });

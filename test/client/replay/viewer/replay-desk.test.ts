@@ -26,13 +26,13 @@ describe('by keyboard', () => {
   const MOVES = [
     ['the next act: three letters at once', 'ArrowRight', 0, 3],
     ['the act before', 'ArrowLeft', 17, 15],
-    ['ten events on', 'l', 12, 22],
-    ['ten events back', 'J', 12, 2],
+    ['ten moves on', 'l', 12, 34],
+    ['ten moves back', 'J', 34, 11],
     ['ten back from the beginning', 'j', 4, 0],
     ['ten on from the end', 'L', 52, 57],
     ['the start', 'Home', 30, 0],
     ['the end', 'End', 30, 57],
-    ['half of the game', '5', 3, 29],
+    ['half of the game', '5', 3, 31],
     ['nothing of it', '0', 30, 0],
     ['the next turning point', 'n', 32, 34],
     ['the turning point before', 'p', 32, 27],
@@ -46,15 +46,10 @@ describe('by keyboard', () => {
     }
   });
 
-  test('with shift, letter by letter; and the other way round where letters are the steps', async () => {
+  test('with shift, letter by letter', () => {
     const { head } = open();
     press('ArrowRight', window, { shiftKey: true });
     expect(head.seq).toBe(1);
-    await fireEvent.click(screen.getByRole('button', { name: 'Event by event' }));
-    press('ArrowRight');
-    expect(head.seq).toBe(2);
-    press('ArrowRight', window, { shiftKey: true });
-    expect(head.seq).toBe(3);
   });
 
   test('plays and pauses by space and by K; each step pauses', () => {
@@ -90,7 +85,7 @@ describe('by keyboard', () => {
     expect(press(' ', screen.getByRole('button', { name: 'Play' }))).toBe(false);
     expect(press('l', window, { ctrlKey: true })).toBe(false);
     expect(press('ArrowUp')).toBe(false);
-    expect(head.seq).toBe(30);
+    expect(head.seq).toBe(44);
     field.remove();
     area.remove();
   });
@@ -100,7 +95,7 @@ describe('by keyboard', () => {
     expect(press('ArrowDown', slider())).toBe(true);
     expect(head.seq).toBe(15);
     expect(press('PageUp', slider())).toBe(true);
-    expect(head.seq).toBe(25);
+    expect(head.seq).toBe(40);
   });
 
   test('? lists the keys', () => {
@@ -129,7 +124,6 @@ describe('the list of moves', () => {
 
   test('names the players, marks what mattered, and moves with the playhead', async () => {
     const { head } = openDesk(stubborn, { names: new Map([['P1', 'Ann']]) });
-    await showTab('Moves');
     expect(list().getAllByRole('button', { name: /is captured/ })).toHaveLength(3);
     await fireEvent.click(
       list().getByRole('button', { name: /^Ann proposes #3.06:00.*Rule broken: Use the reported/ }),
@@ -144,29 +138,25 @@ describe('the list of moves', () => {
 
   test('a follower sees no later move, consequence or result', async () => {
     openDesk(stubborn, { at: 48, presenter: { follows: true, onrejoin() {} } });
-    await showTab('Moves');
     expect(list().getAllByRole('button').at(-1)).toBe(current());
     expect(document.body.textContent).not.toMatch(/accepts #3|Consensus|Verdict|corrected/);
     await showTab('Analysis');
-    expect(document.body.textContent).not.toContain('event 53');
+    expect(document.body.textContent).not.toContain('move 22');
   });
 
-  test('a seat’s list has only what that seat knew', async () => {
+  test('a seat’s list has only what that seat knew', () => {
     openDesk(stubborn, { as: 'A3' });
-    await showTab('Moves');
     expect(text()).toContain('General 3 accepts #2');
     expect(text()).not.toMatch(/captured|chosen|#3|Rule broken|general [12]/i);
   });
 
-  test('a player’s own log marks that player’s mistake', async () => {
+  test('a player’s own log marks that player’s mistake', () => {
     open(ownSession('story-stubborn', 'P1'));
-    await showTab('Moves');
     expect(list().getByRole('button', { name: /Rule broken/ }).textContent).toContain('proposes #3');
   });
 
   test('a long list shows the lines near the playhead, and more on request', async () => {
     open(sessionOf(writeRecord(longRecord(2000))), 1000);
-    await showTab('Moves');
     const count = () => document.querySelectorAll('[role=tabpanel] li').length;
     expect(count()).toBe(60);
     await fireEvent.click(screen.getByText('Show later moves'));
@@ -175,14 +165,14 @@ describe('the list of moves', () => {
 });
 
 describe('the diagram', () => {
-  test('each time’s bar is told with the event that ended it', async () => {
+  test('each time’s bar is told with the move that ended it', async () => {
     open();
     await showTab('Analysis');
     const bars = within(screen.getByRole('region', { name: 'Can still be chosen' }));
     expect(bars.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
-      'any other: possible until event 31',
-      '06:00: possible until event 32',
-      '07:00: chosen at event 32',
+      'any other: possible until move 13',
+      '06:00: possible until move 14',
+      '07:00: chosen at move 14',
     ]);
   });
 
@@ -191,7 +181,7 @@ describe('the diagram', () => {
     await showTab('Analysis');
     const bars = screen.getByRole('region', { name: 'Can still be chosen' });
     expect(bars.querySelectorAll('.again')).toHaveLength(1);
-    expect(bars.textContent).toContain('06:00 was ruled out at event 32, but the fault at event 48 made');
+    expect(bars.textContent).toContain('06:00 was ruled out at move 14, but the fault at move 20 made');
   });
 
   test('is filtered by a number, and can be saved', async () => {

@@ -50,7 +50,7 @@ test.each([
   const panel = await screen.findByText(/^Everyone followed the plan/);
   if (id === undefined) expect(panel.textContent).toContain(using.puzzleWords(puzzle).why);
   expect(document.body.textContent).not.toMatch(BLAME);
-  await fireEvent.click(screen.getByRole('tab', { name: 'Board' }));
+  await fireEvent.click(screen.getByRole('tab', { name: 'Moves' }));
   await fireEvent.keyDown(window, { key: 'Home' });
   for (let step = 0; step < 20; step += 1) {
     expect(document.body.textContent).not.toMatch(BLAME);

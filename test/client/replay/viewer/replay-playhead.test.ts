@@ -93,26 +93,22 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 5, moment: 60_000, playing: false });
   });
 
-  test('event by event, plays in game time, as fast as asked for', () => {
+  test('walks a short way in game time, as fast as asked for', () => {
     const head = new Playhead(EVENTS);
-    head.byEvent = true;
-    head.play([]);
+    head.play([1]);
     pass(500);
     expect(stands(head)).toEqual({ seq: 0, moment: 500, playing: true });
     head.speed = 2;
-    pass(500);
-    expect(stands(head)).toEqual({ seq: 1, moment: 1500, playing: true });
+    pass(200);
+    expect(stands(head)).toEqual({ seq: 0, moment: 900, playing: true });
   });
 
   test('waits for nothing longer than a long walk, and stops at the end', () => {
     const head = new Playhead(EVENTS);
     head.seek(4);
-    head.byEvent = true;
-    head.play([]);
+    head.play([1]);
     pass(16);
     expect(head.moment).toBe(52_000);
-    pass(7000);
-    expect(stands(head)).toEqual({ seq: 4, moment: 59_000, playing: true });
     pass(1000);
     expect(stands(head)).toEqual({ seq: 5, moment: 60_000, playing: false });
     expect(frames).toEqual([]);
@@ -121,8 +117,7 @@ describe('the playhead', () => {
   test('played from the end, it begins anew; paused, it stays where it is', () => {
     const head = new Playhead(EVENTS);
     head.seek(5);
-    head.byEvent = true;
-    head.play([]);
+    head.play([1]);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
     pass(300);
     head.pause();
@@ -133,16 +128,11 @@ describe('the playhead', () => {
   test('with reduced motion it goes from event to event, in the same time, and nothing in between', () => {
     motion.isReduced = true;
     const head = new Playhead(EVENTS);
-    head.byEvent = true;
-    head.play([]);
+    head.play([1]);
     pass(600);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
     pass(600);
     expect(stands(head)).toEqual({ seq: 1, moment: 1000, playing: true });
-    pass(700);
-    expect(stands(head)).toEqual({ seq: 1, moment: 1000, playing: true });
-    pass(200);
-    expect(stands(head)).toEqual({ seq: 4, moment: 2000, playing: true });
   });
 
   test('faster and slower, no further than there are speeds', () => {

@@ -96,8 +96,8 @@ test('two games side by side step independently, and each opens its full replay'
   expect(await left.findAllByText('decision: commit')).not.toEqual([]);
   expect(await right.findAllByText(/^chosen: /)).not.toEqual([]);
 
-  await fireEvent.click(left.getByRole('button', { name: 'Previous turning point' }));
-  const isAtEnd = (side) => side.getByRole('button', { name: 'Next turning point' }).getAttribute('aria-disabled');
+  await fireEvent.click(left.getByRole('button', { name: 'Previous move' }));
+  const isAtEnd = (side) => side.getByRole('button', { name: 'Next move' }).getAttribute('aria-disabled');
   expect([left, right].map(isAtEnd)).toEqual(['false', 'true']);
 
   await fireEvent.click(left.getByRole('button', { name: /Open the full replay/ }));

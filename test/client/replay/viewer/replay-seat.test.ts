@@ -36,10 +36,10 @@ describe('as one player saw it', () => {
     }
   });
 
-  test('the replay has this player’s own events, under the numbers that they have in the record', () => {
+  test('the replay has this player’s own events, at the moments that they have in the record', () => {
     expect(marked(crossing, 'P2')).toEqual([expect.stringMatching(/^officer 2 now knows that 07:00/)]);
     open(crossing, 46, 'A2');
-    expect(screen.getByText(/^Event 4\d of 57$/)).toBeTruthy();
+    expect(document.querySelector('.caption .words').textContent).toContain('#3');
   });
 
   test('its own mistakes are told, and nobody else’s', () => {
@@ -92,7 +92,7 @@ describe('what a player kept of its own', () => {
     expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
     head.seek(own.log.events.length);
     flushSync();
-    expect(screen.getByText('Event 13 of 13')).toBeTruthy();
+    expect(screen.getByText(/^Move (\d+) of \1$/)).toBeTruthy();
     expect(screen.getAllByText(/The game is over/).length).toBeGreaterThan(0);
   });
 

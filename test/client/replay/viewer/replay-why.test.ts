@@ -7,7 +7,7 @@ import { stopsOf, takeawayWords } from '../../../../client/protocols/paxos/repla
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { TAKEAWAYS } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import { caption, exampleSession, gameOf, openDesk, showTab } from '../../support/replays.ts';
+import { exampleSession, gameOf, openDesk, showTab } from '../../support/replays.ts';
 import { readdirSync } from 'node:fs';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 
@@ -34,9 +34,9 @@ describe('verdict and why', () => {
     const { head } = openDesk(exampleSession('story-stubborn'));
     await showTab('Verdict');
     head.playing = true;
-    press('event 48');
+    press('move 20');
     expect([head.seq, head.playing]).toEqual([48, false]);
-    press(/number 2, at event 32/);
+    press(/number 2, at move 14/);
     expect(head.seq).toBe(32);
   });
 
@@ -65,8 +65,7 @@ describe('verdict and why', () => {
     openDesk(session, { at: session.protocol.judge(session.record).blame[0].seq });
     await showTab('Moves');
     press('Show the corrected game');
-    press(/proposes.*left out/);
-    expect(caption()).toBe('In the corrected game, this doesn’t happen.');
+    expect(screen.getAllByText('left out')[0].parentElement.textContent).toContain('proposes');
   });
 
   test('every mistake of every example can be corrected, and correcting the blamed ones restores agreement', () => {
@@ -79,21 +78,23 @@ describe('verdict and why', () => {
     });
     expect(mistakes.length).toBeGreaterThan(30);
     for (const { name, game, line } of mistakes) {
-      const corrected = game.corrected(line);
+      const corrected = game.along(game.correctionOf(line.first));
+      expect(corrected, name).not.toBeNull();
       const lines = corrected.lines('all');
       const cast = namedCast(game.session.protocol.words.cast);
       expect
         .soft(
-          lines.find(({ change }) => change).events.map(({ seq }) => seq),
+          lines.some(({ replaces, dropped }) => replaces ?? dropped),
           name,
         )
-        .toContain(corrected.correction.from);
+        .toBe(true);
+      const timeOf = ({ session }, { seq }) => session.record.events[seq - 1].at;
       expect
         .soft(
-          corrected.account.mistakes.map(({ seq }) => seq),
+          corrected.account.mistakes.map((one) => timeOf(corrected, one)),
           name,
         )
-        .not.toContain(line.fault.seq);
+        .not.toContain(timeOf(game, line.fault));
       expect
         .soft([corrected.story(cast).outcome, ...lines.map((one) => corrected.words(one, 'all', cast))].join(), name)
         .not.toMatch(/undefined|\{/);

@@ -71,11 +71,11 @@ test('an officer who learns the time in a later round is told which round that w
   );
 });
 
-test('a replay numbers a scene’s events as the verdict does, although it skips the prompts', () => {
-  const { record, index } = played('overtaken', 'P2');
+test('a replay finds a scene’s events where the verdict says, although it skips the prompts', () => {
+  const { record, index, verdict } = played('overtaken', 'P2');
   expect(index.seqs.length).toBeLessThan(record.events.length);
-  openDesk({ kind: 'record', text: '', protocol: paxos, record, index });
-  expect(screen.getByText(`Event 0 of ${record.events.length}`)).toBeTruthy();
+  openDesk({ kind: 'record', text: '', protocol: paxos, record, index }, { at: verdict.chosen[0].seq });
+  expect(screen.getByRole('button', { current: 'step' }).textContent).toContain('chosen');
 });
 
 describe('rain', () => {

@@ -136,7 +136,7 @@
   }
   .row {
     display: grid;
-    grid-template-columns: auto minmax(4.5rem, 1fr) auto;
+    grid-template-columns: auto minmax(4rem, 1fr) auto;
     align-items: center;
     gap: var(--s-1);
     margin-bottom: 2px;
@@ -162,6 +162,9 @@
   .button:not(.square) {
     gap: var(--s-1);
     padding: 0 var(--s-2);
+  }
+  .moves .row > div > :global(.button) {
+    padding: 0 0.4rem;
   }
   .plain {
     text-decoration: underline;

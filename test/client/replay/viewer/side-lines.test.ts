@@ -1,0 +1,145 @@
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import OpenSession from '../../../../client/pages/OpenSession.svelte';
+import * as files from '../../../../client/platform/browser/save-file.ts';
+import { pack } from '../../../../client/replay/library/packing.ts';
+import { library } from '../../../../client/replay/library/library.ts';
+import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
+import { linesToOpen } from '../../../../client/replay/viewer/prepared-lines.ts';
+import { judgeText } from '../../../../shared/engine/judge/judge.ts';
+import { caption, exampleSession, openDesk, ownSession } from '../../support/replays.ts';
+import { PATIENCE_MS } from '../../../support/patience.ts';
+import { fakeWays } from '../../support/stand-ins.ts';
+
+const crossing = exampleSession('story-crossing');
+const stubborn = exampleSession('story-stubborn');
+
+fakeWays({ id: 'some' });
+afterEach(() => {
+  cleanup();
+  history.replaceState(null, '', '/');
+});
+
+const press = async (name, where = screen) => fireEvent.click(await where.findByRole('button', { name }));
+const row = async (name) => within(await screen.findByRole('group', { name }));
+const result = () => document.querySelector('.result h2')?.textContent;
+const where = () => screen.getByText(/^Move \d+ of/).textContent;
+const branches = () => [...document.querySelectorAll('.branch b')].map(({ textContent }) => textContent);
+
+/** Officer 2's proposal is on its way to generals 2 and 3. */
+async function loseProposal() {
+  await press('What if?');
+  await press('Lose', await row(/^accept #2.*to general 3/));
+}
+
+describe('a side line', () => {
+  test('has its own result, is finished in one press, and stays in the list of the game as played', async () => {
+    const { head } = openDesk(crossing, { at: 27 });
+    await loseProposal();
+    expect([result(), where()]).toEqual(['Side line · Nothing is chosen yet', 'Move 13 of 13']);
+    expect(branches()).toEqual(['As played']);
+    await press('Let correct players finish');
+    expect(result()).toBe('Side line · Consensus reached: 07:00');
+    expect(head.seq).toBe(27);
+    await press('Back to the game as played');
+    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', ['Side line']]);
+    await press(/^Side line.*is captured/);
+    expect(where()).toMatch(/^Move 13 of/);
+  });
+
+  test('is kept when another branches off it, and is followed when its move is made again', async () => {
+    openDesk(crossing, { at: 27 });
+    await loseProposal();
+    await press('Previous move');
+    await press('Copy', await row(/^accept #2.*to general 3/));
+    await row(/^accept #2.*×2/);
+    expect(branches()).toEqual(['As played', 'Side line']);
+    await press('Previous move');
+    await press('Lose', await row(/^accept #2.*to general 3/));
+    expect(branches()).toEqual(['As played', 'Side line']);
+    for (let i = 0; i < 3; i += 1) await press('Undo');
+    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
+  });
+
+  test('G3: can replace the move on screen with a wrong one', async () => {
+    openDesk(crossing, { at: 24 });
+    await press('What if?');
+    await press('Accept', await row(/^accept #1.*to general 2/));
+    expect(where()).toBe('Move 11 of 11');
+    await press('Let correct players finish');
+    expect(result()).toMatch(/^Side line · Consensus broken/);
+  });
+
+  test('takes no move that is incomplete, and the form says what is missing', async () => {
+    openDesk(crossing, { at: 3 });
+    await press('What if?');
+    await press('Any other move by officer 2');
+    const form = within(screen.getByRole('form'));
+    const type = (value) => fireEvent.input(form.getByLabelText('Number'), { target: { value } });
+    await type('two');
+    await press('Make this move');
+    expect(form.getByRole('status').textContent).toBe('Enter a whole number of at least 1.');
+    await type('１');
+    expect(form.getByRole('status').textContent).toMatch(/^Breaks the rule/);
+    await press('Make this move');
+    expect(caption()).toMatch(/^Officer 2 used #1/);
+  });
+
+  test('that dawn has prepared opens with the replay', async () => {
+    linesToOpen.set('story-stubborn', { corrects: 48 });
+    openDesk(stubborn);
+    await screen.findByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' });
+    expect(linesToOpen.size).toBe(0);
+  });
+
+  test.each([
+    ['a player’s own log', ownSession('story-crossing', 'P1'), {}],
+    ['two-phase commit', exampleSession('two-phase-commit/blocked'), {}],
+    ['a game that somebody else presents', crossing, { presenter: { follows: true, onrejoin() {} } }],
+  ])('is not offered in %s', (_, session, props) => {
+    openDesk(session, props);
+    expect(screen.queryByRole('button', { name: 'What if?' })).toBeNull();
+  });
+});
+
+describe('the address', () => {
+  const open = () => render(OpenSession, { id: null, session: crossing, name: 'Crossing' });
+
+  test('brings back the line and the moment', async () => {
+    history.replaceState(null, '', '/replay/some?at=27');
+    open();
+    await loseProposal();
+    await vi.waitFor(() => expect(location.search).toContain('line=1'), PATIENCE_MS);
+    const before = [result(), where(), caption()];
+    cleanup();
+    open();
+    await screen.findByRole('slider');
+    expect([result(), where(), caption()]).toEqual(before);
+  });
+
+  test.each([
+    ['is missing', ''],
+    ['is cut short', `#~${pack([{ from: 0, events: [] }]).slice(0, -4)}`],
+    [
+      'is impossible in this game',
+      `#~${pack([{ from: 0, events: [{ seq: 1, at: 0, type: 'delivered', letter: 'x' }] }])}`,
+    ],
+  ])('says so if its line %s', async (_, hash) => {
+    history.replaceState(null, '', `/replay/some?line=1${hash}`);
+    open();
+    expect((await screen.findByRole('alert')).textContent).toContain('damaged or incomplete');
+    expect(result()).toBe('Consensus reached: 07:00');
+  });
+});
+
+test('Download gives the game on screen', async () => {
+  const saved = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const card = { id: 'some', origin: 'file', name: 'game', seat: null };
+  vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text: stubborn.text } });
+  render(ReplayPage);
+  for (const name of ['Show the corrected game', 'Download', 'Back to the game as played', 'Download'])
+    await press(name);
+  const [[, corrected], [, played]] = saved.mock.calls;
+  expect(judgeText([stubborn.protocol], corrected).verdict.outcome).toBe('consensus');
+  expect(played).toBe(stubborn.text);
+});
