@@ -18,7 +18,7 @@ import {
   type OwnMove,
 } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import { revealIn, type Point } from '../../../../shared/protocols/paxos/account/points.ts';
-import type { LoneAttack } from '../../../../shared/protocols/paxos/account/side-line.ts';
+import type { LoneAttack } from '../../../../shared/protocols/paxos/account/lone-attack.ts';
 import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
 import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';

@@ -11,7 +11,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { advance, agreementHolds, findings, newReferee, officerIn, type Referee } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { wishOf } from './ballots.ts';
-import { loneAttackAfter, type LoneAttack } from './side-line.ts';
+import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
 
 /**
  * What a player did right, the most telling first, with the tempting alternative.
