@@ -1,6 +1,7 @@
 <script lang="ts">
   import { Router } from 'sv-router';
   import { BASE } from './platform/browser/base.ts';
+  import { focusContent } from './platform/browser/keep-focus.ts';
   import { latePage } from './platform/browser/late-page.svelte.ts';
   import { m } from './platform/i18n/generated/messages.js';
   import { language } from './platform/i18n/language.svelte.ts';
@@ -9,9 +10,16 @@
   $effect(() => {
     document.documentElement.lang = language.tag;
   });
+
+  /** Following the link would replace the fragment, which may hold a game. */
+  function skip(event: MouseEvent): void {
+    event.preventDefault();
+    event.stopPropagation();
+    focusContent();
+  }
 </script>
 
-<a class="skip" href="#content">{m.skip()}</a>
+<a class="skip" href="#content" onclick={skip}>{m.skip()}</a>
 <PageNotices />
 <Router base={BASE} />
 {#if latePage.missed}<p class="late" role="alert">{m.page_late()}</p>{/if}

@@ -6,7 +6,7 @@ import './ui/styles/parts.css';
 import './ui/styles/forced-colors.css';
 import './ui/styles/print.css';
 import App from './App.svelte';
-import { HAS_SERVER } from './platform/browser/base.ts';
+import { HAS_SERVER, IS_EMBEDDED } from './platform/browser/base.ts';
 import { nextTask } from './platform/browser/frame-queue.ts';
 import { startRouter } from './platform/browser/navigation.ts';
 import { noteHowOpened } from './platform/browser/opened-by-user.ts';
@@ -43,16 +43,20 @@ async function begin(): Promise<void> {
   await firstPaint();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
   await Promise.all([loadCatalogue(language.locale), terms.load()]);
-  followEarlyTap();
+  if (IS_EMBEDDED) document.getElementById('first')?.remove();
+  else followEarlyTap();
+  const root = IS_EMBEDDED ? (await PAGES['/embed']()).default : App;
   const target = document.getElementById('app');
-  if (target) mount(App, { target, context: rootContext(OFFERED) });
+  if (target) mount(root, { target, context: rootContext(OFFERED) });
   document.getElementById('not-started')?.remove();
 }
 
 // Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
 if (!('tooOld' in document.documentElement.dataset)) {
+  if (!IS_EMBEDDED) {
   noteHowOpened();
   startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
+}
   followTranslation(document);
   void begin();
 }

@@ -18,11 +18,11 @@
 
   const protocols = playableProtocols();
 
-  /** A shared replay. The URL fragment (after the #) holds the data needed to open it. */
+  /** A shared replay. The URL fragment (after the #) holds the data needed to open it, and after a ~ any side lines. */
   let found = $state.raw(open());
 
   async function open() {
-    const reply = await openLink(location.hash.slice(1));
+    const reply = await openLink(location.hash.slice(1).replace(/~.*/, ''));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
     const opened = await openSession(

@@ -49,6 +49,8 @@ export const PAGES: Pages = {
   '/lab': () => page(() => import('./LabPage.svelte')),
   '/lab/raft': () => page(() => import('./RaftLabPage.svelte')),
   '/lab/replay': () => page(() => import('./LabReplayPage.svelte')),
+  '/board': () => pageExpecting('viewer', () => import('./BoardPage.svelte')),
+  '/embed': () => pageExpecting('viewer', () => import('./EmbedPage.svelte')),
   '/replay': () => page(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => page(() => import('./SharedReplayPage.svelte')),
   '/replay/:id': () => pageExpecting('viewer', () => import('./ReplayPage.svelte')),

@@ -1,8 +1,15 @@
 // Before the first paint: the remembered theme, the reader's language, and the files that this address needs.
 {
   const page = document.documentElement;
+  const address = location.pathname.slice((page.dataset.base ?? '').length);
+
+  // An embedded page takes its settings from the query. A static host can't forbid framing, so any frame counts as one.
+  const isEmbedded = window.top !== window || /^\/embed\b/i.test(address);
+  if (isEmbedded) page.dataset.embedded = '';
+
   // Storage may be forbidden. The names are those of client/platform/browser/storage.ts.
   const recall = (key) => {
+    if (isEmbedded) return new URLSearchParams(location.search).get(key);
     try {
       return localStorage.getItem((page.dataset.base ?? '') + key);
     } catch {
@@ -39,6 +46,7 @@
   // Many browsers never retry a module that has failed, so only a new document can start the first page. Nothing has been
   // typed by then. The count prevents an endless loop.
   const restart = () => {
+    if (isEmbedded) return;
     try {
       const count = Number(sessionStorage.getItem('restarts')) + 1;
       sessionStorage.setItem('restarts', count);
@@ -78,7 +86,6 @@
   };
 
   // Without this, the page's own files would be asked for only after the first script has run. See tools/first-screen.ts.
-  const address = location.pathname.slice((page.dataset.base ?? '').length);
   for (const { lang, dataset, content } of document.querySelectorAll("meta[name='needed']")) {
     if (!['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
     const how = HINTS[content.split('.').pop()];

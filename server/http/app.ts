@@ -51,6 +51,9 @@ const POLICY = {
   frameAncestors: ["'none'"],
 };
 
+/** Any page may frame /embed. Leaving the directive out also admits notes opened from disk, which `*` would not. */
+const EMBED_POLICY = { ...POLICY, workerSrc: ["'none'"], formAction: ["'none'"], frameAncestors: null };
+
 export function createApp(options: AppOptions): Express {
   const { page, base, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
   const app = express();
@@ -107,6 +110,11 @@ export function createApp(options: AppOptions): Express {
   const setHeaders = (response: ServerResponse) => response.setHeader('Cache-Control', 'no-cache');
   app.use(express.static(page, { cacheControl: false, index: false, setHeaders }));
   const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
+  const embedPolicy = helmet.contentSecurityPolicy({ useDefaults: false, directives: EMBED_POLICY });
+  app.get('/embed', embedPolicy, (_request, response, next) => {
+    response.removeHeader('X-Frame-Options');
+    next();
+  });
   app.get([...PAGE_ADDRESSES], async (request, response) => {
     response.set('Cache-Control', 'no-cache').type('html');
     // The home page has its own HTML, so it shows before its script loads.

@@ -14,6 +14,8 @@ export const PAGE_ADDRESSES = [
   '/lab',
   '/lab/raft',
   '/lab/replay',
+  '/board',
+  '/embed',
   '/replay',
   '/replay/shared',
   '/replay/:id',

@@ -6,3 +6,6 @@ export const withBase = (path: string): string => BASE + path;
 
 /** False on a static site, which has only single-player games. */
 export const HAS_SERVER = document.documentElement.dataset['server'] !== 'none';
+
+/** True at /embed, and in any frame. Such a page has no router and uses no storage. public/early.js decides it. */
+export const IS_EMBEDDED = 'embedded' in document.documentElement.dataset;

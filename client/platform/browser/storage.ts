@@ -1,4 +1,4 @@
-import { BASE } from './base.ts';
+import { BASE, IS_EMBEDDED } from './base.ts';
 import { unsaved, type Rescue } from './unsaved.svelte.ts';
 
 /** A key-value store. */
@@ -53,16 +53,22 @@ function webStorage(area: () => Storage, prefix = ''): Memory {
   };
 }
 
-export const browserMemory = webStorage(() => localStorage);
+/** An embedded page behaves as if storage were blocked. */
+function storage(name: 'localStorage' | 'sessionStorage'): Storage {
+  if (IS_EMBEDDED) throw new Error('An embedded page has no storage.');
+  return globalThis[name];
+}
+
+export const browserMemory = webStorage(() => storage('localStorage'));
 export const { recall, remember, forget } = browserMemory;
 
 /** Storage for this tab only. It survives a reload. */
-export const tabMemory = webStorage(() => sessionStorage, 'tab/');
+export const tabMemory = webStorage(() => storage('sessionStorage'), 'tab/');
 
 /** The stored keys that start with this prefix, in the browser's storage and in the tab's. */
 export function keysUnder(prefix: string): readonly string[] {
   try {
-    const keys = [localStorage, sessionStorage].flatMap((area) => Object.keys(area));
+    const keys = [storage('localStorage'), storage('sessionStorage')].flatMap((area) => Object.keys(area));
     return keys.filter((key) => key.startsWith(own(prefix))).map((key) => key.slice(BASE.length));
   } catch {
     return [];

@@ -49,5 +49,7 @@
       document.addEventListener('visibilitychange', check);
     });
   };
-  if ('serviceWorker' in navigator) keepUpToDate(navigator.serviceWorker);
+  // As in early.js, which runs after this script.
+  const isEmbedded = window.top !== window || /^\/embed\b/i.test(location.pathname.slice(dataset.base.length));
+  if (!isEmbedded && 'serviceWorker' in navigator) keepUpToDate(navigator.serviceWorker);
 }

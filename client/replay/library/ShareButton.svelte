@@ -4,6 +4,7 @@
   import { recallPlace, type Credential } from '../../platform/net/credentials.ts';
   import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
   import { classCredentials } from '../../platform/net/student-credentials.ts';
+  import { onScreenHere } from './on-screen.ts';
   import { sessionOf } from './session-summary.ts';
   import type { SessionSummary } from './stored-session.ts';
   import { titleOf } from './words.ts';
@@ -12,11 +13,13 @@
   import Later from '../../ui/parts/Later.svelte';
   import { instanceId } from '../../../shared/engine/judge/instances.ts';
 
-  /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
-  let { card, fort = null, named = false }: { card: SessionSummary; fort?: number | null; named?: boolean } = $props();
+  /** Shown if this browser has the whole record, or a credential for the game's room or class. Set `named` in a list. */
+  let { card, fort = null, named = false }: { card?: SessionSummary; fort?: number | null; named?: boolean } = $props();
 
   const protocols = offeredProtocols();
-  const place = $derived(credentialFor(card.about?.codes ?? []));
+  const place = $derived(credentialFor(card?.about?.codes ?? []));
+  const onScreen = onScreenHere();
+  const whole = $derived(onScreen() ?? (card?.seat === null ? card.id : null));
 
   let asked = $state(false);
 
@@ -34,10 +37,10 @@
   }
 </script>
 
-{#if place !== null}
+{#if whole !== null || place !== null}
   <button
     class="button"
-    aria-label={named ? m.keep_named({ what: m.share_open(), game: titleOf(protocols, card) }) : undefined}
+    aria-label={named && card ? m.keep_named({ what: m.share_open(), game: titleOf(protocols, card) }) : undefined}
     onclick={() => (asked = true)}
   >
     <Icon name="share" />{m.share_open()}
@@ -45,7 +48,8 @@
   {#if asked}
     <Later part={() => import('./share/ShareDialog.svelte')}>
       {#snippet children(ShareDialog)}<ShareDialog
-          asking={{ ...place, session: instanceId(sessionOf(card), fort) }}
+          {whole}
+ asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
           onclose={() => (asked = false)}
         />{/snippet}
     </Later>

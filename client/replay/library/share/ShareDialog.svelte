@@ -1,89 +1,42 @@
 <script lang="ts">
-  import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { Link, Offer, ShareDays, ShareRequests } from '../../../../shared/wire/shares.ts';
+  import type { ShareRequests } from '../../../../shared/wire/shares.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { seatLabel } from '../../../ui/words/seats.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { askOffer, makeLink, type ShareReply } from '../../../platform/net/replay-links.ts';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import MadeLink from './MadeLink.svelte';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import type { OnScreen } from '../on-screen.ts';
+  import ExpiringLink from './ExpiringLink.svelte';
+  import LastingLink from './LastingLink.svelte';
 
   interface Props {
-    /** The requester's credential, and the game to share. */
-    asking: ShareRequests['shares/offer'];
+    /** The game on screen, or its id in the library. Null for a reader who lacks the whole record. */
+    whole: OnScreen | string | null;
+    /** The requester's credential, and the game to share. Null if no server has it. */
+    asking: ShareRequests['shares/offer'] | null;
     onclose: () => void;
   }
-  let { asking, onclose }: Props = $props();
+  let { whole, asking, onclose }: Props = $props();
 
-  const USUAL: ShareDays = 7;
-
-  let offer = $state.raw<Offer | null>(null);
-  let refusal = $state.raw<Exclude<ShareReply<'shares'>, { ok: true }> | null>(null);
-  let busy = $state(true);
-  /** Null for everything. */
-  let seat = $state<Seat | null>(null);
-  let days = $state<ShareDays>(USUAL);
-  let made = $state.raw<Link | null>(null);
-
-  async function ask(): Promise<void> {
-    busy = true;
-    const reply = await askOffer(asking);
-    busy = false;
-    refusal = reply.ok ? null : reply;
-    if (!reply.ok) return;
-    offer = reply;
-    seat = reply.everything ? null : (reply.seats[0] ?? null);
-    days = reply.days.includes(USUAL) ? USUAL : (reply.days.at(-1) ?? USUAL);
-  }
-  void ask();
-
-  async function make(): Promise<void> {
-    if (busy) return;
-    busy = true;
-    const reply = await makeLink({ ...asking, seat, days });
-    busy = false;
-    refusal = reply.ok ? null : reply;
-    made = reply.ok ? reply : null;
-  }
+  type Way = 'lasting' | 'embed' | 'expiring';
+  let way = $state<Way>('lasting');
 </script>
 
 <Dialog title={m.share_title()} {onclose}>
-  {#if offer === null}
-    {#if busy}<p role="status">{m.share_asking()}</p>
-    {:else}<button class="button" onclick={() => void ask()}>{m.share_again()}</button>{/if}
-  {:else if !offer.everything && offer.seats.length === 0}
-    <p role="status">{m.share_nothing()}</p>
-  {:else if offer.days.length === 0}
-    <p role="status">{m.share_off()}</p>
-  {:else}
-    <p>{m.share_words()}</p>
+  {#if whole !== null}
     <Choice
-      legend={m.share_what()}
+      legend={m.share_way()}
       options={[
-        ...(offer.everything ? [[null, m.share_everything(), m.share_hint_everything()] as const] : []),
-        ...offer.seats.map((one) => [one, m.share_view({ who: seatLabel(one) }), m.share_hint_view()] as const),
+        ['lasting', m.share_lasting()],
+        ['embed', m.share_embed()],
+        ...(asking === null ? [] : [['expiring', m.share_expiring()] as const]),
       ]}
-      value={seat}
-      onchange={(one: Seat | null) => ([seat, made] = [one, null])}
+      value={way}
+      onchange={(one: Way) => (way = one)}
     />
-    <Choice
-      legend={m.share_days()}
-      options={offer.days.map((one) => [one, m.keep_long_days({ days: one })])}
-      value={days}
-      onchange={(one: ShareDays) => ([days, made] = [one, null])}
-    />
-    {#if made === null}
-      <button class="button primary" aria-disabled={busy} onclick={() => void make()}>{m.share_make()}</button>
-    {:else}
-      <MadeLink {made} />
-    {/if}
   {/if}
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  {#if whole !== null && way !== 'expiring'}
+    <LastingLink {whole} embeds={way === 'embed'} />
+  {:else if asking !== null}
+    {#if typeof whole !== 'string' && whole?.line}<p class="bold">{m.share_as_played()}</p>{/if}
+    <ExpiringLink {asking} />
+  {/if}
 </Dialog>
-
-<style>
-  .button {
-    justify-self: start;
-  }
-</style>

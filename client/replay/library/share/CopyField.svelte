@@ -1,0 +1,57 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+
+  interface Props {
+    text: string;
+    note: string;
+    /** The text is HTML, and not a link. */
+    isCode?: boolean;
+    /** For a field that replaces the button that was pressed. */
+    takesFocus?: boolean;
+  }
+  let { text, note, isCode = false, takesFocus = false }: Props = $props();
+
+  const uid = $props.id();
+  const copying = new Copying();
+  let field = $state<HTMLInputElement>();
+
+  const alone = /^(localhost|127\..*|\[::1\])$/.test(location.hostname);
+
+  onMount(() => {
+    if (takesFocus) field?.select();
+  });
+</script>
+
+<div class="stack-1">
+  <label class="bold" for="{uid}-text">{isCode ? m.share_code() : m.share_link()}</label>
+  <div class="wrap-2">
+    <input class="link-text" id="{uid}-text" bind:this={field} readonly value={text} aria-describedby="{uid}-note" />
+    <button class="button primary" onclick={() => void copying.copy(text, () => field)}>
+      <Icon name="copy" />{isCode ? m.share_code_copy() : m.room_copy()}
+    </button>
+  </div>
+  <p class="said small" role="status">
+    {#if copying.done === 'yes'}{isCode ? m.share_code_copied() : m.share_copied()}
+    {:else if copying.done === 'no'}{isCode ? m.share_code_by_hand() : m.room_copy_by_hand()}{/if}
+  </p>
+  <p id="{uid}-note" class="small">{note}</p>
+  {#if alone}<p class="small notice">{m.share_alone({ host: location.host })}</p>{/if}
+</div>
+
+<style>
+  input {
+    flex: 1 1 9rem;
+    text-overflow: ellipsis;
+  }
+  .said {
+    min-height: 1.5em;
+  }
+  .notice {
+    padding: var(--s-2) var(--s-3);
+    border-left: 4px solid var(--away);
+    background: var(--away-soft);
+  }
+</style>

@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { writeRecord } from '../../../../shared/engine/game/record.ts';
+  import { protocolOfRecord, readRecord } from '../../../../shared/engine/judge/judge.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
+  import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
+  import { saveFile } from '../../../platform/browser/save-file.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { playableProtocols, type ViewerProtocol } from '../../../protocol.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { library } from '../library.ts';
+  import type { OnScreen } from '../on-screen.ts';
+  import CopyField from './CopyField.svelte';
+  import { linkTo } from './lasting-link.ts';
+
+  /** `whole`: the game on screen, or its id in the library. `embeds`: shows the code of an iframe instead of the link. */
+  let { whole, embeds }: { whole: OnScreen | string; embeds: boolean } = $props();
+
+  const protocols = playableProtocols();
+
+  async function stored(id: string) {
+    const body = (await library.find(id))?.body;
+    const text = body?.kind === 'record' ? body.text : '';
+    const named = protocolOfRecord(protocols, text);
+    const read = readRecord(named ? [await viewerOf<ViewerProtocol>(named).load()] : [], text);
+    if (!read.ok) throw new Error(read.flaw.code);
+    return { played: read.record, record: read.record, line: null };
+  }
+
+  async function make() {
+    const game = typeof whole === 'string' ? await stored(whole) : whole;
+    const protocol = await viewerOf<ViewerProtocol>(protocolIn(protocols, game.played.header)).load();
+    const save = (): void => saveFile(`${game.record.header.id}.jsonl`, writeRecord(game.record), 'application/jsonl');
+    return { link: linkTo(protocol, game), hasLine: game.line !== null, save };
+  }
+  // It is made once, so it holds still while the replay plays on behind the dialog.
+  const making = make();
+
+  function frameOf(link: string): string {
+    const src = location.origin + withBase(`/embed${link}`);
+    const attributes = { title: m.embed_title(), width: '100%', height: '620', src };
+    return Object.assign(document.createElement('iframe'), attributes).outerHTML;
+  }
+</script>
+
+{#await making}
+  <p role="status">{m.replay_opening()}</p>
+{:then { link, hasLine, save }}
+  {#if link === null}
+    <p role="status">{m.share_too_long()}</p>
+    <p><button class="button primary" onclick={save}><Icon name="save" />{m.library_save()}</button></p>
+  {:else if embeds}
+    <p>{m.share_embed_words()}</p>
+    <CopyField text={frameOf(link)} note={m.share_for_good()} isCode />
+  {:else}
+    <p>{hasLine ? m.share_lasting_line() : m.share_lasting_words()}</p>
+    <CopyField text={location.origin + withBase(`/board${link}`)} note={m.share_for_good()} />
+  {/if}
+{:catch}
+  <p class="fault-text" role="alert">{m.replay_failed()}</p>
+{/await}
