@@ -54,9 +54,9 @@ async function begin(): Promise<void> {
 // Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
 if (!('tooOld' in document.documentElement.dataset)) {
   if (!IS_EMBEDDED) {
-  noteHowOpened();
-  startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
-}
+    noteHowOpened();
+    startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
+  }
   followTranslation(document);
   void begin();
 }

@@ -25,6 +25,7 @@ const shareButton = (page: Page): Locator => page.locator('button', { has: page.
 async function linkFrom(page: Page, what: string): Promise<string> {
   await shareButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Share this replay' });
+  await dialog.getByText('Expiring link', { exact: true }).click();
   await dialog.getByText(what, { exact: true }).click();
   await dialog.getByText('1 day', { exact: true }).click();
   await dialog.getByRole('button', { name: 'Create link' }).click();
@@ -153,7 +154,10 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   await seen.getByRole('listitem').getByRole('link').first().click();
   await seen.getByRole('button', { name: /^(Replay options|回放选项)$/ }).click();
   await shareButton(seen).click();
-  await expect(seen.getByRole('dialog').locator('label')).not.toHaveCount(0);
+  await expect(seen.locator('dialog input[readonly]')).toBeVisible();
+  await lookAround(seen, 'share-lasting');
+  await seen.getByText(/^(Expiring link|限时链接)$/).click();
+  await expect(seen.getByText(/^(Expires after|有效期)$/)).toBeVisible();
   await lookAround(seen, 'share-dialog');
   await seen.locator('dialog[open] .button.primary').click();
   const link = await seen.locator('dialog input[readonly]').inputValue();

@@ -49,7 +49,7 @@
     <Later part={() => import('./share/ShareDialog.svelte')}>
       {#snippet children(ShareDialog)}<ShareDialog
           {whole}
- asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
+          asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
           onclose={() => (asked = false)}
         />{/snippet}
     </Later>

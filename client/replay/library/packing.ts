@@ -7,7 +7,8 @@ import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 
 const VERSION = '1';
 const CHECKSUM_BYTES = 4;
-const MOST_BYTES = 1 << 20;
+/** About 1,500 events. It bounds the time that the judge can be made to spend on a link. */
+const MOST_BYTES = 160 * 1024;
 /** Deflate expands about a thousandfold at most, so unpacking stops soon after it has passed the limit. */
 const BYTES_AT_A_TIME = 512;
 

@@ -66,6 +66,22 @@ describe('the server', () => {
     expect(policy).not.toMatch(/unsafe|data:|https?:|\*/);
   });
 
+  test.each(['/embed', '/embed/', '/embed?at=3'])('lets any page frame %s', async (address) => {
+    const { headers, status } = await fetch(origin + address);
+    expect([status, headers.get('x-frame-options')]).toEqual([200, null]);
+    expect(headers.get('content-security-policy')).toContain("script-src 'self'");
+    expect(headers.get('content-security-policy')).not.toContain('frame-ancestors');
+  });
+
+  test.each(['/', '/board', '/desk', '/page.html', '/embed/desk', '/replay/embed'])(
+    'forbids framing %s',
+    async (address) => {
+      const { headers } = await fetch(origin + address);
+      expect(headers.get('x-frame-options')).toBe('SAMEORIGIN');
+      expect(headers.get('content-security-policy')).toContain("frame-ancestors 'none'");
+    },
+  );
+
   test('reports that it is healthy', async () => {
     const response = await fetch(`${origin}/healthz`);
     expect(response.headers.get('cache-control')).toBe('no-store');

@@ -47,37 +47,37 @@
   }
 </script>
 
-  {#if offer === null}
-    {#if busy}<p role="status">{m.share_asking()}</p>
-    {:else}<button class="button" onclick={() => void ask()}>{m.share_again()}</button>{/if}
-  {:else if !offer.everything && offer.seats.length === 0}
-    <p role="status">{m.share_nothing()}</p>
-  {:else if offer.days.length === 0}
-    <p role="status">{m.share_off()}</p>
+{#if offer === null}
+  {#if busy}<p role="status">{m.share_asking()}</p>
+  {:else}<button class="button" onclick={() => void ask()}>{m.share_again()}</button>{/if}
+{:else if !offer.everything && offer.seats.length === 0}
+  <p role="status">{m.share_nothing()}</p>
+{:else if offer.days.length === 0}
+  <p role="status">{m.share_off()}</p>
+{:else}
+  <p>{m.share_words()}</p>
+  <Choice
+    legend={m.share_what()}
+    options={[
+      ...(offer.everything ? [[null, m.share_everything(), m.share_hint_everything()] as const] : []),
+      ...offer.seats.map((one) => [one, m.share_view({ who: seatLabel(one) }), m.share_hint_view()] as const),
+    ]}
+    value={seat}
+    onchange={(one: Seat | null) => ([seat, made] = [one, null])}
+  />
+  <Choice
+    legend={m.share_days()}
+    options={offer.days.map((one) => [one, m.keep_long_days({ days: one })])}
+    value={days}
+    onchange={(one: ShareDays) => ([days, made] = [one, null])}
+  />
+  {#if made === null}
+    <button class="button primary" aria-disabled={busy} onclick={() => void make()}>{m.share_make()}</button>
   {:else}
-    <p>{m.share_words()}</p>
-    <Choice
-      legend={m.share_what()}
-      options={[
-        ...(offer.everything ? [[null, m.share_everything(), m.share_hint_everything()] as const] : []),
-        ...offer.seats.map((one) => [one, m.share_view({ who: seatLabel(one) }), m.share_hint_view()] as const),
-      ]}
-      value={seat}
-      onchange={(one: Seat | null) => ([seat, made] = [one, null])}
-    />
-    <Choice
-      legend={m.share_days()}
-      options={offer.days.map((one) => [one, m.keep_long_days({ days: one })])}
-      value={days}
-      onchange={(one: ShareDays) => ([days, made] = [one, null])}
-    />
-    {#if made === null}
-      <button class="button primary" aria-disabled={busy} onclick={() => void make()}>{m.share_make()}</button>
-    {:else}
-      <CopyField text={addressOf(made.link)} note={m.share_until({ time: deadlineWords(made.until) })} takesFocus />
-    {/if}
+    <CopyField text={addressOf(made.link)} note={m.share_until({ time: deadlineWords(made.until) })} takesFocus />
   {/if}
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+{/if}
+{#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
 
 <style>
   .button {

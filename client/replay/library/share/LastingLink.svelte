@@ -2,7 +2,7 @@
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { writeRecord } from '../../../../shared/engine/game/record.ts';
   import { protocolOfRecord, readRecord } from '../../../../shared/engine/judge/judge.ts';
-  import { withBase } from '../../../platform/browser/base.ts';
+  import { HAS_SERVER, withBase } from '../../../platform/browser/base.ts';
   import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
   import { saveFile } from '../../../platform/browser/save-file.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -36,8 +36,12 @@
   // It is made once, so it holds still while the replay plays on behind the dialog.
   const making = make();
 
+  /** A static site's page is a folder, and not every host redirects to it. */
+  const addressOf = (page: string, link: string): string =>
+    location.origin + withBase(HAS_SERVER ? page : `${page}/`) + link;
+
   function frameOf(link: string): string {
-    const src = location.origin + withBase(`/embed${link}`);
+    const src = addressOf('/embed', link);
     const attributes = { title: m.embed_title(), width: '100%', height: '620', src };
     return Object.assign(document.createElement('iframe'), attributes).outerHTML;
   }
@@ -54,7 +58,7 @@
     <CopyField text={frameOf(link)} note={m.share_for_good()} isCode />
   {:else}
     <p>{hasLine ? m.share_lasting_line() : m.share_lasting_words()}</p>
-    <CopyField text={location.origin + withBase(`/board${link}`)} note={m.share_for_good()} />
+    <CopyField text={addressOf('/board', link)} note={m.share_for_good()} />
   {/if}
 {:catch}
   <p class="fault-text" role="alert">{m.replay_failed()}</p>

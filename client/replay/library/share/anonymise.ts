@@ -158,7 +158,10 @@ export function anonymise(protocol: Protocol, { played, line }: GameWithLine): G
   const settings = pick({ ...header, ...readinessIn(protocol, header) }, headerFields(header, value));
   const hash = chanceOf('link', JSON.stringify([settings, events]), sha256).id;
   return {
-    played: { header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as Header, events },
+    played: {
+      header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as Header,
+      events,
+    },
     line: line && { from: line.from, events: line.events.map(copy), ...(line.corrects && { corrects: line.corrects }) },
   };
 }

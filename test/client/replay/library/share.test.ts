@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { library } from '../../../../client/replay/library/library.ts';
 import { nameFor, sessionOf } from '../../../../client/replay/library/session-summary.ts';
 import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
 import { forgetPlace, rememberPlace } from '../../../../client/platform/net/credentials.ts';
@@ -75,10 +76,10 @@ const press = (name: RegExp | string) => fireEvent.click(screen.getByRole('butto
 const choose = (name: RegExp | string) => fireEvent.click(screen.getByRole('radio', { name }));
 
 describe('who may ask for a link', () => {
-  test('nobody without a place in the room or the class of the game', () => {
+  test('nobody without the whole record, or a place in the room or the class of the game', () => {
     rememberPlace({ code: 'OTHER2', token: TOKEN });
-    render(ShareButton, { card: cardOf(['K7Q4MX']) });
-    render(ShareButton, { card: cardOf([]) });
+    render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
+    render(ShareButton, { card: cardOf([], 'A1') });
     expect(screen.queryByRole('button')).toBeNull();
   });
 
@@ -120,7 +121,7 @@ describe('the dialog', () => {
   async function opened(offer: object = OFFER): Promise<void> {
     rememberPlace({ code: 'K7Q4MX', token: TOKEN });
     answering({ '/shares/offer': { status: 200, body: offer }, '/shares': { status: 200, body: LINK } });
-    render(ShareButton, { card: cardOf(['K7Q4MX']) });
+    render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
     await press('Share');
     await screen.findByRole('dialog', { name: 'Share this replay' });
     await waitFor(() => {
@@ -162,6 +163,22 @@ describe('the dialog', () => {
     expect(field.selectionEnd).toBe(field.value.length);
   });
 
+  test('one seat’s log gets no permanent link', async () => {
+    await opened();
+    expect(screen.queryByRole('radio', { name: /Permanent link|Embed/ })).toBeNull();
+  });
+
+  test('a stored game that is too long for a link is offered as a file', async () => {
+    const pauses = Array.from({ length: 20_000 }, (_, i) => JSON.stringify({ seq: i + 1, at: i, type: 'paused' }));
+    const text = [exampleText('duel').split('\n')[0], ...pauses].join('\n');
+    vi.spyOn(library, 'find').mockResolvedValueOnce({ card: cardOf([]), body: { kind: 'record', text } });
+    render(ShareButton, { card: cardOf([]) });
+    await press('Share');
+    await screen.findByText(/^This game is too long to fit in a link/);
+    screen.getByRole('button', { name: 'Download' });
+    expect(screen.queryByRole('radio', { name: 'Expiring link' })).toBeNull();
+  });
+
   test('nothing is offered that may not be shared', async () => {
     await opened({ ok: true, everything: false, seats: ['A1'], days: [1] });
     const what = screen.getByRole('group', { name: 'What the link shows' });
@@ -180,7 +197,7 @@ describe('the dialog', () => {
   test('a refusal, and a server that is not there, have their words; it can be asked again', async () => {
     rememberPlace({ code: 'K7Q4MX', token: TOKEN });
     fetched.mockImplementation(() => Promise.reject(new TypeError('no network')));
-    render(ShareButton, { card: cardOf(['K7Q4MX']) });
+    render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
     await press('Share');
     expect((await screen.findByRole('alert')).textContent).toContain('The server isn’t responding');
     answering({
@@ -199,7 +216,7 @@ describe('the page that a link leads to', () => {
   const until = Date.UTC(2030, 4, 5, 12);
 
   test('everything: the whole replay; what opens it goes in the body of the request, never in its address', async () => {
-    location.hash = '#pay.load';
+    location.hash = '#pay.load~lines';
     answering({ '/shared': { status: 200, body: { ok: true, until, text: exampleText('story-crossing') } } });
     render(SharedPage);
     expect(screen.getByRole('status').textContent).toBe('Opening the game…');

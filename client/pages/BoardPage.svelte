@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { withBase } from '../platform/browser/base.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { playableProtocols } from '../protocol.ts';
+  import ReplayNote from '../replay/viewer/ReplayNote.svelte';
+  import LinkedGame from './board/LinkedGame.svelte';
+  import { armiesIn, openGame, refusalText } from './board/open-link.ts';
+
+  /** The game that the address's fragment carries, or else an empty board. */
+  const protocols = playableProtocols();
+
+  let armies = armiesIn(location.search);
+  let opening = $state.raw(openGame(protocols, location));
+
+  function reopen(): void {
+    armies = armiesIn(location.search);
+    opening = openGame(protocols, location);
+  }
+
+  /** The browser's Back button returns to the board as it was. */
+  function start(count: number): void {
+    history.pushState(history.state, '', `${location.pathname}?armies=${count}`);
+    reopen();
+  }
+</script>
+
+<svelte:window onhashchange={reopen} onpopstate={() => armies !== armiesIn(location.search) && reopen()} />
+
+{#snippet refusal(text: string)}
+  <ReplayNote title={m.analysis_board_title()}>
+    <p role="alert">{text}</p>
+    <p><a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a></p>
+  </ReplayNote>
+{/snippet}
+
+{#await opening}
+  <ReplayNote title={m.analysis_board_title()}><p role="status">{m.replay_opening()}</p></ReplayNote>
+{:then opened}
+  {#if opened.ok}
+    {#key opened}
+      <!-- The record's reader doesn't check the fields that only a replay uses. -->
+      <svelte:boundary>
+        <LinkedGame session={opened.session} onstart={start} />
+        {#snippet failed()}{@render refusal(m.lasting_damaged())}{/snippet}
+      </svelte:boundary>
+    {/key}
+  {:else}{@render refusal(refusalText(opened))}{/if}
+{:catch}
+  {@render refusal(m.replay_failed())}
+{/await}

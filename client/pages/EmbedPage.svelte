@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { BASE, withBase } from '../platform/browser/base.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { playableProtocols } from '../protocol.ts';
+  import ByFort from '../replay/viewer/ByFort.svelte';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
+  import EmbeddedGame from './board/EmbeddedGame.svelte';
+  import { openSelected, refusalText } from './board/open-link.ts';
+
+  /** A lasting link's game, read-only. It is all that a frame ever shows, whatever its address. */
+  const protocols = playableProtocols();
+  const path = location.pathname.slice(BASE.length);
+
+  let opening = $state.raw(openSelected(protocols, location));
+  let fort = $state<number | null>(null);
+
+  function reopen(): void {
+    [opening, fort] = [openSelected(protocols, location), null];
+  }
+
+  function boardAt(search: string): string {
+    return withBase(path.replace(/^\/embed/i, '/board')) + search + location.hash;
+  }
+</script>
+
+<svelte:head><title>{m.embed_title()}</title></svelte:head>
+<svelte:window onhashchange={reopen} />
+
+{#snippet refusal(text: string)}<p class="waiting-note" role="alert">{text}</p>{/snippet}
+{#snippet exit(search: string)}<a class="button" href={boardAt(search)} target="_blank">{m.embed_open()}</a>{/snippet}
+
+<main>
+  <h1 class="hidden">{m.embed_title()}</h1>
+  {#if /^\/embed\b/i.test(path)}
+    {#await opening}
+      <p class="waiting-note" role="status">{m.replay_opening()}</p>
+    {:then opened}
+      {#if opened.ok}
+        {#key opened}
+          <svelte:boundary>
+            <WithViewer of={opened.session.record.header}>
+              <ByFort session={opened.session} {fort} names={new Map()} onselect={(to: number | null) => (fort = to)}>
+                {#snippet actions()}{@render exit('')}{/snippet}
+                {#snippet children(session)}
+                  <EmbeddedGame {session} search={fort === null ? location.search : `?fort=${fort}`} {exit} />
+                {/snippet}
+              </ByFort>
+            </WithViewer>
+            {#snippet failed()}{@render refusal(m.lasting_damaged())}{/snippet}
+          </svelte:boundary>
+        {/key}
+      {:else}{@render refusal(refusalText(opened))}{/if}
+    {:catch}
+      {@render refusal(m.replay_failed())}
+    {/await}
+  {:else}
+    {@render refusal(m.embed_refused())}
+    <p class="waiting-note"><a class="button primary" href={location.href} target="_blank">{m.embed_new_tab()}</a></p>
+  {/if}
+</main>
+
+<style>
+  main {
+    display: flex;
+    flex-direction: column;
+    height: 100dvh;
+    min-height: 22rem;
+  }
+</style>

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { provideOnScreen } from '../../replay/library/on-screen.ts';
+  import ShareButton from '../../replay/library/ShareButton.svelte';
+  import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
+  import type { FullSession } from '../../replay/viewer/open-session.ts';
+  import WithViewer from '../../ui/parts/WithViewer.svelte';
+  import OpenSession from '../OpenSession.svelte';
+  import { ARMIES } from './open-link.ts';
+
+  /** `onstart` asks for an empty board with this many armies. */
+  let { session, onstart }: { session: FullSession; onstart: (armies: number) => void } = $props();
+
+  const { record } = $derived(session);
+  const isEmpty = $derived(record.events.length === 0);
+
+  // For a night's road, which has no desk to provide it.
+  provideOnScreen(() => ({ played: record, record, line: null, seq: 0, as: 'all' }));
+</script>
+
+<WithViewer of={record.header}>
+  <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
+    {#snippet beside()}
+      {#if isEmpty}
+        <select class="select" aria-label={m.analysis_board_armies()} bind:value={() => record.header.armies, onstart}>
+          {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
+        </select>
+      {/if}
+      <ShareButton />
+      <DownloadButton />
+    {/snippet}
+  </OpenSession>
+</WithViewer>

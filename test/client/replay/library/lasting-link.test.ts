@@ -1,0 +1,176 @@
+import '../../support/render.ts';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { deflateSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { openGame, openSelected } from '../../../../client/pages/board/open-link.ts';
+import { hasTable } from '../../../../client/protocol.ts';
+import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { pack, unpack } from '../../../../client/replay/library/packing.ts';
+import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
+import { linkTo } from '../../../../client/replay/library/share/lasting-link.ts';
+import { placeIn } from '../../../../client/replay/viewer/address.ts';
+import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
+import { openRecord } from '../../../../client/replay/viewer/open-session.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { recordOfLine } from '../../../../shared/engine/replay/side-line.ts';
+import { LADDER } from '../../../support/built-in-lessons.ts';
+import { playedNight } from '../../../support/played-night.ts';
+import { prngOf } from '../../../support/prng.ts';
+import { playLesson } from '../../../support/lesson-play.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { sloppyGame } from '../../../support/sloppy-game.ts';
+import { exampleSession } from '../../support/replays.ts';
+
+const PROTOCOLS = OFFERED.filter(hasTable);
+const addressOf = (link) => new URL(`http://localhost/board${link}`);
+const unpacked = (link) => JSON.stringify(link.split('#')[1].split('~').map(unpack));
+const lettersIn = ({ events }) => events.flatMap((event) => event.letter?.id ?? event.reply?.id ?? []);
+
+async function open({ header, events }) {
+  const opened = await openRecord(PROTOCOLS, writeRecord({ header: { format: RECORD_FORMAT, ...header }, events }));
+  expect(opened.flaw).toBeUndefined();
+  return opened.session;
+}
+
+/** The verdict, with each letter's place in the game instead of its id. */
+function verdictOf({ protocol, record }) {
+  const places = new Map(lettersIn(record).map((id, i) => [id, i]));
+  const plain = (key, value) =>
+    ['record', 'road'].includes(key) ? undefined : key === 'rule' ? value : (places.get(value) ?? value);
+  return JSON.parse(JSON.stringify(protocol.judge(record), plain));
+}
+
+function tellingOf(session) {
+  const [game, cast] = [new ReplayedGame(session), namedCast(session.protocol.words.cast)];
+  const views = ['all', 'A2', 'P1'].map((as) => ({
+    secrets: [game.track(as).log?.header.ready, game.track(as).log?.header.wish],
+    stops: game.stops(as).map((stop) => [stop.seq, stop.words(cast), stop.reason?.(cast)]),
+    moves: game.lines(as).map((line) => game.words(line, as, cast)),
+  }));
+  return { views, cause: game.story(cast).cause };
+}
+
+/** Shares the game as played, and then its second part as a side line. */
+async function expectRestored(given, seed) {
+  const { protocol, record, index } = await open(given);
+  const chance = prngOf(seed);
+  const from = chance.between(0, record.events.length - 1);
+  const place = { seq: chance.pick(index.seqs), as: chance.pick(['all', 'A2']) };
+  for (const line of [null, { from, events: record.events.slice(from) }]) {
+    const link = linkTo(protocol, { played: record, line, ...place });
+    const shown = await open(line ? recordOfLine(record, line) : record);
+    const { session } = await openSelected(PROTOCOLS, addressOf(link));
+    expect(placeIn(addressOf(link).search, session)).toEqual(place);
+    expect(verdictOf(session)).toEqual(verdictOf(shown));
+    expect(tellingOf(session)).toEqual(tellingOf(shown));
+    const ids = [record.header.seed, ...lettersIn(record), ...record.events.map(({ player }) => player)];
+    const published = unpacked(link);
+    expect(ids.filter((id) => id?.length > 4 && published.includes(`"${id}"`))).toEqual([]);
+  }
+}
+
+describe('a link restores the line, the moment, the verdict and the telling', () => {
+  test.each(seedsFrom(1, 60))('of careless games, seed %i', async (seed) => {
+    for (const protocol of ['paxos', 'two-phase-commit']) await expectRestored(sloppyGame(protocol, seed), seed);
+  });
+
+  test.each(seedsFrom(1, 30))('of a battle, seed %i', async (seed) => {
+    const company = { seats: ['P1', 'A2'], mistaken: { A2: 'accepts-all' }, settings: { armies: 3 + (seed % 3) } };
+    await expectRestored(await playBattle({ seed: `link ${seed}`, ...company }), seed);
+  });
+
+  test('of a lesson, and of a puzzle', async () => {
+    const { play } = playLesson(
+      LADDER.find(({ id }) => id === 'one-after-another'),
+      1,
+    );
+    await expectRestored(play, 1);
+    const { record } = exampleSession('lost-notebook');
+    await expectRestored({ ...record, header: { ...record.header, id: 'puzzle-memory-only' } }, 1);
+  });
+
+  test.each(['first', 'storm', 'turncoat'])('of the night “%s” and its forts', async (id) => {
+    const { session } = await openRecord(PROTOCOLS, playedNight(id).text);
+    const { protocol, record } = session;
+    const { played } = anonymise(protocol, { played: record, line: null });
+    expect(verdictOf(await open(played))).toEqual(verdictOf(session));
+    const fieldsIn = ({ events }) =>
+      JSON.stringify(events)
+        .match(/"\w+":/g)
+        .sort();
+    expect(fieldsIn(played)).toEqual(fieldsIn(record));
+    for (const fort of protocol.instances(record).slice(1, 4)) await expectRestored(fort, 1);
+  });
+});
+
+const { protocol, record: played } = exampleSession('story-crossing');
+
+test('no text of an imported record is published, wherever it is', async () => {
+  const name = 'Clementine';
+  const extra = { [name]: 1, student: 20_260_042, say: name, state: name, fort: name, envelope: name };
+  const marked = JSON.parse(JSON.stringify(played).replaceAll(/"(L\d+|0\d:00)"/g, `"${name}$1"`), (_, value) =>
+    value?.constructor === Object ? { ...extra, ...value } : value,
+  );
+  for (const field of ['id', 'seed', 'title', 'lesson', 'story', 'road', 'level', 'program'])
+    marked.header[field] = name;
+  for (const field of ['parent', 'scene', 'valley', 'wishes', 'ambush']) marked.header[field] = { ...extra, P1: name };
+  const events = [
+    { seq: 1, at: 0, type: name },
+    { seq: 2, at: 0, type: 'stepped', say: { all: name } },
+    { seq: 3, at: 0, type: 'seated', seat: 'A1', player: name, bot: false },
+  ];
+  const link = linkTo(protocol, { played: marked, line: { ...extra, from: 0, events } });
+  expect(unpacked(link)).not.toMatch(/Clementine|20260042/);
+  expect(verdictOf((await openGame(PROTOCOLS, addressOf(link))).session).outcome).toBe(protocol.judge(played).outcome);
+});
+
+test('a line keeps what was done by hand, and what it corrects', () => {
+  const events = ['departed', 'diverted', 'delivered'].map((type, i) => ({
+    seq: i + 2,
+    at: 1000,
+    type,
+    letter: 'L1',
+    byHand: true,
+  }));
+  const line = { from: 1, events, corrects: [2] };
+  expect(unpack(linkTo(protocol, { played, line }).split('~')[1]).value).toEqual([line]);
+});
+
+test('a published link stays readable', async () => {
+  const { session } = await openGame(
+    PROTOCOLS,
+    addressOf(
+      '#1dJFx8iWOuw7CMAxF_8VzCq0QQurGzoBYEUNoXYjaPOoYqVDl37HV7ejaPr73FSx5hxnagwHbdZj49pkQWmBc-BnjCEYwsCQZkyXLKMkQyVvN-E2I1ebYEXaR-n0jC66X4eTCWA1zPy-nxr6O4QfFyEO5a-q6Fu836aesegMTMiNBu27HF9UMFL3wVZmj0FlpdEE3EmkhrRPEWMrjDw',
+    ),
+  );
+  expect(session.record.events).toEqual(played.events.slice(0, 1));
+});
+
+describe('a link is refused', () => {
+  const reasonOf = async (link) => (await openSelected(PROTOCOLS, addressOf(link))).reason;
+
+  test('if it is cut short or altered', async () => {
+    const link = linkTo(protocol, { played, line: { from: 1, events: played.events.slice(1, 3) } });
+    for (let at = link.indexOf('#') + 1; at < link.length; at += 7) {
+      expect(await reasonOf(link.slice(0, at))).toBe('damaged');
+      expect(await reasonOf(link.slice(0, at) + link.slice(at + 1))).toBe('damaged');
+    }
+  });
+
+  test.each([[null], [[]], [[1]], [[{ from: 0, events: [null] }]], [[played.header, { at: 0, type: 'sent' }]]])(
+    'if it holds %j',
+    async (value) => {
+      expect(await reasonOf(`#${pack(value)}`)).toBe('damaged');
+      expect(await reasonOf(`?line=1#~${pack(value)}`)).toBe('damaged');
+    },
+  );
+
+  test('if it is too large once unpacked', async () => {
+    const deflated = deflateSync(new Uint8Array(4_000_000));
+    const packed = Buffer.concat([sha256(deflated).subarray(0, 4), deflated]).toString('base64url');
+    expect(await reasonOf(`#1${packed}`)).toBe('too-large');
+  });
+});
