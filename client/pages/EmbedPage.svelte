@@ -3,6 +3,8 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { playableProtocols } from '../protocol.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
+  import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
+  import { settingOf } from '../replay/viewer/open-session.ts';
   import WithViewer from '../ui/parts/WithViewer.svelte';
   import EmbeddedGame from './board/EmbeddedGame.svelte';
   import { openSelected, refusalText } from './board/open-link.ts';
@@ -38,11 +40,11 @@
       {#if opened.ok}
         {#key opened}
           <svelte:boundary>
-            <WithViewer of={opened.session.record.header}>
+            <WithViewer of={settingOf(opened.session)}>
               <ByFort session={opened.session} {fort} names={new Map()} onselect={(to: number | null) => (fort = to)}>
                 {#snippet actions()}{@render exit('')}{/snippet}
                 {#snippet children(session)}
-                  <EmbeddedGame {session} search={fort === null ? location.search : `?fort=${fort}`} {exit} />
+                  <EmbeddedGame game={opened.game ?? new ReplayedGame(session)} search={fort === null ? location.search : `?fort=${fort}`} {exit} />
                 {/snippet}
               </ByFort>
             </WithViewer>

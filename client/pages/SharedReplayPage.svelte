@@ -3,6 +3,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { refusalWords } from '../ui/words/refusals.ts';
   import { openLink } from '../platform/net/replay-links.ts';
+  import { hashWith } from '../replay/viewer/address.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { settingOf, openSession } from '../replay/viewer/open-session.ts';
   import { deadlineWords } from '../ui/words/dates.ts';
@@ -22,7 +23,7 @@
   let found = $state.raw(open());
 
   async function open() {
-    const reply = await openLink(location.hash.slice(1).replace(/~.*/, ''));
+    const reply = await openLink(hashWith(location.hash, '').slice(1));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
     const opened = await openSession(

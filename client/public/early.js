@@ -87,7 +87,7 @@
 
   // Without this, the page's own files would be asked for only after the first script has run. See tools/first-screen.ts.
   for (const { lang, dataset, content } of document.querySelectorAll("meta[name='needed']")) {
-    if (!['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
+    if (isEmbedded || !['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
     const how = HINTS[content.split('.').pop()];
     document.head.append(Object.assign(document.createElement('link'), how, { crossOrigin: '', href: content }));
   }

@@ -19,7 +19,7 @@ function forbidStorageInFrames(): void {
 }
 
 async function share(page: Page): Promise<{ link: string; code: string }> {
-  await page.getByRole('button', { name: 'Share' }).click();
+  for (const name of ['Share and more', 'Share']) await page.getByRole('button', { name, exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   await page.getByText('Embed', { exact: true }).click();
   return { link, code: await page.getByRole('textbox', { name: 'HTML code' }).inputValue() };
@@ -35,6 +35,9 @@ for (const host of ['a server', 'a static site']) {
     const site = host === 'a server' ? null : await serveSite(info.outputPath('site'));
     if (site) await page.goto(site.home).then(() => untilCached(page));
     await page.goto(`${site?.home ?? '/'}replay/story-crossing?at=20`);
+    await page.getByRole('button', { name: 'What if?' }).click();
+    await page.getByRole('button', { name: /^Lose/ }).first().click();
+    await expect(page).toHaveURL(/line=1/);
     const caption = await page.locator(CAPTION).innerText();
     const { link, code } = await share(page);
 
@@ -49,12 +52,14 @@ for (const host of ['a server', 'a static site']) {
     await expect(frame.locator(CAPTION)).toHaveText(caption);
     if (site) await expect(reader.frameLocator('#other').getByRole('alert')).toContainText('can’t be shown inside');
 
-    await frame.getByRole('slider').press('ArrowRight');
+    await frame.getByRole('slider').press('ArrowLeft');
     await expect(frame.locator(CAPTION)).not.toHaveText(caption);
     const [board] = await Promise.all([reader.waitForEvent('popup'), frame.getByRole('link').click()]);
     await expect(board.locator(CAPTION)).toHaveText(await frame.locator(CAPTION).innerText());
 
-    await board.evaluate(() => (location.hash = location.hash.slice(0, -9)));
+    for (const one of [frame, board]) await expect(one.getByRole('heading', { name: /^Side line/ })).toBeVisible();
+
+    await board.evaluate(() => (location.hash = location.hash.slice(0, 99)));
     await expect(board.getByRole('alert')).toContainText('This link is damaged or incomplete');
     await board.goto(link);
     await expect(board.locator(CAPTION)).toHaveText(caption);

@@ -21,8 +21,11 @@ async function played(browser: Browser, host: Person): Promise<Person> {
 
 const shareButton = (page: Page): Locator => page.locator('button', { has: page.locator('[href="#i-share"]') });
 
+const openMenu = (page: Page) => page.getByRole('button', { name: /^(Share and more|分享与更多)$/ }).click();
+
 /** From the replay page, as somebody does who wants to show it. */
 async function linkFrom(page: Page, what: string): Promise<string> {
+  await openMenu(page);
   await shareButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Share this replay' });
   await dialog.getByText('Expiring link', { exact: true }).click();
@@ -42,6 +45,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
     if (new URL(response.url()).pathname === '/shared') answers.push(response.text());
   });
   await page.goto(address);
+  await openMenu(page);
   await expect(page.getByText(/^Shared until/)).toBeVisible();
   expect(answers).not.toEqual([]);
   return { page, urls, answers: await Promise.all(answers) };
@@ -67,6 +71,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await expect(theirs.getByRole('tab', { name: 'Analysis' }).first()).toBeVisible();
     await theirs.keyboard.press('End');
     await theirs.reload();
+    await openMenu(theirs);
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toBeVisible();
     const secret = new URL(link).hash.slice(1);
     expect(urls.length).toBeGreaterThan(3);
@@ -147,12 +152,12 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   const host = new Person(page, 'Clementine');
   await played(browser, host);
   await host.button('Replay the game').click();
-  await expect(shareButton(page)).toBeVisible();
+  await expect(shareButton(page)).toBeAttached();
   const storageState = await context.storageState({ indexedDB: true });
   const seen = await (await browser.newContext({ ...NARROW, storageState })).newPage();
   await seen.goto('/replay');
   await seen.getByRole('listitem').getByRole('link').first().click();
-  await seen.getByRole('button', { name: /^(Replay options|回放选项)$/ }).click();
+  await openMenu(seen);
   await shareButton(seen).click();
   await expect(seen.locator('dialog input[readonly]')).toBeVisible();
   await lookAround(seen, 'share-lasting');

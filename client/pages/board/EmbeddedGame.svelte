@@ -2,9 +2,9 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { placeIn, searchWith } from '../../replay/viewer/address.ts';
-  import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
+  import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { runShortcut, shortcutOf } from '../../replay/viewer/keys.ts';
-  import { stampsOf, type Session } from '../../replay/viewer/open-session.ts';
+  import { stampsOf } from '../../replay/viewer/open-session.ts';
   import Player from '../../replay/viewer/Player.svelte';
   import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
   import { Position } from '../../replay/viewer/position.svelte.ts';
@@ -14,15 +14,18 @@
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
 
   /** `search` says where to start. `exit` is given the query of the moment on screen. */
-  let { session, search, exit }: { session: Session; search: string; exit: Snippet<[string]> } = $props();
+  let { game, search, exit }: { game: ReplayedGame; search: string; exit: Snippet<[string]> } = $props();
+
+  const { session } = $derived(game);
+  const isEmptyBoard = $derived(stampsOf((game.side?.played ?? game).session).length === 0);
 
   function start() {
-    const [game, head] = [new ReplayedGame(session), new Playhead(stampsOf(session))];
+    const [query, head] = [new URLSearchParams(search), new Playhead(stampsOf(session))];
     const { seq, as } = placeIn(search, session);
-    head.go(new URLSearchParams(search).has('at') ? seq : game.opening(as));
-    return { game, head, as };
+    head.go(query.has('at') ? seq : game.opening(as));
+    return { head, as, line: Number(query.get('line')) };
   }
-  const { game, head, as } = start();
+  const { head, as, line } = start();
 
   provideCast(() => game.setting);
   const cast = castHere();
@@ -39,9 +42,9 @@
 
 <svelte:window onkeydown={press} />
 
-<div class="result row-2">
-  <ResultLine {position} withheld={false} />
-  {@render exit(searchWith(search, { seq: head.seq, as }))}
+<div class="result row-2" class:inviting={isEmptyBoard && game.isOpen && position.story?.upset !== 'broken'}>
+  <ResultLine {position} withheld={false} {isEmptyBoard} />
+  {@render exit(searchWith(search, { seq: head.seq, as, line }))}
 </div>
 <div class="game">
   <Player {game} {head} {as}>
@@ -60,6 +63,10 @@
   .result {
     padding: var(--s-1) var(--s-3);
     border-bottom: 1px solid var(--edge);
+  }
+  /* The empty board invites the reader to move, which they can't do here. */
+  .inviting :global(p[data-cuts]) {
+    display: none;
   }
   .game {
     flex: 1;

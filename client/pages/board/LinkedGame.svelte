@@ -22,9 +22,9 @@
   <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
     {#snippet beside()}
       {#if isEmpty}
-        <select class="select" aria-label={m.analysis_board_armies()} bind:value={() => record.header.armies, onstart}>
+        <label class="spread">{m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
           {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
-        </select>
+        </select></label>
       {/if}
       <ShareButton />
       <DownloadButton />

@@ -1,15 +1,20 @@
 /** Opens what the address of /board or /embed holds. */
 import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
-import { isSideLine, recordOfLine } from '../../../shared/engine/replay/side-line.ts';
+import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { unpack } from '../../replay/library/packing.ts';
 import { DAMAGED, recordIn, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
+import { hashWith, linesIn } from '../../replay/viewer/address.ts';
+import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import { fortSession } from '../../replay/viewer/forts.ts';
-import { openRecord, type FullSession, type ReplayProtocols } from '../../replay/viewer/open-session.ts';
+import { openRecord, type FullSession, type ReplayProtocols, type Session } from '../../replay/viewer/open-session.ts';
 
 type Address = Pick<URL, 'search' | 'hash'>;
 type OpenedLink = { readonly ok: true; readonly session: FullSession } | LinkRefusal;
+
+/** Each side line is judged as a whole game, although the events that it shares take no room in the link. */
+const MOST_JUDGED = 6000;
 
 export const ARMIES = [2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -24,9 +29,17 @@ async function open(protocols: ReplayProtocols, text: string): Promise<OpenedLin
   return opened.ok ? opened : DAMAGED;
 }
 
+/** Empty if they can't be read. */
+function sideLinesIn(hash: string): readonly SideLine[] {
+  const lines = unpack(linesIn(hash));
+  return lines.ok && Array.isArray(lines.value) ? lines.value.filter(isSideLine) : [];
+}
+
 /** The game as played. An address without one has the empty board. */
 export async function openGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
-  const [packed = ''] = hash.slice(1).split('~');
+  const judged = sideLinesIn(hash).reduce((sum, { from, events }) => sum + from + events.length, 0);
+  if (judged > MOST_JUDGED) return { ok: false, reason: 'too-large' };
+  const packed = hashWith(hash, '').slice(1);
   if (packed === '') {
     const header = { format: RECORD_FORMAT, id: 'board', armies: armiesIn(search) } as const;
     return open(protocols, writeRecord({ header, events: [] }));
@@ -35,18 +48,19 @@ export async function openGame(protocols: ReplayProtocols, { search, hash }: Add
   return record.ok ? open(protocols, record.text) : record;
 }
 
-/** The fort and the side line that the query selects, as a game of their own. */
-export async function openSelected(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
+/** The game, or the fort and the side line of it that the query selects. A whole night has no `game`. */
+export async function openSelected(
+  protocols: ReplayProtocols,
+  { search, hash }: Address,
+): Promise<{ readonly ok: true; readonly session: Session; readonly game: ReplayedGame | null } | LinkRefusal> {
   const whole = await openGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
-  const session = query.has('fort')
-    ? await fortSession(protocols, whole.session, Number(query.get('fort')))
-    : whole.session;
-  if (session?.kind !== 'record') return DAMAGED;
-  if (!query.has('line')) return { ok: true, session };
-  const lines = unpack(hash.split('~')[1] ?? '');
-  if (!lines.ok) return lines;
-  const line: unknown = Array.isArray(lines.value) ? lines.value[Number(query.get('line')) - 1] : null;
-  return isSideLine(line) ? open(protocols, writeRecord(recordOfLine(session.record, line))) : DAMAGED;
+  const session = query.has('fort') ? await fortSession(protocols, whole.session, Number(query.get('fort'))) : whole.session;
+  if (session === null) return DAMAGED;
+  if (session.protocol.road !== undefined) return { ok: true, session, game: null };
+  const played = new ReplayedGame(session);
+  const line = sideLinesIn(hash)[Number(query.get('line')) - 1];
+  const game = query.has('line') ? line && played.along(line) : played;
+  return game ? { ok: true, session: game.session, game } : DAMAGED;
 }

@@ -168,6 +168,11 @@ describe('a link is refused', () => {
     },
   );
 
+  test('if its side lines would keep the judge busy', async () => {
+    const lines = Array.from({ length: 20 }, () => ({ from: 1000, events: [] }));
+    expect(await reasonOf(`#~${pack(lines)}`)).toBe('too-large');
+  });
+
   test('if it is too large once unpacked', async () => {
     const deflated = deflateSync(new Uint8Array(4_000_000));
     const packed = Buffer.concat([sha256(deflated).subarray(0, 4), deflated]).toString('base64url');
