@@ -44,7 +44,11 @@
               <ByFort session={opened.session} {fort} names={new Map()} onselect={(to: number | null) => (fort = to)}>
                 {#snippet actions()}{@render exit('')}{/snippet}
                 {#snippet children(session)}
-                  <EmbeddedGame game={opened.game ?? new ReplayedGame(session)} search={fort === null ? location.search : `?fort=${fort}`} {exit} />
+                  <EmbeddedGame
+                    game={opened.game ?? new ReplayedGame(session)}
+                    search={fort === null ? location.search : `?fort=${fort}`}
+                    {exit}
+                  />
                 {/snippet}
               </ByFort>
             </WithViewer>

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { lookAround } from './table/look.ts';
+import { violations } from './table/axe.ts';
 import { serveFolder, serveSite, untilCached } from './table/site.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 1280, height: 800 } });
@@ -69,7 +69,7 @@ for (const host of ['a server', 'a static site']) {
     await board.goto(link.replace('/board', '/embed').replace('?', '?language=zh&theme=dark&'));
     await expect(board.getByRole('link')).toHaveText('打开完整推演盘');
     await expect(board.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await lookAround(board, 'embed');
+    expect(await violations(board)).toEqual([]);
     for (const one of [site, notes]) one?.server.close();
   });
 }

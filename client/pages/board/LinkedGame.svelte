@@ -22,9 +22,11 @@
   <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
     {#snippet beside()}
       {#if isEmpty}
-        <label class="spread">{m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
-          {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
-        </select></label>
+        <label class="spread">
+          {m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
+            {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
+          </select>
+        </label>
       {/if}
       <ShareButton />
       <DownloadButton />

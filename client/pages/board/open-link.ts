@@ -56,7 +56,9 @@ export async function openSelected(
   const whole = await openGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
-  const session = query.has('fort') ? await fortSession(protocols, whole.session, Number(query.get('fort'))) : whole.session;
+  const session = query.has('fort')
+    ? await fortSession(protocols, whole.session, Number(query.get('fort')))
+    : whole.session;
   if (session === null) return DAMAGED;
   if (session.protocol.road !== undefined) return { ok: true, session, game: null };
   const played = new ReplayedGame(session);
