@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import { whenAtRest } from '../platform/browser/at-rest.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
@@ -74,7 +74,25 @@
     if (!asking) phase = current ?? phase;
     if (before !== null && before !== phase) void showNewScreen();
   });
+
+  const { pathname } = location;
+  const hasEntered = $derived(model.view !== null);
+  $effect(() => {
+    if (hasEntered) untrack(() => void followAddress());
+  });
+
+  /** Opens or closes the replay after a reload, Back or Forward. */
+  async function followAddress(): Promise<void> {
+    const room = model;
+    if (!new URLSearchParams(location.search).has('replay')) room.replay = null;
+    else if (room.replay === null) {
+      const { reopenReplay } = await import('../game/room/replay-address.ts');
+      if (location.pathname === pathname) await reopenReplay(room);
+    }
+  }
 </script>
+
+<svelte:window onpopstate={() => void followAddress()} />
 
 <!-- Announces the result to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">

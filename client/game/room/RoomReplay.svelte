@@ -19,6 +19,7 @@
   import ReplayDesk from '../../replay/viewer/ReplayDesk.svelte';
   import ByFort from '../../replay/viewer/ByFort.svelte';
   import { placeOfEvent, withFortName } from '../../replay/viewer/forts.ts';
+  import { eraseReplay, replayInAddress, writeReplay } from './replay-address.ts';
 
   /** A replay inside the room, so that the player stays present. The model closes it when the next game begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt' | 'view'>; id: string; seq: number } = $props();
@@ -40,6 +41,7 @@
     const { session } = opened;
     const fort = model.replay?.fort ?? null;
     place = (fort === null ? placeOfEvent(session, seq) : null) ?? { fort, seq };
+    if (place.fort !== fort && replayInAddress() === id) writeReplay(id, place.fort);
     return { kept, session, name: titleOf(protocols, kept.card), names: namesOn(kept.card) };
   }
 
@@ -54,24 +56,27 @@
 
   let heading: HTMLElement;
 
-  // With a history entry of its own, the browser's Back button closes the replay and doesn't leave the room.
   onMount(() => {
-    const [{ href }, opened] = [location, id];
-    history.pushState({ ...history.state, replay: opened }, '');
+    const [{ pathname }, room] = [location, model];
+    if (replayInAddress() !== id) writeReplay(id, room.replay?.fort);
     scrollTo({ top: 0 });
     heading.focus({ preventScroll: true });
     return () => {
-      if (location.href === href && (history.state as { replay?: string } | null)?.replay === opened) history.back();
+      room.replay = null;
+      if (location.pathname === pathname) eraseReplay();
       void tick().then(focusContent);
     };
   });
+
+  function select(fort: number | null): void {
+    writeReplay(id, fort);
+    place = { fort, seq: 0 };
+  }
 
   function close(): void {
     model.replay = null;
   }
 </script>
-
-<svelte:window onpopstate={close} />
 
 <h1 class="hidden" tabindex="-1" bind:this={heading}>{m.replay_title()}</h1>
 {#snippet back()}<button class="button" onclick={close}>
@@ -91,16 +96,10 @@
 {:then { kept, session, name, names }}
   <WithProtocol of={settingOf(session)} full>
     {#snippet children({ replay }: PageProtocol)}
-      <ByFort
-        {session}
-        {names}
-        status={countdown}
-        fort={place.fort}
-        onselect={(fort: number | null) => (place = { fort, seq: 0 })}
-      >
+      <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
         {#snippet children(shown)}
           {@const { game, head } = replayOf(shown)}
-          <ReplayDesk {game} {head} name={withFortName(name, shown)} {names}>
+          <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} addressed>
             {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
             {#snippet actions()}
               {#if replay?.PlayLive}<replay.PlayLive session={shown} {id} />{/if}

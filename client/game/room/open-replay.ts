@@ -10,12 +10,13 @@ import { isSameStage, type RoomModel } from '../model/room-model.svelte.ts';
 type Go = (id: string) => Promise<unknown>;
 
 /**
- * A campaign, a class's battles or a room of friends goes on without those who leave its page, so its replays open inside the room. Other
- * replays open with `elsewhere`. A replay that is ready only after the next game has begun stays closed.
+ * A campaign's replays open inside the room, and so do those of a battle with other people. Other replays open with
+ * `elsewhere`. A replay that is ready only after the next game has begun stays closed.
  */
 export function replayOpener(model: RoomModel, elsewhere: Go, seq = 0): Go {
   const asked = model.view;
-  if (asked === null || (!(asked.campaign ?? asked.series) && !(asked.battle && hasCompany(asked)))) return elsewhere;
+  const isShared = asked?.battle && (!asked.you.host || hasCompany(asked));
+  if (!(asked?.campaign ?? asked?.series) && !isShared) return elsewhere;
   return (id) => {
     if (isSameStage(asked, model.view)) model.replay = { id, seq };
     return Promise.resolve();

@@ -42,8 +42,9 @@ const keyOf = (kind: 'class' | 'desk', code: string): string => `opened-link/${k
  */
 export function takeLink(kind: 'class' | 'desk', code: string): OpenedLink | null {
   const { hash } = location;
-  // `#content` is the target of the skip link. Some sites add a fragment without any letters.
-  if (hash === '#content' || !/[a-z\d]/i.test(hash)) {
+  // `#content` is the target of the skip link, and `#~` begins a replay's side lines.
+  // Some sites add a fragment without any letters.
+  if (hash === '#content' || hash.startsWith('#~') || !/[a-z\d]/i.test(hash)) {
     const secret = tabMemory.recall(keyOf(kind, code));
     return secret === null ? null : { secret };
   }
