@@ -14,6 +14,7 @@ import { followTranslation } from './platform/browser/translated-texts.ts';
 import { loadCatalogue } from './platform/i18n/catalogues.ts';
 import { language } from './platform/i18n/language.svelte.ts';
 import { terms } from './platform/i18n/terms.svelte.ts';
+import { notedDetour } from './platform/net/detour-note.ts';
 import { fetchAhead } from './pages/ahead.ts';
 import { SYMBOLS } from './ui/parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
@@ -49,6 +50,7 @@ async function begin(): Promise<void> {
   const target = document.getElementById('app');
   if (target) mount(root, { target, context: rootContext(OFFERED) });
   document.getElementById('not-started')?.remove();
+  if (notedDetour() !== null) (await import('./pages/resume-detour.ts')).resumeDetour(OFFERED);
 }
 
 // Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import OwnTerm from '../class/student/OwnTerm.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -20,13 +20,13 @@
   import { tabTitle } from '../game/room/tab-title.ts';
   import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import SoundSwitch from '../game/seat/SoundSwitch.svelte';
+  import { modelOfPage } from './detour.svelte.ts';
 
   let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
 
   const protocols = playableProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(protocols, connectTo(place.code), place));
-  onDestroy(() => model.close());
+  const model = untrack(() => modelOfPage(place, () => new ClassModel(protocols, connectTo(place.code), place)));
 
   let showsMarks = $state(false);
 

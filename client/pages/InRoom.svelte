@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import CourseBar from '../learning/course/CourseBar.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
@@ -22,13 +22,13 @@
   import { courseItemIn } from '../game/model/room-view.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import RoomPages from './RoomPages.svelte';
+  import { modelOfPage } from './detour.svelte.ts';
 
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
   const protocols = playableProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new RoomModel(protocols, connectTo(place.code), place));
-  onDestroy(() => model.close());
+  const model = untrack(() => modelOfPage(place, () => new RoomModel(protocols, connectTo(place.code), place)));
 
   const title = $derived(isAlone(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);

@@ -81,6 +81,10 @@ export const route = {
   get params(): Readonly<Record<string, string | undefined>> {
     return router.route.params;
   },
+  /** Without the base path. */
+  get pathname(): string {
+    return router.route.pathname;
+  },
 };
 export function goHome(): Promise<unknown> {
   return router.navigate('/');

@@ -1,0 +1,88 @@
+/**
+ * A member who leaves a room or a class for a replay, a retry or a solo fork is on a detour. Their model stays connected, so
+ * that no bot takes their seat, and they are brought back when a game begins or their class moves on.
+ */
+import { onDestroy, untrack } from 'svelte';
+import type { ClassModel } from '../class/model/class-model.svelte.ts';
+import type { RoomModel } from '../game/model/room-model.svelte.ts';
+import { BASE } from '../platform/browser/base.ts';
+import { goToClass, goToRoom, route } from '../platform/browser/navigation.ts';
+import { isAlone } from '../platform/net/alone-room-code.ts';
+import type { Credential } from '../platform/net/credentials.ts';
+import { noteDetour } from '../platform/net/detour-note.ts';
+
+type Model = RoomModel | ClassModel;
+
+/** A replay or a fork that was asked for just before a game began can take this long to open. */
+const OPENING_MS = 5000;
+
+let current: { readonly place: Credential; readonly model: Model; readonly stop: () => void } | null = null;
+
+function isDetour(path: string): boolean {
+  const [, page = '', code = ''] = path.split('/');
+  return page === 'room' ? isAlone(code) : ['replay', 'retry', 'judge', 'board'].includes(page);
+}
+
+function isPlaying(model: Model): boolean {
+  if (!('rooms' in model)) return model.view?.phase === 'playing';
+  const { view, rooms } = model;
+  return view?.role === 'student' && view.activity.games !== 'paused' && [...rooms.values()].some(isPlaying);
+}
+
+/** Changes when a class that the student attends goes to another kind of step, or another question. */
+function stepOf(model: Model): string | null {
+  const view = 'rooms' in model ? model.view : null;
+  return view?.role === 'student' && !view.absent ? `${view.activity.kind} ${view.discussion?.number}` : null;
+}
+
+/** Returns the model, which is still connected. */
+function endDetour(): Model | undefined {
+  if (current === null) return undefined;
+  const { model, stop } = current;
+  current = null;
+  stop();
+  noteDetour(null);
+  return model;
+}
+
+/** Takes ownership of the model. */
+export function beginDetour(place: Credential, model: Model): void {
+  endDetour()?.close();
+  const { code } = place;
+  const kind = 'rooms' in model ? 'class' : 'room';
+  let firstStep: string | null = null;
+  const stop = $effect.root(() => {
+    const step = $derived(stepOf(model));
+    const playing = $derived(isPlaying(model));
+    $effect(() => {
+      // The page there is about to take the model back.
+      if (route.pathname === `/${kind}/${code}`) return;
+      firstStep ??= step;
+      if (model.trouble !== null || !isDetour(route.pathname)) endDetour()?.close();
+      else if (playing || (step !== null && step !== firstStep))
+        untrack(() => void (kind === 'class' ? goToClass(code) : goToRoom(code)));
+      else noteDetour({ kind, code });
+    });
+  });
+  current = { place, model, stop };
+}
+
+/** The model for a room's or a class's page: the one on a detour from there, or a new one. Call it during component initialisation. */
+export function modelOfPage<Own extends Model>(place: Credential, create: () => Own): Own {
+  const isBack = current?.place.code === place.code && current.place.token === place.token;
+  if (!isBack && !isAlone(place.code)) endDetour()?.close();
+  const model = isBack ? (endDetour() as Own) : create();
+  const isWaiting = $derived(model.view !== null && !isPlaying(model));
+  let waitedUntil = -Infinity;
+  $effect(() => (isWaiting ? () => void (waitedUntil = performance.now()) : undefined));
+
+  function leave(): void {
+    const leadsAway = isAlone(place.code) || !isDetour(location.pathname.slice(BASE.length));
+    // Somebody who walks out of a running game means to, and a bot should cover for them.
+    if (leadsAway || performance.now() - waitedUntil > OPENING_MS) model.close();
+    else beginDetour(place, model);
+  }
+  // No effect can be created while a component is being destroyed.
+  onDestroy(() => queueMicrotask(leave));
+  return model;
+}

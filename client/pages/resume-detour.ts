@@ -1,0 +1,17 @@
+import { ClassModel } from '../class/model/class-model.svelte.ts';
+import { RoomModel } from '../game/model/room-model.svelte.ts';
+import { recallPlace } from '../platform/net/credentials.ts';
+import { notedDetour } from '../platform/net/detour-note.ts';
+import { connectTo } from '../platform/net/kept-connections.ts';
+import { classCredentials } from '../platform/net/student-credentials.ts';
+import { hasTable, type Offered } from '../protocol.ts';
+import { beginDetour } from './detour.svelte.ts';
+
+/** Enters the room or class again, after a reload during a detour. */
+export function resumeDetour(protocols: readonly Offered[]): void {
+  const from = notedDetour();
+  if (from === null) return;
+  const place = from.kind === 'class' ? classCredentials.recall(from.code) : recallPlace(from.code);
+  const Model = from.kind === 'class' ? ClassModel : RoomModel;
+  if (place !== null) beginDetour(place, new Model(protocols.filter(hasTable), connectTo(place.code), place));
+}
