@@ -272,7 +272,7 @@ export function requestSchemas(protocols: BaseProtocols) {
       note: v.exactOptional(v.pipe(v.string(), v.trim(), v.maxLength(HINT_NOTE_LENGTH))),
     }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
-    session: v.strictObject({ session }),
+    session: v.strictObject({ session, review: v.exactOptional(v.boolean()) }),
     /** Who broke which rule in games that were played in this class. */
     breaches: v.strictObject({ sessions }),
     /** What each student did in games that were played in this class. */

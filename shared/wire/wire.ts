@@ -4,6 +4,8 @@
  */
 import type { ViewEvent } from '../engine/game/redact.ts';
 import type { Verdict } from '../engine/game/verdict.ts';
+import type { Seat } from '../engine/game/seats.ts';
+import type { BlockedMove } from '../class/marks/blocked-moves.ts';
 import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/model/people.ts';
 import type { RecordView } from '../class/students/records.ts';
@@ -105,6 +107,12 @@ export interface Ending extends VerdictFrame {
 /** Maps a member's pseudonym in a room to the student's pseudonym in the class. */
 export type Players = Readonly<Record<Member, Student>>;
 
+export interface GameReview {
+  /** Each time that a student took a seat, in order. */
+  readonly names: readonly { readonly seat: Seat; readonly name: string }[];
+  readonly blocked: readonly BlockedMove[];
+}
+
 /** `moved`: the client must enter again. `elsewhere`: another browser took over this membership. */
 export type OutReason = 'removed' | 'moved' | 'elsewhere';
 
@@ -167,6 +175,8 @@ interface Data {
     readonly ended: number | null;
     /** Maps the record's pseudonyms to students. It may be incomplete for old classes. */
     readonly players: Players;
+    /** Only on request, and once the game is over. */
+    readonly review?: GameReview;
   };
   /** By session; by pseudonyms of the class. A game that is not over, deleted or not of this class is left out. */
   readonly breaches: { readonly games: Readonly<Record<string, readonly RuleBreak[]>> };

@@ -61,7 +61,7 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true };
   }),
 
-  session: asInstructor(async (classroom, { session }, { deps: { verdicts }, sees }) => {
+  session: asInstructor(async (classroom, { session, review }, { deps: { verdicts }, sees }) => {
     const played = findGame(classroom.state, splitId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
@@ -71,6 +71,7 @@ export const INSTRUCTOR_ONLY = {
       verdict: over ? await verdicts.on(session) : null,
       ended: over ? await verdicts.lastAt(session) : null,
       players: Object.fromEntries(playersIn(classroom.state, played.room, sees)),
+      ...(review === true && over && { review: await classroom.review(played, sees) }),
     };
   }),
 

@@ -12,7 +12,7 @@ import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
 import { everyStudent, studentWith, teacherWith } from '../../class/state/students.ts';
 import { findGame } from '../../class/state/games.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState, Played } from '../../class/model/state.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
 import type { Worksheet } from '../../class/model/homework.ts';
 import { CLOSED, refused } from '../../wire/refusal.ts';
@@ -30,6 +30,7 @@ import { limitWarnings } from './limit-warnings.ts';
 import { PuzzleProgress } from './puzzle-progress.ts';
 import { keepingAt } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
+import { reviewGame } from './game-review.ts';
 import { Enrolment } from './enrolment.ts';
 import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
@@ -277,6 +278,10 @@ export class Classroom implements Running {
   /** What each student did in these games. */
   activity(sessions: readonly string[]): ReturnType<typeof activityByGame> {
     return activityByGame(this.deps, this.state, sessions);
+  }
+
+  review(game: Played, sees: (student: string) => boolean): ReturnType<typeof reviewGame> {
+    return reviewGame(this.deps, this.state, (student) => this.names.of(student), game, sees);
   }
 
   /** Called when a room of this class was loaded, or a game began or ended in it. */

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { evolvePortfolio } from '../../../shared/class/state/evolve.ts';
 import { workIn } from '../../../shared/class/model/evidence.ts';
 import { evidenceIn } from '../../../shared/class/marks/game-evidence.ts';
+import { blockedMoves } from '../../../shared/class/marks/blocked-moves.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
@@ -10,6 +11,8 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
 import { accept, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
 import type { Aid, Aided } from '../../../shared/engine/room/events.ts';
+import { playedNight } from '../../support/played-night.ts';
+import { readRecord } from '../../../shared/engine/judge/judge.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
 
 const scope = { meeting: 1 };
@@ -45,6 +48,16 @@ test("the same moves earn nothing if a student's program makes them", () => {
   expect(evidenceIn(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
 });
 
+test('a night’s blocked move belongs to its fort, and counts that fort’s events', () => {
+  const { record } = readRecord(PROTOCOLS, playedNight('turncoat').text);
+  const { player: member } = record.events.find(({ type, seat }) => type === 'seated' && seat === 'P1');
+  const command = { type: 'accept', fort: 2, to: ['A1'], n: 1000, value: '06:00' };
+  const seq = record.events.length - 1;
+  const blocked = blockedMoves(PROTOCOLS, record, [{ member, aid: { type: 'stopped', command }, seq }]);
+  expect(blocked).toMatchObject([{ instance: 2, seat: 'P1' }]);
+  expect(blocked[0].seq).toBeLessThan(seq / 2);
+});
+
 describe('an officer who is told of an earlier vote', () => {
   const scene = {
     officers: ['P1', 'P2'],
@@ -72,6 +85,17 @@ describe('an officer who is told of an earlier vote', () => {
     expect(found(table.follow(), aids).evidence).toMatchObject([
       { right: false, helped: false, source: { rule: 'O3', stopped: true, command: wrong } },
     ]);
+  });
+
+  test('has a blocked move listed once, unless they sent it anyway', () => {
+    const { table, wrong } = atTheDecision();
+    const aid = now(table, { type: 'stopped', command: wrong });
+    expect(blockedMoves(PROTOCOLS, table.follow().play, [aid, aid])).toEqual([
+      { seq: aid.seq, seat: 'P2', rule: 'O3' },
+    ]);
+    const insisting = atTheDecision().table;
+    insisting.do(wrong);
+    expect(blockedMoves(PROTOCOLS, insisting.play, [aid])).toEqual([]);
   });
 
   test('earns nothing after a hint', () => {

@@ -37,6 +37,13 @@ test('a stopped move is marked when its game ends, outlives the game, and is sho
   await ann.until(() => ann.desk.marks.activities.offered === 1, 'the marks');
   const { games } = await instructor.request('deeds', { sessions: [session] });
   expect(games[session].filter(({ stopped }) => stopped)).toMatchObject([{ student: 's1', stopped: 1 }]);
+  expect(await instructor.request('session', { session })).not.toHaveProperty('review');
+  const { seat } = ann.desk.place;
+  expect((await instructor.request('session', { session, review: true })).review).toMatchObject({
+    names: expect.arrayContaining([{ seat, name: 'Student 1' }]),
+    blocked: [{ seat, rule: 'X1' }],
+  });
+  expect(await ann.request('session', { session, review: true })).toMatchObject({ code: 'not-instructor' });
   expect(await instructor.request('deleteSession', { session })).toMatchObject({ ok: true });
 
   const scope = { meeting: 1 };
@@ -83,6 +90,8 @@ test('a homework lesson is marked on its first attempt, which a later one cannot
   const marks = { understanding: 100, participation: 100 };
   expect(await attempt()).toMatchObject({ work: { marks } });
   expect(await attempt()).toEqual({ ok: true, work: null });
+  const { review } = await instructor.request('session', { session: instructor.desk.played[0].session, review: true });
+  expect(review).toEqual({ names: [{ seat: 'P1', name: 'Li' }], blocked: [] });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({ marks: { p1: marks } });
   await instructor.request('records', { command: { type: 'restart', record: 'rp1', assignment: 1 } });
   expect((await instructor.request('marks', { scope: { assignment: 1 } })).marks).toEqual({});
