@@ -8,6 +8,7 @@
   import { openRecord, type FullSession } from '../replay/viewer/open-session.ts';
   import type { Case } from '../replay/judge/judged-files.svelte.ts';
   import FlawNote from '../replay/judge/FlawNote.svelte';
+  import { isUnsaved } from '../replay/library/library.ts';
   import VerdictSheet from '../replay/viewer/VerdictSheet.svelte';
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: (fort?: number) => void } = $props();
@@ -56,6 +57,7 @@
   {#if finding.state === 'judging'}
     <p class="eyebrow">{m.judging_short()}</p>
   {:else if finding.state === 'judged'}
+    {#if isUnsaved(finding.kept)}<p class="fault-text">{m.library_unsaved()}</p>{/if}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
     <WithProtocol of={finding.verdict} full>
       {#if session?.protocol.road}<session.protocol.road.Result night={session} onopen={onreplay} />

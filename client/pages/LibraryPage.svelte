@@ -1,49 +1,31 @@
-<script lang="ts" module>
-  /** An example is stored under its bare name. Its title is shown in the reader's language. */
-  function unnamed({ name, content }: JudgedFile): JudgedFile {
-    return { name: name.replace(/\.jsonl$/, ''), content };
-  }
-</script>
-
 <script lang="ts">
   import { tick } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import SureButton from '../ui/parts/SureButton.svelte';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { JudgedFiles, type JudgedFile } from '../replay/judge/judged-files.svelte.ts';
-  import DropZone from '../replay/judge/DropZone.svelte';
-  import ExampleList from '../replay/judge/ExampleList.svelte';
-  import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
   import Page from '../ui/parts/Page.svelte';
-  import { goToReplay } from '../platform/browser/navigation.ts';
-  import IntakeList from '../replay/library/IntakeList.svelte';
-  import type { SessionSummary, Origin } from '../replay/library/stored-session.ts';
-  import { keeperOf, ownOf } from '../replay/library/store-session.ts';
+  import type { SessionSummary } from '../replay/library/stored-session.ts';
+  import { ownOf } from '../replay/library/store-session.ts';
   import { withLesson } from '../replay/library/lesson-title.ts';
-  import { downloadSession, library } from '../replay/library/library.ts';
+  import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
   import { NO_FILTER, filterSessions, type Filter } from '../replay/library/filter.ts';
   import FilterFields from '../replay/library/FilterFields.svelte';
   import { campaignTitle, sizeWords, titleOf } from '../replay/library/words.ts';
   import CampaignCard from '../replay/library/CampaignCard.svelte';
-  import {
-    campaignsIn,
-    gamesIn,
-    hasMistakes,
-    idsOf,
-    isNight,
-    type Campaign,
-    type Game,
-  } from '../replay/library/games.ts';
-  import { wayBack, type WayBack } from '../replay/library/way-back.ts';
+  import { campaignsIn, gamesIn, hasMistakes, idsOf, isNight, type Game } from '../replay/library/games.ts';
+  import { wayBack } from '../replay/library/way-back.ts';
   import { awaitedGames } from '../replay/library/awaited-games.ts';
   import { fetchAwaited } from '../replay/library/fetch-game.ts';
   import Fold from '../ui/parts/Fold.svelte';
   import { playableProtocols } from '../protocol.ts';
+  import { addressOf } from '../platform/net/recent-places.ts';
+  import { backWords } from '../ui/words/places.ts';
+  import Icon from '../ui/parts/Icon.svelte';
+  import ImportGames from './ImportGames.svelte';
 
   const protocols = playableProtocols();
-  const intake = new JudgedFiles(judgeInWorker());
 
   /** Null until they are loaded. */
   let cards = $state.raw<readonly SessionSummary[] | null>(null);
@@ -51,7 +33,7 @@
   let filter = $state<Filter>({ ...NO_FILTER });
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
-  let importing = $state<HTMLElement>();
+  let importing = $state(location.pathname.startsWith(withBase('/judge')));
 
   /** A page of cards: hundreds at once would make every keystroke of a search slow. */
   const PAGE = 60;
@@ -75,32 +57,15 @@
   const mistaken = $derived(
     ownOf(cards ?? []).some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
   );
+  const back = $derived(wayBack(games));
   const size = $derived((cards ?? []).reduce((sum, { about }) => sum + (about?.size ?? 0), 0));
 
   async function load(): Promise<void> {
     cards = await Promise.all((await library.list()).map((card) => withLesson(protocols, library, card)));
     trouble = library.trouble();
   }
-  void load();
+  void load().then(() => (importing ||= games.length === 0));
   if (awaitedGames().length > 0) void fetchAwaited(protocols).then(load, load);
-
-  async function take(submissions: readonly JudgedFile[], origin: Origin = 'file'): Promise<void> {
-    if (submissions.length === 0) return;
-    const [only] = await intake.submit(submissions, keeperOf(library, origin));
-    await load();
-    await tick();
-    // A file can be dropped anywhere on the page.
-    importing?.scrollIntoView({ block: 'nearest' });
-    // The user picked this example to watch it, so open its replay.
-    const kept = only?.finding.state === 'judged' ? only.finding.kept : undefined;
-    if (origin === 'example' && kept !== undefined) await goToReplay(kept);
-  }
-
-  async function save({ id }: SessionSummary): Promise<void> {
-    const kept = await library.find(id);
-    if (kept === null) said = () => m.replay_unknown();
-    else downloadSession(kept);
-  }
 
   async function remove(doomed: readonly Game[], done: () => string): Promise<void> {
     const gone = await Promise.all(idsOf(doomed).map((id) => library.remove(id)));
@@ -113,12 +78,6 @@
 
   const removeNamed = (doomed: readonly Game[], name: string): void =>
     void remove(doomed, () => m.library_deleted({ name }));
-
-  /** Only a room's latest campaign leads back to it. */
-  function backFrom(campaign: Campaign): WayBack | null {
-    const [night] = campaign.nights;
-    return allCampaigns.find(({ nights }) => nights[0].name === night.name) === campaign ? wayBack(night) : null;
-  }
 </script>
 
 <!-- Another tab may have stored or deleted a session. -->
@@ -128,7 +87,11 @@
   <div class="page-body stack-5">
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
-      {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_practise()}</a>{/if}
+      <p class="wrap-2">
+        {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
+        {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_practise()}</a>{/if}
+        <a class="button" href={withBase('/board')}><Icon name="fork" />{m.empty_board_link()}</a>
+      </p>
     </header>
     {#if trouble !== null}
       <p class="notice" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
@@ -143,7 +106,9 @@
           <a class="button" href={withBase('/replay/story-crossing')}>{m.home_example()}</a>
         </p>
       </div>
-    {:else}
+    {/if}
+    <ImportGames bind:open={importing} onstored={load} onsay={(words: () => string) => (said = words)} />
+    {#if games.length > 0}
       {@const count = games.length}
       {#if entries > FEW || found.length < count}
         <Fold heading={m.library_search()} level={2}>
@@ -162,11 +127,7 @@
           <h2 class="heading-5" id="campaigns-heading">{m.library_campaigns()}</h2>
           <ul class="stack-4">
             {#each campaigns.slice(0, campaignsShown) as campaign (campaign.id)}
-              <CampaignCard
-                {campaign}
-                back={backFrom(campaign)}
-                ondelete={() => removeNamed(campaign.nights, campaignTitle(campaign))}
-              />
+              <CampaignCard {campaign} ondelete={() => removeNamed(campaign.nights, campaignTitle(campaign))} />
             {/each}
           </ul>
           {#if campaigns.length > campaignsShown}
@@ -183,11 +144,7 @@
           <h2 class="heading-5" id="singles-heading">{m.library_singles()}</h2>
           <ul class="stack-4">
             {#each singles.slice(0, shown) as card (card.id)}
-              <SessionCard
-                {card}
-                onsave={() => void save(card)}
-                ondelete={() => removeNamed([card], titleOf(protocols, card))}
-              />
+              <SessionCard {card} ondelete={() => removeNamed([card], titleOf(protocols, card))} />
             {/each}
           </ul>
           {#if singles.length > shown}
@@ -209,18 +166,8 @@
         </SureButton>
       </div>
     {/if}
-    <div class="stack-3" bind:this={importing}>
-      <Fold heading={m.library_add()} level={2} kept>
-        <DropZone
-          onrecords={(submissions: readonly JudgedFile[]) => void take(submissions)}
-          words={{ now: m.library_drop_now(), act: m.library_paste_keep(), privacy: m.library_privacy() }}
-        />
-      </Fold>
-      {#if intake.cases.length > 0}<IntakeList incoming={intake.cases} />{/if}
-    </div>
     <p class="hidden" role="status">{said()}</p>
   </div>
-  <ExampleList onrecords={(submissions: readonly JudgedFile[]) => void take(submissions.map(unnamed), 'example')} />
 </Page>
 
 <style>

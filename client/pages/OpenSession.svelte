@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
@@ -8,7 +9,7 @@
   import type { Names } from '../ui/words/named-cast.ts';
   import { backWords } from '../ui/words/places.ts';
   import Soon from '../ui/parts/Soon.svelte';
-  import { placeIn, searchWith } from '../replay/viewer/address.ts';
+  import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
   import type { Session } from '../replay/viewer/open-session.ts';
@@ -20,7 +21,8 @@
     session: Session;
     name: string;
     names?: Names;
-    /** The room in which the game was played, if the reader is still a member. */
+    blocked?: readonly BlockedMove[] | undefined;
+    /** The room or class in which the game was played, if the reader is still a member. */
     back?: WayBack | null;
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
@@ -30,7 +32,17 @@
     beside?: Snippet<[fort: number | null]>;
   }
   /** One session on its own page. The URL stores which of a night's forts is open. */
-  let { id, session, name, names = new Map(), back = null, inClass = false, note, beside }: Props = $props();
+  let {
+    id,
+    session,
+    name,
+    names = new Map(),
+    blocked = [],
+    back = null,
+    inClass = false,
+    note,
+    beside,
+  }: Props = $props();
 
   let fort = $state<number | null>(null);
   const fortName = $derived(fort === null ? undefined : fortNames(session)[fort - 1]);
@@ -52,7 +64,10 @@
   }
 
   function select(to: number | null): void {
-    history.pushState(history.state, '', addressWith(to === null ? '' : `?fort=${to}`));
+    // Side lines belong to one fort.
+    const url = withoutPlace(location.href);
+    url.search = to === null ? '' : `?fort=${to}`;
+    history.pushState(history.state, '', url);
     fort = to;
   }
 </script>
@@ -64,7 +79,11 @@
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
     {#if back !== null}
-      <a class="button plain back" href={withBase(addressOfPlace(back))} aria-label={backWords(back)}>
+      <a
+        class="button plain back"
+        href={withBase(addressOfPlace(back) + (back.search ?? ''))}
+        aria-label={backWords(back)}
+      >
         ←<span>{backWords(back)}</span>
       </a>
     {/if}
@@ -79,6 +98,7 @@
           session={game}
           name={title}
           {names}
+          blocked={blocked.filter(({ instance = null }) => instance === fort)}
           {inClass}
           beside={actions}
         />{/snippet}

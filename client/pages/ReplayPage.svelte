@@ -11,11 +11,12 @@
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { settingOf, openSession, type Session } from '../replay/viewer/open-session.ts';
   import { namesOn } from '../replay/library/stored-names.ts';
-  import { wayBackFromReplay } from '../replay/library/way-back.ts';
+  import { sessionOf } from '../replay/library/session-summary.ts';
+  import { deskOf, wayBackFromReplay } from '../replay/library/way-back.ts';
   import ShareButton from '../replay/library/ShareButton.svelte';
   import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import Later from '../ui/parts/Later.svelte';
+  import { withBase } from '../platform/browser/base.ts';
   import OpenSession from './OpenSession.svelte';
   import DownloadButton from '../replay/viewer/DownloadButton.svelte';
 
@@ -32,12 +33,19 @@
   async function open(wanted: string) {
     const kept = await findWhole(protocols, wanted);
     if (kept === null) return null;
-    const [card, opened] = await Promise.all([
+    const desk = deskOf(kept.card);
+    const [card, opened, team] = await Promise.all([
       withLesson(protocols, library, kept.card),
       openSession(protocols, kept.body),
+      desk &&
+        import('../class/dashboard/games/team-replay.ts').then(({ fetchTeamReplay }) =>
+          fetchTeamReplay(desk, sessionOf(kept.card)),
+        ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
-    return { card, body: kept.body, opened, lack: kept.lack };
+    const game = { card, body: kept.body, opened };
+    if (team === 'unreachable') return { ...game, team: null, note: m.library_lack_names };
+    return { ...game, team, note: kept.lack && LACK_WORDS[kept.lack] };
   }
 
   /** Replaces an own log's address with the record's. There, `at` counts everybody's events instead of one seat's. */
@@ -58,9 +66,12 @@
 {:then result}
   {#if result === null}
     <ReplayNote title={m.replay_title()}>
-      <Later part={() => import('../replay/viewer/UnknownSession.svelte')}>
-        {#snippet children(UnknownSession)}<UnknownSession />{/snippet}
-      </Later>
+      <p role="alert">{m.replay_unknown()}</p>
+      <p>{m.replay_unknown_words()}</p>
+      <p class="wrap-2">
+        <a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a>
+        <a class="button" href={withBase('/judge')}>{m.library_add()}</a>
+      </p>
     </ReplayNote>
   {:else if result.opened.ok}
     {@const { session } = result.opened}
@@ -68,11 +79,12 @@
       <WithViewer of={settingOf(session)}>
         <OpenSession
           id={result.card.id}
-          name={titleOf(protocols, result.card)}
+          name={result.team?.title ?? titleOf(protocols, result.card)}
           {session}
-          names={namesOn(result.card)}
+          names={result.team?.names ?? namesOn(result.card)}
+          blocked={result.team?.blocked}
           back={wayBackFromReplay(result.card)}
-          note={result.lack && LACK_WORDS[result.lack]()}
+          note={result.note?.()}
           inClass={result.card.origin === 'class'}
         >
           {#snippet beside(fort)}

@@ -36,7 +36,7 @@ const ALL = PLAYABLE.map(({ full }) => full);
 /** The router recognises a lazy page by the `import()` in its function's text, so that can't move into a helper. */
 export const PAGES: Pages = {
   '/': () => page(() => import('./HomePage.svelte')),
-  '/judge': () => page(() => import('./JudgePage.svelte')),
+  '/judge': () => page(() => import('./LibraryPage.svelte')),
   '/course/:id': () => page(() => import('./CoursePage.svelte')),
   '/lessons': () => page(() => import('./LessonsPage.svelte')),
   '/lessons/:id': () => pageExpecting('table', () => import('./LessonPage.svelte')),

@@ -26,7 +26,7 @@ test('a link to the judge opens without a reload, and Back returns', async ({ pa
     document.body.dataset['marked'] = 'yes';
   });
   await page.getByRole('link', { name: 'Open a record' }).click();
-  await expect(page).toHaveTitle('Judge a record · Three Armies');
+  await expect(page).toHaveTitle('Past games · Three Armies');
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Learn Paxos by playing it');
   await expect(page.locator('body')).toHaveAttribute('data-marked', 'yes');

@@ -32,12 +32,14 @@ test('several files at once, one of them damaged', async ({ page }) => {
   await page.getByRole('button', { name: 'Close cut.jsonl' }).click();
   await expect(damaged).toHaveCount(0);
   await expect(page.getByRole('article')).toHaveCount(1);
+  await page.goto('/replay');
+  await expect(page.getByRole('listitem').getByRole('link')).toHaveText([/good.jsonl/]);
 });
 
 test('with the keyboard alone: an example, its verdict, the next control', async ({ page }) => {
   await page.goto('/judge');
   const example = page.getByRole('button', { name: 'The stubborn officer' });
-  for (let i = 0; i < 12 && !(await example.evaluate((one) => one === document.activeElement)); i += 1) {
+  for (let i = 0; i < 16 && !(await example.evaluate((one) => one === document.activeElement)); i += 1) {
     await page.keyboard.press('Tab');
   }
   await expect(example).toBeFocused();
@@ -61,9 +63,9 @@ test('who puts a card away goes on at the next one, then at the heading', async 
   await page.setInputFiles('input[type=file]', [file('one.jsonl', SOUND), file('two.jsonl', SOUND)]);
   await expect(page.getByRole('article', { name: 'two.jsonl' })).toContainText('Consensus reached');
   await page.getByRole('button', { name: 'Close one.jsonl' }).press('Enter');
-  await expect(page.getByRole('heading', { name: 'two.jsonl' })).toBeFocused();
+  await expect(page.getByRole('article').getByRole('heading', { name: 'two.jsonl' })).toBeFocused();
   await page.getByRole('button', { name: 'Close two.jsonl' }).press('Enter');
-  await expect(page.getByRole('heading', { name: 'Verdicts' })).toBeFocused();
+  await expect(page.locator('summary', { hasText: 'Import games' })).toBeFocused();
   await expect(page.getByRole('status')).toHaveText('Closed two.jsonl.');
 });
 
@@ -79,10 +81,10 @@ test('the file chooser opens from the keyboard', async ({ page }) => {
 test('text may be pasted, and an empty box says what to do', async ({ page }) => {
   await page.goto('/judge');
   await page.getByText('Paste a record instead').click();
-  await page.getByRole('button', { name: 'Judge this record' }).click();
+  await page.getByRole('button', { name: 'Import this text' }).click();
   await expect(page.getByRole('alert')).toContainText('Paste the text of a record first.');
   await page.getByLabel('Record text').fill(SOUND);
-  await page.getByRole('button', { name: 'Judge this record' }).click();
+  await page.getByRole('button', { name: 'Import this text' }).click();
   await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText(/Consensus reached.*No mistakes/s);
 });
 

@@ -52,16 +52,13 @@ test('lessons, each of them, and the glossary', async ({ page }) => {
 
 test('the judge, the library and a replay', async ({ page }) => {
   await page.goto('/judge');
+  await fits(page, 'library, empty');
   await page.setInputFiles('input[type=file]', RECORDS);
   await expect(page.locator('article.judged, article.flawed')).toHaveCount(RECORDS.length);
   await unfold(page);
-  await fits(page, 'judge');
-  await page.goto('/replay');
-  await fits(page, 'library, empty');
-  await page.setInputFiles('input[type=file]', RECORDS.slice(0, 2));
-  const opened = page.getByRole('status').getByRole('link').first();
-  await expect(opened).toBeVisible();
   await fits(page, 'library');
+  const opened = page.locator('li h3 a').first();
+  await expect(opened).toBeVisible();
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
   await expect(page.getByRole('tab').first()).toBeVisible();

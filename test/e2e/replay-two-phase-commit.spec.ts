@@ -68,7 +68,7 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   );
 
   await general.page.goto('/replay');
-  await general.page.getByRole('link', { name: /^Replay: Room/ }).click();
+  await general.page.getByRole('listitem').getByRole('link', { name: /Room/ }).click();
   await general.page.getByLabel('View as').selectOption('A1');
   await expect(general.page.getByText(/^You’re seeing only what Ann could see/)).toBeVisible();
   await general.button('Share').click();

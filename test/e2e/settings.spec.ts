@@ -3,17 +3,17 @@ import { expect, test } from './fixtures.ts';
 test.describe('language', () => {
   test('follows the browser, switches without a reload, and is remembered', async ({ page }) => {
     await page.goto('/judge');
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('Was a time chosen');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Past games');
     await page.evaluate(() => {
       document.body.dataset['marked'] = 'yes';
     });
     await page.getByRole('button', { name: '中文' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('时间选定了吗');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('历史对局');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-    await expect(page).toHaveTitle('评判对局记录 · 三军');
+    await expect(page).toHaveTitle('历史对局 · 三军');
     await expect(page.locator('body')).toHaveAttribute('data-marked', 'yes');
     await page.reload();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('时间选定了吗');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('历史对局');
   });
 
   test.describe('of a Chinese browser', () => {

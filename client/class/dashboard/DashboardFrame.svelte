@@ -54,8 +54,19 @@
     {/if}
   {/if}
   <div class="code row-2"><CodeAndStatus {code} {model} terse /></div>
+  {#if view !== null}
+    <a
+      class="button plain new-tab empty-board"
+      title={m.empty_board_link()}
+      href={withBase('/board')}
+      target="_blank"
+      aria-label={m.empty_board_link()}
+    >
+      <Icon name="fork" /><span>{m.empty_board_link()}</span>
+    </a>
+  {/if}
   {#if view !== null && !view.otherSection}
-    <a class="button wall" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
+    <a class="button new-tab" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
       <Icon name="screen" /><span>{m.desk_projector()}</span>
     </a>
   {/if}
@@ -123,12 +134,27 @@
   .code {
     margin-left: auto;
   }
-  .wall {
+  .new-tab {
     flex: none;
     padding: 0 var(--s-3);
   }
+  /* The class's name needs the room, so this link has either its words or its icon. */
+  .empty-board {
+    min-width: var(--touch);
+    padding: 0;
+  }
+  @media (min-width: 78rem) {
+    .empty-board :global(.icon) {
+      display: none;
+    }
+  }
+  @media not all and (min-width: 78rem) {
+    .empty-board span {
+      display: none;
+    }
+  }
   @media (pointer: fine) {
-    .wall {
+    .new-tab {
       min-height: 2.25rem;
     }
   }
@@ -153,10 +179,10 @@
     }
     .home,
     .online,
-    .wall span {
+    .new-tab span {
       display: none;
     }
-    .wall {
+    .new-tab {
       border-color: transparent;
     }
     .live {

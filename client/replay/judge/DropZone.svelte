@@ -3,18 +3,15 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import type { JudgedFile } from './judged-files.svelte.ts';
 
+  /** The texts for files that are not records. */
   interface Words {
-    /** Texts for the drop zone during a drag, the button under pasted text, and the privacy note. */
-    readonly now: string;
-    readonly act: string;
     readonly privacy: string;
-    /** Optional texts for files that are not records. */
-    readonly label?: string;
-    readonly invite?: string;
-    readonly hint?: string;
-    readonly paste?: string;
-    readonly text?: string;
-    readonly empty?: string;
+    readonly label: string;
+    readonly invite: string;
+    readonly hint: string;
+    readonly paste: string;
+    readonly text: string;
+    readonly empty: string;
   }
   interface Props {
     onrecords: (submissions: readonly JudgedFile[]) => void;
@@ -67,7 +64,7 @@
   <label class="zone" class:over>
     <input class="hidden" type="file" multiple aria-label={words?.label ?? m.drop_label()} onchange={choose} />
     <Icon name="slip" />
-    <strong>{over ? (words?.now ?? m.drop_now()) : (words?.invite ?? m.drop_invite())}</strong>
+    <strong>{over ? m.library_drop_now() : (words?.invite ?? m.drop_invite())}</strong>
     <span class="muted">{words?.hint ?? m.drop_hint()}</span>
   </label>
   <details>
@@ -81,10 +78,10 @@
         aria-invalid={empty}
         aria-describedby={empty ? 'paste-empty' : null}></textarea>
       {#if empty}<p id="paste-empty" class="small" role="alert">{words?.empty ?? m.paste_empty()}</p>{/if}
-      <button class="button primary">{words?.act ?? m.paste_judge()}</button>
+      <button class="button primary">{m.library_paste_keep()}</button>
     </form>
   </details>
-  <p class="small quiet">{words?.privacy ?? m.privacy()}</p>
+  <p class="small quiet">{words?.privacy ?? m.library_privacy()}</p>
 </div>
 
 <style>

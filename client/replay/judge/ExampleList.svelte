@@ -20,7 +20,7 @@
 </script>
 
 <section class="stack-2" aria-labelledby="examples-heading">
-  <h2 class="muted" id="examples-heading">{m.examples_heading()}</h2>
+  <h3 class="muted" id="examples-heading">{m.examples_heading()}</h3>
   <ul>
     {#each examples as example (example.name)}
       <li><button class="bare-button" onclick={() => open(example)}>{example.title()}</button></li>
@@ -30,18 +30,13 @@
 </section>
 
 <style>
-  section {
-    max-width: 84rem;
-    margin: 0 auto;
-    padding: 1.35rem var(--s-5) var(--s-2);
-  }
-  h2 {
+  h3 {
     font: var(--slanted) 400 var(--text-3) / 1.3 var(--font-display);
   }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s-1) var(--s-5);
+    gap: 0 var(--s-5);
   }
   button {
     min-height: var(--touch);
@@ -54,10 +49,5 @@
   }
   button:hover {
     text-decoration-thickness: 2px;
-  }
-  @media (max-width: 900px) {
-    section {
-      padding: var(--s-4);
-    }
   }
 </style>

@@ -9,8 +9,8 @@ export type Finding =
       readonly state: 'judged';
       readonly verdict: Verdict;
       readonly extent: Extent;
-      /** The record's id in the library, if it is stored. */
-      readonly kept?: string | undefined;
+      /** The record's id in the library. */
+      readonly kept: string;
     }
   | { readonly state: 'flawed'; readonly flaw: RecordError }
   | { readonly state: 'failed' };
@@ -43,7 +43,7 @@ export class JudgedFiles {
   }
 
   /** Adds all files to the list at once, in order, then judges them one by one. */
-  async submit(submissions: readonly JudgedFile[], keep?: Keep): Promise<readonly Case[]> {
+  async submit(submissions: readonly JudgedFile[], keep: Keep): Promise<readonly Case[]> {
     const laid = submissions.map(({ name, content }) => {
       this.#lastId += 1;
       return { id: this.#lastId, name, content };
@@ -66,12 +66,12 @@ export class JudgedFiles {
     this.cases = [];
   }
 
-  async #find(one: JudgedFile, keep?: Keep): Promise<Finding> {
+  async #find(one: JudgedFile, keep: Keep): Promise<Finding> {
     try {
       const judged = await this.#judge(one.content);
       if (!judged.ok) return { state: 'flawed', flaw: judged.flaw };
       const { verdict, extent } = judged;
-      return { state: 'judged', verdict, extent, kept: await keep?.(one, judged) };
+      return { state: 'judged', verdict, extent, kept: await keep(one, judged) };
     } catch {
       return { state: 'failed' };
     }

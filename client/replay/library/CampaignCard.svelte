@@ -2,23 +2,19 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { addressOf } from '../../platform/net/recent-places.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import NightStars from './NightStars.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { dateWords } from '../../ui/words/dates.ts';
-  import { backWords } from '../../ui/words/places.ts';
   import type { Campaign } from './games.ts';
-  import type { WayBack } from './way-back.ts';
   import { campaignTitle, placeWords, titleOf } from './words.ts';
 
   interface Props {
     campaign: Campaign;
-    back: WayBack | null;
     ondelete: () => void;
   }
-  let { campaign, back, ondelete }: Props = $props();
+  let { campaign, ondelete }: Props = $props();
 
   const STARS_A_NIGHT = 3;
 
@@ -63,7 +59,6 @@
     <p class="note small muted">{first.origin === 'class' ? m.library_withheld_saved() : m.library_not_fetched()}</p>
   {/if}
   <div class="acts wrap-2">
-    {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
     <SureButton
       icon
       sure={m.keep_delete_sure()}
@@ -130,9 +125,6 @@
   .acts {
     justify-content: flex-end;
     margin-top: auto;
-    padding: var(--s-3) var(--s-4);
-  }
-  .acts a {
-    margin-right: auto;
+    padding: var(--s-1);
   }
 </style>

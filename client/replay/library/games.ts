@@ -40,7 +40,7 @@ export function gamesIn(cards: readonly SessionSummary[]): readonly Game[] {
 }
 
 /** The reader's own log of a game, if it is stored. */
-export const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
+const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
 
 /** Whether the reader's own log of a game has a mistake. Its card also lists the rules of safe moves. */
 export function hasMistakes(protocols: readonly { readonly outline: Outline }[], game: Game): boolean {

@@ -1,18 +1,36 @@
+import { tabMemory } from '../../platform/browser/storage.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
-import { roomCredentials } from '../../platform/net/credentials.ts';
+import { roomCredentials, type Credential } from '../../platform/net/credentials.ts';
+import { notedDetour } from '../../platform/net/detour-note.ts';
+import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
 import { recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
 import type { SessionSummary } from './stored-session.ts';
 
-export type WayBack = Pick<RecentPlace, 'kind' | 'code'>;
+export type WayBack = Pick<RecentPlace, 'kind' | 'code'> & { readonly search?: string };
 
-/** The room or class in which a game was played, if this browser was there lately and is still a member. */
-export function wayBack({ about }: SessionSummary): WayBack | null {
-  return recentPlaces().find(({ kind, code }) => kind !== 'desk' && about?.codes.includes(code) === true) ?? null;
+/** The teaching team's credential for a game's class. Null in a tab that has come from a student's page. */
+export function deskOf({ origin, about }: SessionSummary): Credential | null {
+  const code = about?.codes[1];
+  return origin === 'class' && code !== undefined && notedDetour() === null ? recallOwnClass(code) : null;
+}
+
+/** Called on the dashboard, so that a replay leads back to the tab that opened it. */
+export function noteDeskPlace(code: string): void {
+  tabMemory.remember(`desk-place/${code}`, location.search);
+}
+
+/** The room or class of these games that this browser was in last, if that was lately and it is still a member. */
+export function wayBack(games: readonly SessionSummary[]): WayBack | null {
+  const codes = new Set(games.flatMap(({ about }) => about?.codes ?? []));
+  return recentPlaces().find(({ kind, code }) => kind !== 'desk' && codes.has(code)) ?? null;
 }
 
 /** A finished solo campaign is no longer among the recent places, but its replays still lead back to its finale. */
 export function wayBackFromReplay(card: SessionSummary): WayBack | null {
+  const desk = deskOf(card);
+  if (desk !== null)
+    return { kind: 'desk', code: desk.code, search: tabMemory.recall(`desk-place/${desk.code}`) ?? '' };
   const { night, name: code } = card;
   const isSolo = night !== undefined && isAlone(code) && roomCredentials.all(code).length > 0;
-  return isSolo ? { kind: 'room', code } : wayBack(card);
+  return isSolo ? { kind: 'room', code } : wayBack([card]);
 }

@@ -10,24 +10,20 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import { countMistakes, type Story } from './story.ts';
-  import ShareButton from '../library/ShareButton.svelte';
-  import { hasMistakes, ownLogOf, type Game } from '../library/games.ts';
+  import type { Game } from '../library/games.ts';
   import { storyOfGame } from './story-of-game.ts';
   import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from '../library/words.ts';
 
   interface Props {
     card: Game;
-    onsave: () => void;
     ondelete: () => void;
   }
-  let { card, onsave, ondelete }: Props = $props();
+  let { card, ondelete }: Props = $props();
 
   const protocols = playableProtocols();
   const title = $derived(titleOf(protocols, card));
   const friends = $derived(friendsWords([card]));
-  const own = $derived(ownLogOf(card));
   const saved = $derived(dateWords(card.savedAt));
-  const named = (what: string): string => m.keep_named({ what, game: title });
 
   /** Null until the game has been read. The list hands over a new card each time that it loads, even for the same game. */
   let tell = $state.raw<(() => Story) | null>(null);
@@ -55,9 +51,6 @@
     // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
     return card.origin === 'puzzle' ? null : protocolIn(protocols, card).cast.quadrant(card.quadrant);
   });
-  const canRetry = $derived(
-    protocolIn(protocols, card).outline.canRetry && hasMistakes(protocols, card) && (story === undefined || owned > 0),
-  );
 </script>
 
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
@@ -83,37 +76,23 @@
       <Icon name="warn" /><span class="breaks">{mistakes}</span>
     </p>
   {/if}
-  <div class="acts line-1-2">
-    <a
-      class="button primary"
-      href={withBase(`/replay/${encodeURIComponent(card.id)}`)}
-      aria-label={named(m.library_replay())}
+  <div class="delete">
+    <SureButton
+      icon
+      sure={m.keep_delete_sure()}
+      label={m.keep_named({ what: m.keep_delete(), game: title })}
+      onsure={ondelete}
     >
-      <Icon name="play" />{m.library_replay()}
-    </a>
-    {#if own !== undefined && canRetry}
-      <a
-        class="button"
-        href={withBase(`/replay/${encodeURIComponent(own.id)}/retry`)}
-        aria-label={named(m.retry_title())}
-      >
-        {m.retry_title()}
-      </a>
-    {/if}
-    <button class="button" aria-label={named(m.library_save())} onclick={onsave}>
-      <Icon name="save" />{m.library_save()}
-    </button>
-    <ShareButton {card} named />
-    <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}>
-      {m.keep_delete()}
+      <Icon name="close" />
     </SureButton>
   </div>
 </li>
 
 <style>
   li {
+    position: relative;
     align-content: start;
-    padding: var(--s-3) var(--s-4) var(--s-4);
+    padding: var(--s-3) calc(var(--touch) + var(--s-2)) var(--s-4) var(--s-4);
     border-left: 4px solid transparent;
   }
   .fatal {
@@ -127,6 +106,12 @@
     color: inherit;
     text-decoration: none;
   }
+  /* The whole card is the link. */
+  h3 a::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
   h3 a:hover {
     text-decoration: underline;
   }
@@ -139,8 +124,11 @@
   .chips:not(:has(*)) {
     display: none;
   }
-  .acts {
-    margin-top: auto;
+  .delete {
+    position: absolute;
+    right: var(--s-1);
+    bottom: var(--s-1);
+    background: inherit;
   }
   .rules {
     flex-wrap: nowrap;

@@ -149,13 +149,9 @@ describe('a player’s own game', () => {
   const keptBy = ({ index, verdict }) =>
     keptOwn(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
 
-  test.each([
-    ['break-o3', true],
-    ['two-phase-commit/break-t3', false],
-  ])('says that the mistake in %s was theirs, and offers a retry if the protocol has one', async (name, retries) => {
+  test.each(['break-o3', 'two-phase-commit/break-t3'])('says that the mistake in %s was theirs', async (name) => {
     const game = finished(name);
     expect(await libraryCard(keptBy(game), game.story.headline.words)).toContain('1 mistake, yours');
-    expect(screen.queryByRole('link', { name: /Try again/ }) !== null).toBe(retries);
   });
 
   test('says who made a mistake that wasn’t theirs', async () => {

@@ -1,4 +1,4 @@
-import { render, screen, waitFor, within } from '../../support/render.ts';
+import { render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
@@ -8,7 +8,7 @@ import { JudgedFiles } from '../../../../client/replay/judge/judged-files.svelte
 import { keeperOf, keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../../../client/replay/library/store-session.ts';
 import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
 import { browserLibrary } from '../../../../client/replay/library/library.ts';
-import IntakeList from '../../../../client/replay/library/IntakeList.svelte';
+import CaseCard from '../../../../client/pages/CaseCard.svelte';
 import SessionCard from '../../../../client/replay/viewer/SessionCard.svelte';
 import { NO_FILTER, filterSessions } from '../../../../client/replay/library/filter.ts';
 import { withLesson } from '../../../../client/replay/library/lesson-title.ts';
@@ -150,11 +150,11 @@ describe('taking files in', () => {
       keeperOf(shelf),
     );
     expect((await shelf.list()).map(({ name }) => name).sort()).toEqual(['also-good.jsonl', 'good.jsonl']);
-    render(IntakeList, { incoming: intake.cases });
-    const bad = screen.getByText('bad.jsonl').closest('li');
-    expect(bad?.textContent).toMatch(/line 2/i);
-    expect(bad?.textContent).toContain('seq 7, but 1 was expected');
-    expect(within(screen.getByRole('status')).getAllByRole('link')).toHaveLength(2);
+    const { unmount } = render(CaseCard, { one: intake.cases[1] });
+    const bad = screen.getByRole('article', { name: 'bad.jsonl' });
+    expect(bad.textContent).toMatch(/line 2/i);
+    expect(bad.textContent).toContain('seq 7, but 1 was expected');
+    unmount();
   });
 
   test('a judge that breaks down keeps nothing, and the next file is read all the same', async () => {
@@ -239,9 +239,9 @@ describe('finding', () => {
 
   test('a card leads to its replay, and asks twice before it is deleted', async () => {
     let deleted = 0;
-    render(SessionCard, { card: card({ id: 's1~2' }), onsave: () => undefined, ondelete: () => (deleted += 1) });
-    expect(screen.getByRole('link', { name: 'x.jsonl' }).getAttribute('href')).toBe('/replay/s1~2');
-    screen.getByRole('button', { name: /Delete/ }).click();
+    render(SessionCard, { card: card({ id: 's1~2' }), ondelete: () => (deleted += 1) });
+    expect(screen.getByRole('link').getAttribute('href')).toBe('/replay/s1~2');
+    screen.getByRole('button').click();
     await waitFor(() => screen.getByRole('button', { name: 'Yes, delete permanently' }));
     expect(deleted).toBe(0);
     screen.getByRole('button', { name: 'Yes, delete permanently' }).click();

@@ -18,6 +18,7 @@ import LibraryPage from '../../../../client/pages/LibraryPage.svelte';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import { openNight, replayOpener } from '../../../../client/game/room/open-replay.ts';
+import { reopenReplay } from '../../../../client/game/room/replay-address.ts';
 import RoomReplay from '../../../../client/game/room/RoomReplay.svelte';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { exampleText } from '../../../support/example-text.ts';
@@ -177,6 +178,20 @@ describe('saving', () => {
     expect(room.replay).toBeNull();
   });
 
+  test.each([
+    ['an open night', 'g1', true, 'over', { id: 'g1', seq: 0, fort: 2 }],
+    ['a saved night that the class withholds', 'g1', false, 'over', null],
+    ['another room’s game', 'g7', true, 'over', null],
+    ['a night, while the next one is on', 'g1', true, 'playing', null],
+  ])('a room’s address that names %s opens only what the room offers', async (_, id, open, phase, opened) => {
+    await enter(viewOf([night(1), night(7)]));
+    const room = await enter(viewOf([night(1, { open })], { phase }));
+    const query = `?replay=${id}&fort=2&at=5#~abc`;
+    history.replaceState(null, '', query);
+    await reopenReplay(room);
+    expect([room.replay, location.search + location.hash]).toEqual([opened, opened ? query : '']);
+  });
+
   test('names outlast a friend’s leaving the room, and importing the same record', async () => {
     await enter(viewOf([night(1)]));
     await enter(viewOf([night(1, { players: [player('m2', 'Ada', 'P1'), player('m1', null, 'A2')] })]));
@@ -258,11 +273,8 @@ describe('Past games', () => {
     const heading = await screen.findByRole('heading', { name: 'With Bo and <b>Cy</b>' });
     const card = within(heading.closest('li') as HTMLElement);
     expect(card.getByRole('img', { name: '4 of 15 stars' })).toBeTruthy();
-    expect(card.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual([
-      '/replay/g1',
-      '/replay/g2',
-      '/room/K7Q4MX',
-    ]);
+    expect(card.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(['/replay/g1', '/replay/g2']);
+    expect(screen.getByRole('link', { name: /^Back to room/ }).getAttribute('href')).toBe('/room/K7Q4MX');
     expect(card.getByRole('link', { name: /^Night 1: .* as officer 1/ })).toBeTruthy();
   });
 
@@ -306,7 +318,7 @@ describe('Past games', () => {
       'a.jsonl',
     ]);
     expect(list.textContent).not.toContain('G2');
-    expect(list.querySelector('a[href="/replay/g1.A2/retry"]')).not.toBeNull();
+    expect(document.querySelector('a[href="/retry"]')).not.toBeNull();
   });
 });
 

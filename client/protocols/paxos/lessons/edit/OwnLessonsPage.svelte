@@ -92,8 +92,6 @@
         <DropZone
           onrecords={(submissions: readonly JudgedFile[]) => void intake.take(submissions)}
           words={{
-            now: m.library_drop_now(),
-            act: m.library_paste_keep(),
             privacy: m.own_lesson_privacy(),
             label: m.own_lesson_bring(),
             invite: m.own_lesson_drop(),

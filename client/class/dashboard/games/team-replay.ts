@@ -1,0 +1,51 @@
+/**
+ * What a class's replay shows to its teaching team alone. It is fetched each time that the replay opens and is never stored,
+ * so deleting a student leaves no copy of their name in this browser.
+ */
+import type { BlockedMove } from '../../../../shared/class/marks/blocked-moves.ts';
+import type { Connection } from '../../../platform/net/connection.svelte.ts';
+import type { Credential } from '../../../platform/net/credentials.ts';
+import { once } from '../../../platform/net/join-requests.ts';
+import { openSocket } from '../../../platform/net/open-socket.ts';
+import { withRetry } from '../../../platform/net/retry-when-busy.ts';
+import { TEMPORARY } from '../../../replay/library/room-games.ts';
+import type { Names } from '../../../ui/words/named-cast.ts';
+import { hidden } from '../../model/hidden.svelte.ts';
+import { shortGameWords } from './session-words.ts';
+
+export interface TeamReplay {
+  readonly title: string;
+  readonly names: Names;
+  readonly blocked: readonly BlockedMove[];
+}
+
+/** Null if the class no longer has the game, or doesn't show it to this reader. */
+type Fetched = TeamReplay | 'unreachable' | null;
+
+/** After this, the replay opens without names. */
+const PATIENCE_MS = 5000;
+
+const failure = ({ code }: { readonly code: string }): Fetched => (TEMPORARY.has(code) ? 'unreachable' : null);
+
+export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetched> {
+  async function ask(connection: Connection): Promise<Fetched> {
+    const entered = await connection.request('enterClass', { ...desk, attended: 0 });
+    if (!entered.ok) return failure(entered);
+    const reply = await withRetry(() => connection.request('session', { session, review: true }));
+    if (!reply.ok) return failure(reply);
+    const view = entered.class;
+    if (view.role !== 'instructor' || reply.review === undefined) return null;
+    const game = view.played.find((one) => one.session === session);
+    if (game === undefined) return null;
+    const seated = hidden.names ? [] : reply.review.names;
+    // A seat that changed hands has every player's name, so that nobody is blamed for another's move.
+    const namesAt = (seat: string) => new Set(seated.filter((one) => one.seat === seat).map(({ name }) => name));
+    const names = new Map(seated.map(({ seat }) => [seat, [...namesAt(seat)].join(' / ')]));
+    return { title: shortGameWords(game, view), names, blocked: reply.review.blocked };
+  }
+
+  return Promise.race([
+    once(ask, openSocket(desk.code, true)),
+    new Promise<Fetched>((resolve) => void setTimeout(resolve, PATIENCE_MS, 'unreachable')),
+  ]);
+}
