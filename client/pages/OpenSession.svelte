@@ -12,7 +12,7 @@
   import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
-  import type { Session } from '../replay/viewer/open-session.ts';
+  import { stampsOf, type Session } from '../replay/viewer/open-session.ts';
   import SessionDesk from './SessionDesk.svelte';
 
   interface Props {
@@ -43,6 +43,9 @@
     note,
     beside,
   }: Props = $props();
+
+  /** The reader came from the game's ending, and the desk has the way back there. */
+  const isTour = $derived(session.protocol.road === undefined && new URLSearchParams(location.search).has('tour'));
 
   let fort = $state<number | null>(null);
   const fortName = $derived(fort === null ? undefined : fortNames(session)[fort - 1]);
@@ -78,7 +81,7 @@
 
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
-    {#if back !== null}
+    {#if back !== null && !isTour}
       <a
         class="button plain back"
         href={withBase(addressOfPlace(back) + (back.search ?? ''))}
@@ -87,7 +90,10 @@
         ←<span>{backWords(back)}</span>
       </a>
     {/if}
-    <p class="name" class:quiet={name === ''}><b data-cuts>{title}</b> <span class="quiet">{m.replay_title()}</span></p>
+    <p class="name" class:quiet={name === ''}>
+      <b data-cuts>{title}</b>
+      {#if stampsOf(session).length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
+    </p>
   {/snippet}
   <Soon>
     <h1 class="hidden">{m.replay_page({ name: title })}</h1>
@@ -120,7 +126,7 @@
       padding: 0;
     }
     .back span,
-    .back + .name span {
+    .name span {
       display: none;
     }
   }

@@ -9,7 +9,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import { placeIn } from '../replay/viewer/address.ts';
-  import type { BlockedMove } from '../replay/viewer/moves.ts';
+  import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
   import { puzzleOf } from '../replay/viewer/plan-game.ts';
   import { Playhead } from '../replay/viewer/playhead.svelte.ts';
   import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
@@ -38,8 +38,7 @@
   /** The reader came from the game's ending. */
   const touring = new URLSearchParams(location.search).has('tour');
 
-  const { outline, replay } = viewerProtocol();
-  const PlayLive = replay?.PlayLive;
+  const { outline } = viewerProtocol();
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(
     typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
@@ -62,7 +61,7 @@
   });
 </script>
 
-<ReplayDesk {game} {name} {head} names={shownNames} {blocked} addressed>
+<ReplayDesk {game} {name} {head} names={shownNames} {blocked} stored={id} actions={beside} addressed>
   {#snippet exits()}
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>
@@ -73,9 +72,5 @@
     {#if puzzle !== undefined}
       <a class="button primary" href={withBase(`/puzzles/${puzzle}`)}><Icon name="leave" />{m.puzzle_back()}</a>
     {/if}
-  {/snippet}
-  {#snippet actions()}
-    {@render beside()}
-    {#if puzzle === undefined && PlayLive}<PlayLive {session} {id} />{/if}
   {/snippet}
 </ReplayDesk>

@@ -57,6 +57,11 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     await expect(ann.button(name)).toBeInViewport({ ratio: 1 });
   await picture('battle', ann.page);
 
+  await ann.button('Show me').click();
+  await expect(ann.page.getByRole('heading', { name: /^Side line/ })).toBeVisible();
+  await expect(ann.page.getByRole('button', { name: /Rule broken/ })).toHaveAttribute('aria-current', 'step');
+  await ann.button('Back to the room').click();
+
   await bo.page.goto('/');
   await ann.button('Another battle, roles swapped').click();
   await ann.atTable('A1');

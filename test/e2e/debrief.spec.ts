@@ -8,11 +8,11 @@ const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const
 
 const bar = (page: Page) => page.getByRole('region', { name: 'Debrief' });
 const stands = (page: Page, seq: number) =>
-  expect(page.getByText(`event ${seq} of `).filter({ visible: true })).toBeVisible();
+  expect(page.getByText(`move ${seq} of `).filter({ visible: true })).toBeVisible();
 
 async function moveTo(instructor: Instructor, key: string): Promise<number> {
   await instructor.page.keyboard.press(key);
-  const words = await instructor.page.getByText(/^Event \d+ of \d+$/).textContent();
+  const words = await instructor.page.getByText(/^Move \d+ of \d+$/).textContent();
   return Number(/\d+/.exec(words ?? '')?.[0]);
 }
 
@@ -46,7 +46,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
       await expect(bar(theirs)).toContainText('You’re following along.');
       await stands(theirs, seq);
     }
-    await expect(cem.page.getByText(`事件 ${seq}，`).filter({ visible: true })).toBeVisible();
+    await expect(cem.page.getByText(`第 ${seq} 步，`).filter({ visible: true })).toBeVisible();
     await look(page, 'debrief-lead', 'laptop-light-en');
     await look(cem.page, 'debrief-follow', 'phone-dark-zh');
   });
@@ -58,7 +58,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
     const seq = await moveTo(instructor, '5');
     await stands(bo.page, seq);
     await stands(ann.page, 0);
-    await expect(bar(ann.page)).toContainText(`event ${seq}.`);
+    await expect(bar(ann.page)).toContainText(`move ${seq}.`);
     await look(ann.page, 'debrief-wander', 'laptop-light-en');
     await ann.page.keyboard.press('b');
     await stands(ann.page, seq);

@@ -4,6 +4,7 @@ import { playedNight } from '../support/played-night.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { expiringLink, fromMenu } from './table/replay.ts';
 
 const fort = (page, number) => page.locator(`[data-fort="${number}"]`).filter({ visible: true });
 
@@ -34,6 +35,7 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Crow');
   await page.getByLabel('Fort', { exact: true }).selectOption('Birch');
   await page.reload();
+  await reader.button('Share and more').click();
   expect(String(await download(page, 'Download'))).toContain('"id":"night.2"');
   await page.getByLabel('View as').selectOption('A1');
   await reader.button('All forts').click();
@@ -43,10 +45,11 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await expect(page.getByLabel('View as')).toBeVisible();
 
   await page.goto('/replay/night?fort=2&at=40');
-  await reader.button('Try again').click();
+  const move = await page.getByText(/^Move \d+ of/).innerText();
+  await fromMenu(page, 'Play live from here');
   await reader.button('Watch the bots play on').click();
-  await page.locator('a[href$="at=40&fort=2"]').click();
-  await expect(page.getByText(/^Event 40 of/)).toBeVisible();
+  await page.locator('a[href$="&fort=2"]').click();
+  await expect(page.getByText(move)).toBeVisible();
 
   await page.goto('/replay');
   await expect(page.getByRole('heading', { name: 'night.jsonl' })).toHaveCount(1);
@@ -68,7 +71,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
     .click();
   await replayButton(page).click();
   await reader.button('Show the corrected game').click();
-  await expect(page.locator('.desk.corrected rect.vanguard')).toHaveCount(1);
+  await expect(page.locator('.desk.sideline rect.vanguard')).toHaveCount(1);
   await reader
     .button(/^The vanguard’s officer/)
     .first()
@@ -115,7 +118,7 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await expect(guest.page.getByLabel('View as')).toBeVisible();
   const size = guest.page.viewportSize();
   await guest.page.setViewportSize({ width: 360, height: 640 });
-  await expect(guest.page.locator('.desk')).toBeInViewport({ ratio: 0.99 });
+  await expect(guest.page.locator('.desk .controls')).toBeInViewport({ ratio: 0.99 });
   await guest.button('Back to the room').click();
   await guest.page.setViewportSize(size);
 
@@ -124,9 +127,7 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await guest.page.waitForURL(/replay\/./);
   const night = guest.page.url();
   await replay(guest.page, 2);
-  await guest.button('Share').click();
-  await guest.button('Create link').click();
-  await page.goto(await guest.page.getByLabel('Link', { exact: true }).inputValue());
+  await page.goto(await expiringLink(guest.page));
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Birch');
 
   // The address of one seat's log opens the whole night.
@@ -134,5 +135,5 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await expect(fort(guest.page, 1)).toHaveAccessibleName(/the army waits here/);
   await replay(guest.page, 1);
   await expect(guest.page.getByRole('heading', { level: 1 })).toContainText('Ash');
-  await expect(guest.page.getByText(/^Event (\d+) of \1$/)).toBeVisible();
+  await expect(guest.page.getByText(/^Move (\d+) of \1$/)).toBeVisible();
 });

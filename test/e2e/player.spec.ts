@@ -5,17 +5,18 @@ import { expect, test } from './fixtures.ts';
 import { isWhollyInSight } from './table/in-sight.ts';
 import { endNow, startLesson } from './table/lesson.ts';
 import { Person } from './table/person.ts';
+import { expiringLink } from './table/replay.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 } });
 
-async function stepToTheEnd(page: Page, picture = '.board'): Promise<void> {
-  const next = page.getByRole('button', { name: 'Next turning point' });
+async function stepToTheEnd(page: Page): Promise<void> {
+  const next = page.getByRole('button', { name: 'Next move' });
   let steps = 0;
   for (let more = true; more; steps += 1) {
-    for (const part of [picture, '.caption', '.controls']) {
+    for (const part of ['.board', '.caption', '.controls']) {
       expect(await isWhollyInSight(page.locator(`.desk ${part}`)), `${part}, step ${steps}`).toBe(true);
     }
-    const hidden = await page.locator('.desk .pane').evaluate((one) => one.scrollHeight - one.clientHeight);
+    const hidden = await page.locator('.desk .picture').evaluate((one) => one.scrollHeight - one.clientHeight);
     expect([hidden, await page.evaluate(() => scrollY)], `step ${steps}`).toEqual([0, 0]);
     more = await next.isEnabled();
     if (more) await next.click();
@@ -32,21 +33,21 @@ for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3'
     await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
     await stepToTheEnd(page);
 
-    await page.keyboard.press('Home');
-    await page.getByRole('tab', { name: 'Diagram', exact: true }).click();
-    await expect(page.locator('.sheet .cursor')).toBeAttached();
-    await stepToTheEnd(page, '.panel');
-    await expect.poll(() => page.locator('.sheet .cursor').evaluate(isInItsPanel)).toBe(true);
-    await page.getByRole('tab', { name: 'Board', exact: true }).click();
-
     await page.setViewportSize({ width: 844, height: 390 });
     await page.keyboard.press('Home');
     await stepToTheEnd(page);
+
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.keyboard.press('Home');
+    await page.getByRole('tab', { name: 'Diagram', exact: true }).click();
+    await page.keyboard.press('End');
+    await expect.poll(() => page.locator('.cursor').evaluate(isInItsPanel)).toBe(true);
+    for (const part of ['.pane', '.controls']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   });
 }
 
 function isInItsPanel(cursor: Element): boolean {
-  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.panel')?.getBoundingClientRect()];
+  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.pane')?.getBoundingClientRect()];
   return panel !== undefined && top > panel.top && top < panel.bottom;
 }
 
@@ -71,11 +72,8 @@ test('the ending and its replay name the players, and a shared link doesn’t', 
 
   await host.button('Replay the game').click();
   await expect(page.getByLabel('View as')).toContainText('ms wu');
-  await host.button('Replay options').click();
-  await host.button('Share').click();
-  await host.button('Create link').click();
   const { page: theirs } = await Person.arrive(browser, 'Sam', {});
-  await theirs.goto(await page.getByRole('textbox', { name: 'Link' }).inputValue());
+  await theirs.goto(await expiringLink(page));
   await expect(camp(theirs)).toHaveText('general 1');
   expect(await theirs.content()).not.toContain('ms wu');
 });

@@ -18,7 +18,7 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
     mimeType: 'application/jsonl',
     buffer: STUBBORN,
   });
-  const opened = page.getByRole('status').getByRole('link').first();
+  const opened = page.locator('li h3 a').first();
   await expect(opened).toBeVisible();
   await lookAround(page, 'library');
   await opened.click();
@@ -44,7 +44,7 @@ test.describe('on a laptop', () => {
 
   test('the result, the board, the diagram and the moves share one screen @picture', async ({ page }) => {
     await page.goto('/replay/story-crossing');
-    await page.getByRole('slider', { name: 'Position in the game' }).fill('32');
+    await page.getByRole('slider', { name: 'Position in the game' }).fill('14');
     await expect(page.locator('.caption')).toContainText(/07:00.*chosen/);
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     for (const part of ['.result', '.pane [aria-current]', '.board', '.side .sheet'])

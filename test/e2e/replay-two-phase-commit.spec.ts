@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, test } from './fixtures.ts';
 import { lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { expiringLink } from './table/replay.ts';
 
 const file = (name: string) => ({
   name: `${path.basename(name)}.jsonl`,
@@ -20,7 +21,7 @@ test('records of both protocols are judged together, and a blocked game is repla
 
   await expect(page.getByRole('slider').last()).toBeVisible();
   await page.keyboard.press('Home');
-  await page.getByRole('button', { name: 'Next turning point' }).click();
+  await page.getByRole('button', { name: 'Next move' }).click();
   await expect(page).toHaveURL(/at=\d+/);
   await page.keyboard.press('End');
   await expect(page.getByRole('group', { name: 'Space-time diagram' })).toHaveAccessibleDescription(
@@ -62,7 +63,7 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   await page.getByRole('button', { name: /^Lead/ }).click();
   await expect(page.getByLabel('View as')).toContainText('Ann');
   await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
-  await page.getByRole('button', { name: 'Next turning point' }).click();
+  await page.getByRole('button', { name: 'Next move' }).click();
   await expect(general.page.locator('.caption .words:visible')).toHaveText(
     'The officer asked whether every army was ready.',
   );
@@ -71,10 +72,7 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   await general.page.getByRole('listitem').getByRole('link', { name: /Room/ }).click();
   await general.page.getByLabel('View as').selectOption('A1');
   await expect(general.page.getByText(/^You’re seeing only what Ann could see/)).toBeVisible();
-  await general.button('Share').click();
-  await general.page.getByText('What general 1 saw').click();
-  await general.button('Create link').click();
-  const link = await general.page.getByRole('textbox', { name: 'Link' }).inputValue();
+  const link = await expiringLink(general.page, 'What general 1 saw');
   const stranger = await Person.arrive(browser, 'Sam', {});
   await stranger.page.goto(link);
   await expect(stranger.page.getByRole('slider').last()).toBeVisible();

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { DAMAGED } from './records.ts';
+import { fromMenu } from './table/replay.ts';
 
 const example = (name: string) => readFileSync(path.join(import.meta.dirname, `../../examples/${name}.jsonl`), 'utf8');
 const file = (name: string, text: string) => ({ name, mimeType: 'application/jsonl', buffer: Buffer.from(text) });
@@ -10,7 +11,7 @@ const file = (name: string, text: string) => ({ name, mimeType: 'application/jso
 async function drop(page: Page, name: string): Promise<void> {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', file(`${name}.jsonl`, example(name)));
-  await page.getByRole('status').getByRole('link').first().click();
+  await page.locator('li h3 a').first().click();
   await expect(page.getByRole('slider').last()).toBeVisible();
 }
 
@@ -20,7 +21,7 @@ test('a record that is dropped opens, a damaged one says why, and both outlast a
     file('crossing.jsonl', example('story-crossing')),
     file('cut.jsonl', DAMAGED),
   ]);
-  await expect(page.getByText('line 3')).toBeVisible();
+  await expect(page.getByText('line 3').first()).toBeVisible();
   await page.reload();
   await expect(page.getByRole('link', { name: /crossing/ }).first()).toBeVisible();
   await expect(page.getByText('cut.jsonl')).toHaveCount(0);
@@ -31,12 +32,12 @@ test('scrub by keyboard, the address holds the moment, and another pair of eyes 
 }) => {
   await drop(page, 'story-stubborn');
   await page.keyboard.press('End');
-  await expect(page.getByText('Event 57 of 57')).toBeVisible();
+  await expect(page.getByText('Move 24 of 24')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByText('Event 56 of 57')).toBeVisible();
+  await expect(page.getByText('Move 23 of 24')).toBeVisible();
   await expect(page).toHaveURL(/at=56/);
   await page.reload();
-  await expect(page.getByText('Event 56 of 57')).toBeVisible();
+  await expect(page.getByText('Move 23 of 24')).toBeVisible();
   await page.getByLabel('View as').selectOption('A3');
   await expect(page).toHaveURL(/as=A3/);
   await expect(page.getByRole('tab', { name: 'Analysis' })).toHaveCount(0);
@@ -47,14 +48,18 @@ test('O4: the list leads to the mistake, one press corrects it, and another play
   await drop(page, 'story-stubborn');
   await page.keyboard.press('Home');
   await page.getByRole('button', { name: /Rule broken/ }).click();
-  await expect(page.getByText('Event 48 of 57')).toBeVisible();
+  await expect(page.getByText('Move 20 of 24')).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('button', { name: /^General 1 accepts #3/ })).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await page.getByRole('button', { name: 'Show the corrected game' }).click();
   await expect(page.getByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' })).toBeVisible();
-  await page.getByRole('button', { name: 'Next turning point' }).click();
-  await expect(page.getByText(/^Turning point \d+ of/)).toBeInViewport();
+  await page.getByRole('button', { name: 'Next move' }).click();
+  await expect(page).toHaveURL(/at=52&line=1/);
+  await page.reload();
+  await expect(page.locator('.caption')).toContainText(/General 1 accepts #3.07:00/);
+  await fromMenu(page, 'Play live from here');
+  await page.getByRole('dialog').getByText('officer 1').click();
   await page.getByRole('button', { name: 'Play on as officer 1' }).click();
   await expect(page.getByRole('heading', { name: 'Officer 1', level: 1 })).toBeVisible();
   await expect(page.getByText('The game is paused.')).toHaveCount(0);

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
+import { fromMenu } from './table/replay.ts';
 
 const STUBBORN = path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl');
 
@@ -11,38 +12,29 @@ const STUBBORN = path.join(import.meta.dirname, '../../examples/story-stubborn.j
 async function open(page: Page, search: string): Promise<void> {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', STUBBORN);
-  await page.getByRole('status').getByRole('link').first().click();
+  await page.locator('li h3 a').first().click();
   await expect(page.getByRole('slider')).toBeVisible();
   const { pathname } = new URL(page.url());
   await page.goto(pathname + search);
-  await expect(page.getByRole('slider')).toBeVisible();
 }
 
-test('bots go on from the moment, and both verdicts stand side by side', async ({ page }) => {
+test('bots go on from the moment, to another verdict', async ({ page }) => {
   await open(page, '?at=47');
-  await page.getByRole('button', { name: 'Try again' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Try again from event 47' });
+  await fromMenu(page, 'Play live from here');
+  const dialog = page.getByRole('dialog', { name: 'Play live from here' });
   await dialog.getByRole('button', { name: 'Watch the bots play on' }).click();
   await page.waitForURL(/\/room\/[A-Z0-9]+$/);
-  await expect(page.getByText('This is a what-if game. It picks up from event 47 of an earlier game.')).toBeVisible();
+  await expect(page.getByText('This is a what-if game. It picks up from a moment of an earlier game.')).toBeVisible();
   const happened = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
   await page.getByRole('button', { name: 'Start the clock' }).click();
   // A bot in the officer's seat carries on with the time that was reported.
   await expect(happened.filter({ hasText: 'officer 1 sends accept #3, 07:00' }).first()).toBeVisible();
   await page.getByRole('button', { name: 'Replay the game' }).click();
-  await page.getByRole('tab', { name: 'Verdict' }).click();
-  const beside = page.getByRole('region', { name: 'Compared with the original' });
-  await expect(beside.getByRole('region', { name: 'Original', exact: true })).toContainText('Consensus broken');
-  await expect(beside.getByRole('region', { name: 'This game', exact: true })).toContainText(
-    'Consensus reached: 07:00',
-  );
+  await expect(page.locator('.result h2')).toHaveText('Consensus reached: 07:00');
 });
 
 test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
-  await open(page, '?at=48&as=P1');
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await page.getByRole('link', { name: 'Retry just the mistakes' }).click();
-  await page.waitForURL(/\/retry\?as=P1$/);
+  await open(page, '/retry?as=P1');
   const officer = new Person(page, 'Player');
   await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();
   await officer.button('What went wrong?').click();

@@ -12,7 +12,7 @@
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
-  import { playableProtocols, type PageProtocol } from '../../protocol.ts';
+  import { playableProtocols } from '../../protocol.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { stampsOf, settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
   import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
@@ -95,21 +95,18 @@
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:then { kept, session, name, names }}
   <WithProtocol of={settingOf(session)} full>
-    {#snippet children({ replay }: PageProtocol)}
-      <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
-        {#snippet children(shown)}
-          {@const { game, head } = replayOf(shown)}
-          <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} addressed>
-            {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
-            {#snippet actions()}
-              {#if replay?.PlayLive}<replay.PlayLive session={shown} {id} />{/if}
-              <ShareButton card={kept.card} fort={place.fort} />
-              <DownloadButton stored={kept} {session} fort={place.fort} />
-            {/snippet}
-          </ReplayDesk>
-        {/snippet}
-      </ByFort>
-    {/snippet}
+    <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
+      {#snippet children(shown)}
+        {@const { game, head } = replayOf(shown)}
+        <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} stored={id} addressed>
+          {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
+          {#snippet actions()}
+            <ShareButton card={kept.card} fort={place.fort} />
+            <DownloadButton stored={kept} {session} fort={place.fort} />
+          {/snippet}
+        </ReplayDesk>
+      {/snippet}
+    </ByFort>
   </WithProtocol>
 {:catch}
   <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>

@@ -42,7 +42,7 @@
 
 <svelte:window onkeydown={press} />
 
-<div class="result row-2" class:inviting={isEmptyBoard && game.isOpen && position.story?.upset !== 'broken'}>
+<div class="result row-2">
   <ResultLine {position} withheld={false} {isEmptyBoard} />
   {@render exit(searchWith(search, { seq: head.seq, as, line }))}
 </div>
@@ -63,10 +63,6 @@
   .result {
     padding: var(--s-1) var(--s-3);
     border-bottom: 1px solid var(--edge);
-  }
-  /* The empty board invites the reader to move, which they can't do here. */
-  .inviting :global(p[data-cuts]) {
-    display: none;
   }
   .game {
     flex: 1;

@@ -37,6 +37,8 @@ function sideLinesIn(hash: string): readonly SideLine[] {
 
 /** The game as played. An address without one has the empty board. */
 export async function openGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
+  const lines = unpack(linesIn(hash));
+  if (!lines.ok && lines.reason === 'too-large') return lines;
   const judged = sideLinesIn(hash).reduce((sum, { from, events }) => sum + from + events.length, 0);
   if (judged > MOST_JUDGED) return { ok: false, reason: 'too-large' };
   const packed = hashWith(hash, '').slice(1);

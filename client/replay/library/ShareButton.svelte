@@ -7,16 +7,13 @@
   import { onScreenHere } from './on-screen.ts';
   import { sessionOf } from './session-summary.ts';
   import type { SessionSummary } from './stored-session.ts';
-  import { titleOf } from './words.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { offeredProtocols } from '../../protocol.ts';
   import Later from '../../ui/parts/Later.svelte';
   import { instanceId } from '../../../shared/engine/judge/instances.ts';
 
-  /** Shown if this browser has the whole record, or a credential for the game's room or class. Set `named` in a list. */
-  let { card, fort = null, named = false }: { card?: SessionSummary; fort?: number | null; named?: boolean } = $props();
+  /** Shown if this browser has the whole record, or a credential for the game's room or class. */
+  let { card, fort = null }: { card?: SessionSummary; fort?: number | null } = $props();
 
-  const protocols = offeredProtocols();
   const place = $derived(credentialFor(card?.about?.codes ?? []));
   const onScreen = onScreenHere();
   const whole = $derived(onScreen() ?? (card?.seat === null ? card.id : null));
@@ -38,11 +35,7 @@
 </script>
 
 {#if whole !== null || place !== null}
-  <button
-    class="button"
-    aria-label={named && card ? m.keep_named({ what: m.share_open(), game: titleOf(protocols, card) }) : undefined}
-    onclick={() => (asked = true)}
-  >
+  <button class="button" onclick={() => (asked = true)}>
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}

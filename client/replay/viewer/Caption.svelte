@@ -17,7 +17,7 @@
 <div class="caption">
   <p class="where">
     <span>
-      {#if at > 0 && !led}{m.tour_of({ at, count: halts.length })}{/if}
+      {#if at > 0 && !led && !position.game.isOpen}{m.tour_of({ at, count: halts.length })}{/if}
     </span>
     <span>{m.replay_at({ at: move, of: moves })}</span>
     <span>{formatGameTime(head.moment)}</span>

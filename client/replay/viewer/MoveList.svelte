@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import { keyOf } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
@@ -7,7 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import type { Analysis, Branch } from './analysis.svelte.ts';
-  import { lineIndexAt, moverIn, seqOfLine, type BlockedMove, type MoveLine } from './moves.ts';
+  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
 

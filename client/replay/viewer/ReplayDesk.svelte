@@ -20,7 +20,7 @@
   import KeyList from './KeyList.svelte';
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
-  import type { BlockedMove } from './moves.ts';
+  import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import PaneTabs, { type Pane } from './PaneTabs.svelte';
   import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
@@ -44,6 +44,8 @@
     blocked?: readonly BlockedMove[] | undefined;
     /** The name of an exported picture. */
     name?: string;
+    /** The library's id for the game, or for its night. */
+    stored?: string | null;
     /** The address holds the side lines and the position. */
     addressed?: boolean;
     /** For a viewer who can follow a presenter. A follower sees the events up to this moment, and no later ones. */
@@ -52,7 +54,7 @@
     presents?: boolean;
     /** Buttons that leave the replay. A phone shows only their icons. */
     exits?: Snippet;
-    /** Things to do with the game on screen. */
+    /** Things to do with the game on screen. A debrief has none, because its class may not have released the game. */
     actions?: Snippet;
   }
   let {
@@ -62,6 +64,7 @@
     names = new Map(),
     blocked = [],
     name = '',
+    stored = null,
     addressed = false,
     presenter,
     presents = false,
@@ -157,6 +160,11 @@
 
 <svelte:window onkeydown={press} />
 
+{#snippet items()}
+  {@render actions?.()}
+  {#if replay?.PlayLive && !played.followsPlan}<replay.PlayLive session={played.session} id={stored} />{/if}
+{/snippet}
+
 {#snippet diagram()}
   {#if whole !== null && led}
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
@@ -175,10 +183,10 @@
     {@attach measureTop}
   >
     <div class="result row-2">
-      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} />
+      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} invitation={m.line_empty_words()} />
       {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
       {@render exits?.()}
-      <ReplayMenu {analysis} bind:as {actions} wide={wide.current} onkeys={() => (listing = true)} />
+      <ReplayMenu {analysis} bind:as actions={actions && items} wide={wide.current} onkeys={() => (listing = true)} />
     </div>
     {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
     <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>

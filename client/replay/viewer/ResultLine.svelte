@@ -8,9 +8,11 @@
   interface Props {
     position: Position;
     withheld: boolean;
-    isEmptyBoard?: boolean;
+    isEmptyBoard: boolean;
+    /** Stands in for the cause while an empty board's game is open. */
+    invitation?: string;
   }
-  let { position, withheld, isEmptyBoard = false }: Props = $props();
+  let { position, withheld, isEmptyBoard, invitation = '' }: Props = $props();
 
   const cast = castHere();
   const { game, story, track } = $derived(position);
@@ -26,9 +28,7 @@
 
   const details = $derived.by(() => {
     if (side === null)
-      return game.isOpen && story?.upset !== 'broken'
-        ? [m.line_empty_words()]
-        : (story?.cause.map(cast.sentence) ?? []);
+      return game.isOpen && story?.upset !== 'broken' ? [invitation] : (story?.cause.map(cast.sentence) ?? []);
     const before = side.played.result(cast);
     return [
       corrects.length > 1 && m.why_several({ count: corrects.length }),

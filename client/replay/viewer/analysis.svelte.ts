@@ -22,7 +22,7 @@ export interface Analyser {
 }
 
 /** Beyond this, the oldest line gives way, so that the address can hold them all. */
-export const MOST_LINES = 20;
+export const MOST_LINES = 12;
 
 interface Shown {
   readonly game: ReplayedGame;

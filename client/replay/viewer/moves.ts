@@ -2,7 +2,7 @@
 import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
 import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/engine/game/events.ts';
 import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { RuleId, Violation } from '../../../shared/engine/game/verdict.ts';
+import type { Violation } from '../../../shared/engine/game/verdict.ts';
 import type { Mistake } from '../../../shared/engine/replay/account.ts';
 import { arriveTogether, isAct, isSameAct } from '../../../shared/engine/replay/steps.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -24,13 +24,6 @@ export interface MoveLine {
   /** In a corrected game: the move as it was played, if it differs, and those after it that no longer happen. */
   replaces?: MoveLine;
   dropped?: MoveLine[];
-}
-
-/** A wrong move that the game didn't allow, so it isn't in the record. `seq` is the last event before it. */
-export interface BlockedMove {
-  readonly seq: number;
-  readonly seat: Seat;
-  readonly rule: RuleId;
 }
 
 export function linesOf(

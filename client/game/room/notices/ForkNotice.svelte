@@ -47,7 +47,7 @@
 {/if}
 {#if !isRead || !isRunning}
   <Notice icon="fork" kind={waits ? 'first' : null}>
-    {fork.seq === 0 ? m.fork_notice_start() : m.fork_notice({ seq: fork.seq })}
+    {fork.seq === 0 ? m.fork_notice_start() : m.fork_notice()}
     {#await kept then found}
       {#if found !== null}
         {@const atFort = found.fort === null ? '' : `&fort=${found.fort}`}

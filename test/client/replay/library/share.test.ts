@@ -235,9 +235,9 @@ describe('the page that a link leads to', () => {
     await screen.findByText(/^You’re seeing only what general 2 could see/);
     screen.getByRole('heading', { level: 1, name: 'Shared game, as seen by general 2: replay' });
     expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
-    expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Play live from here' })).toBeNull();
     expect(screen.queryByText('The referee is reviewing the game…')).toBeNull();
-    expect(screen.queryByRole('link', { name: 'Retry just the mistakes' })).toBeNull();
+    expect(screen.queryByRole('link', { name: 'Retry my mistakes' })).toBeNull();
   });
 
   test.each([
