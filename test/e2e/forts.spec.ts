@@ -78,7 +78,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
     .click();
   await expect(page.getByText(/^The vanguard is yesterday’s team/)).toBeVisible();
   await expect(page.getByText('Vanguard', { exact: true })).toHaveCount(6);
-  await reader.button('Export diagram').click();
+  await reader.button('Filter and export').click();
   expect(String(await download(page, /Mermaid/))).toContain('yesterday’s team, left');
   await page.goto('/replay/night/retry?as=A1');
   await expect(page.getByRole('region', { name: /^Move 1 of/ })).toBeVisible();

@@ -126,7 +126,7 @@ async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.see('p', /^No games yet/);
   await browser.click('button', /^Two officers at once/);
   await browser.click('article button', /^Replay/);
-  await browser.click('button', /^Export diagram$/);
+  await browser.click('button', /^Filter and export$/);
   await browser.see(':popover-open');
   await check(browser, 'replay');
 }

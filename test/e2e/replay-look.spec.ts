@@ -47,7 +47,7 @@ test.describe('on a laptop', () => {
     await page.getByRole('slider', { name: 'Position in the game' }).fill('14');
     await expect(page.locator('.caption')).toContainText(/07:00.*chosen/);
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
-    for (const part of ['.result', '.pane [aria-current]', '.board', '.side .sheet'])
+    for (const part of ['.result', '.pane [aria-current]', '.board', '.side .diagram'])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     await expect(
       page

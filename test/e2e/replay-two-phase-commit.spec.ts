@@ -30,7 +30,7 @@ test('records of both protocols are judged together, and a blocked game is repla
   await page.getByRole('tab', { name: 'Verdict' }).click();
   await expect(page.getByText(/Two-phase commit blocks when/)).toBeVisible();
 
-  await page.getByRole('button', { name: 'Export diagram' }).click();
+  await page.getByRole('button', { name: 'Filter and export' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Vector (SVG)' }).click();
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain('decision: commit');

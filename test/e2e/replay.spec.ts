@@ -68,7 +68,7 @@ test('O4: the list leads to the mistake, one press corrects it, and another play
 
 test('the diagram is saved as a drawing, an image and a text', async ({ page }) => {
   await drop(page, 'story-crossing');
-  await page.getByRole('button', { name: 'Export diagram' }).click();
+  await page.getByRole('button', { name: 'Filter and export' }).click();
   const files: string[] = [];
   const saved = async (button: string): Promise<Buffer> => {
     const [download] = await Promise.all([

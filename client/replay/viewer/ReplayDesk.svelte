@@ -169,7 +169,7 @@
   {#if whole !== null && led}
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
   {:else if whole !== null}
-    {#key whole}<DiagramPanel session={whole} {head} {name} wide={false} />{/key}
+    {#key whole}<DiagramPanel session={whole} {head} {name} />{/key}
   {/if}
 {/snippet}
 

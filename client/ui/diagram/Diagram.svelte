@@ -1,16 +1,10 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
-  import { timeAfter, timeOf } from '../../../shared/engine/diagram/time-scale.ts';
-  import { EVERYTHING, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { along } from '../../../shared/engine/diagram/geometry.ts';
+  import { timeOf } from '../../../shared/engine/diagram/time-scale.ts';
   import { pictureOf, sheetOf, TURNED_BELOW, unitsFor } from '../../../shared/engine/diagram/picture.ts';
-  import type { SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
   import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
   import {
     IN_VIEW,
     panned,
-    showing,
-    wholeOf,
     wholeSoFar,
     within,
     zoomed,
@@ -28,55 +22,22 @@
   import { diagramOf } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
-  import { itemNear, itemsOf } from './items.ts';
+  import { itemsOf } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
 
+  /** A running game's diagram. It follows the game until the reader pans away. */
   interface Props {
     setting: Setting;
     session: string;
     /** Append-only. */
     seen: readonly JudgedEvent[];
-    /** All of `seen`, from a caller that has folded it already. */
-    folded?: SpaceTime;
-    /** Game time at the end of the diagram. In a replay it is always the game's end, so nothing is redrawn. */
+    /** Game time at the end of the diagram. */
     now: number;
-    /** The cursor's game time. Everything after it is pale. */
-    cursor?: number | null;
-    /** The event at the cursor. It distinguishes events with the same game time. */
-    seq?: number | null;
-    /** The cursor is moving. Parts that come into view are drawn roughly until it stops. */
-    scrubbing?: boolean;
-    /** The viewport, in drawn time. Null while the diagram follows the game. */
-    stretch?: Viewport | null;
-    /** The picture's least length in units while time runs across. A longer picture is drawn smaller and lower. */
-    least?: number;
-    /** Time runs across even in a narrow picture. */
-    across?: boolean;
-    filter?: Filter;
-    /** Shown in the heading's place. Null leaves that place empty. */
-    tools?: Snippet | null;
-    /** Called with the event of a letter or mark that the user picked. */
-    onpick?: (seq: number) => void;
   }
-  let {
-    setting,
-    session,
-    seen,
-    folded,
-    now,
-    cursor = null,
-    seq = null,
-    scrubbing = false,
-    least = 0,
-    across = false,
-    filter = EVERYTHING,
-    tools,
-    onpick,
-    stretch = $bindable(null),
-  }: Props = $props();
+  let { setting, session, seen, now }: Props = $props();
 
   const LISTED = 60;
 
@@ -86,63 +47,30 @@
   const drawing = new Drawing(protocol);
   let width = $state(0);
   let svg = $state<SVGSVGElement | null>(null);
-  /** True once a moving cursor has left the part that was drawn with labels. */
-  let rough = $state(false);
+  /** The viewport, in drawn time. Null while the diagram follows the game. */
+  let stretch = $state.raw<Viewport | null>(null);
   /** The viewport's length while the diagram follows the game. */
   let followed = $state(IN_VIEW);
 
   const part = $derived(diagramOf(protocol, here.names));
-  const turned = $derived(!across && width > 0 && width < TURNED_BELOW);
+  const turned = $derived(width > 0 && width < TURNED_BELOW);
   // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {
-    const state = folded ?? drawing.upTo(session, setting, seen);
+    const state = drawing.upTo(session, setting, seen);
     return { state, total: timeOf(state, now), words: summaryWords(part, state) };
   });
   const total = $derived(drawn.total);
-  const live = $derived(cursor === null && seq === null);
-  const whole = $derived(live ? wholeSoFar(total) : wholeOf(total));
-  const shown = $derived(within(stretch ?? { start: live ? total - followed : 0, length: followed }, whole));
-  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width, least) });
-  const look = $derived({ moment: now, viewport: shown, turned, filter, rough, ...size });
+  const whole = $derived(wholeSoFar(total));
+  const shown = $derived(within(stretch ?? { start: total - followed, length: followed }, whole));
+  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width) });
+  const look = $derived({ moment: now, viewport: shown, turned, ...size });
   const sheet = $derived(sheetOf(drawn.state, look));
   const picture = $derived(pictureOf(drawn.state, look, pictureWords(part)));
   // It is laid out one frame before it is drawn.
   $effect.pre(() => inOwnFrame(() => void picture));
   const items = $derived(itemsOf(part, picture));
 
-  const looked = $derived.by(() => {
-    if (cursor === null && seq === null) return null;
-    // Between this event and the next one.
-    if (seq !== null) return { seq, time: timeAfter(drawn.state, seq, cursor ?? 0) };
-    const { moments } = drawn.state;
-    const time = timeOf(drawn.state, cursor ?? 0);
-    return { seq: moments[binarySearch(moments, (each) => each.time > time) - 1]?.seq ?? 0, time };
-  });
-  const cursorAt = $derived(looked === null ? null : { seq: looked.seq, place: along(sheet.frame, looked.time) });
-  /** A line across all lanes. */
-  const cursorLine = $derived.by(() => {
-    if (cursorAt === null || cursorAt.place < sheet.edge) return null;
-    return turned ? `M0 ${cursorAt.place}H${sheet.width}` : `M${cursorAt.place} 0V${sheet.height}`;
-  });
-
-  // The viewport follows the cursor when the cursor leaves it.
-  $effect(() => {
-    if (looked === null) return;
-    const { time } = looked;
-    untrack(() => {
-      const before = stretch ?? within({ start: 0, length: followed }, whole);
-      const after = showing(before, time, whole);
-      if (after === stretch) return;
-      if (scrubbing && after !== before) rough = true;
-      stretch = after;
-    });
-  });
-  $effect(() => {
-    if (!scrubbing) rough = false;
-  });
-
   const listed = $derived.by(() => {
-    if (rough) return [];
     const { moments, posted } = drawn.state;
     const from = binarySearch(moments, ({ time }) => time >= shown.start);
     const to = binarySearch(moments, ({ time }) => time > shown.start + shown.length);
@@ -161,7 +89,7 @@
 
   function show(next: Viewport): void {
     // Panning to the end of a live game makes the diagram follow it again.
-    if (live && next.start + next.length >= whole.length) {
+    if (next.start + next.length >= whole.length) {
       followed = next.length;
       stretch = null;
     } else stretch = next;
@@ -171,19 +99,16 @@
     show(panned(shown, by, whole));
   }
 
-  /** Zooms around the cursor if it is in view, else around the middle. A followed game keeps its end in view. */
+  /** Zooms around the middle. A followed game keeps its end in view. */
   function zoom(factor: number, around?: number): void {
     const { start, length } = shown;
-    const inView = looked !== null && looked.time >= start && looked.time <= start + length;
-    const middle = stretch === null && live ? start + length : inView ? looked.time : start + length / 2;
+    const middle = stretch === null ? start + length : start + length / 2;
     show(zoomed(shown, factor, around ?? middle, whole));
   }
 
   function showAll(): void {
-    if (live) {
-      followed = Infinity;
-      stretch = null;
-    } else stretch = whole;
+    followed = Infinity;
+    stretch = null;
   }
 
   /** Units of the picture for a pixel of the page. */
@@ -226,28 +151,6 @@
     return () => node.removeEventListener('keydown', press);
   }
 
-  const REACH = 12;
-
-  /** Picks the clicked item, or the nearest one. */
-  function pick(event: MouseEvent): void {
-    if (onpick === undefined || !(event.target instanceof Element)) return;
-    const hit = event.target.closest('[data-seq]')?.getAttribute('data-seq');
-    if (hit !== null && hit !== undefined) return onpick(Number(hit));
-    const box = svg?.getBoundingClientRect();
-    if (box === undefined) return;
-    const [x, y] = [(event.clientX - box.left) * perPixel(), (event.clientY - box.top) * perPixel()];
-    const near = itemNear(items, { x, y }, REACH);
-    if (near !== null) onpick(near.seq);
-  }
-
-  function picks(node: Element): () => void {
-    const click = (event: Event) => {
-      if (event instanceof MouseEvent) pick(event);
-    };
-    node.addEventListener('click', click);
-    return () => node.removeEventListener('click', click);
-  }
-
   function turnpage(forward: boolean): boolean {
     if (forward ? atEnd : atStart) return false;
     pan(shown.length * (forward ? 0.8 : -0.8));
@@ -257,8 +160,7 @@
 
 <figure class="diagram stack-2" bind:clientWidth={width} aria-labelledby="{id}-title" {@attach keys}>
   <figcaption class="line-2">
-    <h2 class={tools === undefined ? 'heading-4' : 'hidden'} id="{id}-title">{m.diagram_title()}</h2>
-    {@render tools?.()}
+    <h2 class="heading-4" id="{id}-title">{m.diagram_title()}</h2>
     <span class="moves line-2">
       <button
         class="button sign"
@@ -283,9 +185,7 @@
         <span aria-hidden="true">+</span>
       </button>
       <button class="button" disabled={shown.length >= whole.length} onclick={showAll}>{m.diagram_whole()}</button>
-      {#if live}
-        <button class="button" disabled={stretch === null} onclick={() => (stretch = null)}>{m.diagram_now()}</button>
-      {/if}
+      <button class="button" disabled={stretch === null} onclick={() => (stretch = null)}>{m.diagram_now()}</button>
     </span>
   </figcaption>
 
@@ -304,19 +204,14 @@
       <svg
         bind:this={svg}
         viewBox="0 0 {sheet.width} {sheet.height}"
-        class:pickable={onpick !== undefined}
         role="group"
         aria-label={m.diagram_title()}
         aria-describedby="{id}-words {id}-keys"
         {@attach hands}
-        {@attach picks}
       >
         <desc id="{id}-words">{drawn.words}</desc>
-        <Soon><PictureShapes {part} {picture} cursor={cursorAt} heads={!turned} gradual /></Soon>
-        {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
-        <Soon>
-          {#if !scrubbing}<Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} />{/if}
-        </Soon>
+        <Soon><PictureShapes {part} {picture} heads={!turned} gradual /></Soon>
+        <Soon><Spots {items} from={0} {turnpage} /></Soon>
       </svg>
     </div>
   </div>
@@ -383,15 +278,6 @@
   /* When time runs down, a vertical swipe could pan or scroll. Scrolling the page has priority. */
   .turned > svg {
     touch-action: pan-x pan-y;
-  }
-  .pickable :global([data-seq]) {
-    cursor: pointer;
-  }
-  .cursor {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.6;
-    pointer-events: none;
   }
   input[type='range'] {
     width: 100%;

@@ -16,7 +16,7 @@
   const cast = castHere();
 </script>
 
-<div class="wrap-2">
+<div class="row-2">
   {#if numbers.length > 0}<label>
       <span class="hidden">{m.diagram_filter_n()}</span>
       <select
@@ -42,8 +42,12 @@
 </div>
 
 <style>
+  label {
+    flex: 1;
+    min-width: 0;
+  }
   select {
-    max-width: 10rem;
+    width: 100%;
     text-overflow: ellipsis;
   }
 </style>

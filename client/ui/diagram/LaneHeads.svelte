@@ -6,10 +6,14 @@
   import type { Cast } from '../words/protocol-words.ts';
 
   /** The badge and name of each lane: on its left, or above it when time runs down. */
-  let { cast, picture }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Picture } = $props();
+  let {
+    cast,
+    picture,
+  }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Pick<Picture, 'lanes' | 'turned' | 'projected'> } =
+    $props();
 
   /** The room for a label in pixels, and its size relative to the font that `widthOf` measures. */
-  const ROOM = { role: [46, 0.7], near: [67, 0.85], projected: [82, 1] } as const;
+  const ROOM = { role: [52, 0.75], near: [67, 0.92], projected: [82, 1] } as const;
   /** A label can be narrowed by this much and still be read. */
   const SQUEEZE = 1.25;
 
@@ -26,11 +30,8 @@
   const gapTo = (lane: number): number =>
     Math.min(...picture.lanes.map(({ at }) => (at === lane ? Infinity : Math.abs(at - lane))));
 
-  /** Where lanes of one role are too close for a word each, only the first has it. */
-  function hasRole({ seat, at }: Picture['lanes'][number]): boolean {
-    const isJustBefore = (other: number): boolean => other < at && at - other < ROOM.role[0];
-    return !picture.lanes.some((lane) => isAcceptor(lane.seat) === isAcceptor(seat) && isJustBefore(lane.at));
-  }
+  /** Where lanes are too close for a word each, only the first has it. */
+  const hasRole = (lane: number): boolean => !picture.lanes.some(({ at }) => at < lane && lane - at < ROOM.role[0] + 3);
 </script>
 
 {#snippet badge(seat: Seat, army: number, x: number, y: number)}
@@ -38,18 +39,17 @@
   {#if army > 0}<text class="badge-number" {x} y={y + 4.5}>{army}</text>{/if}
 {/snippet}
 
-{#each picture.lanes as lane (lane.seat)}
-  {@const { seat, army, at } = lane}
+{#each picture.lanes as { seat, army, at } (seat)}
   {@const name = player(seat)}
   <g class="a{army}">
     {#if name !== null}<title>{cast.titled(seat, name)}</title>{/if}
     {#if picture.turned}
       {@const role = fitted(cast.role(seat), ROOM.role, false)}
-      {@render badge(seat, army, at, 15)}
-      {#if hasRole(lane)}<text class="role" x={at} y="42" {...role.fit}>{role.text}</text>{/if}
+      {@render badge(seat, army, at, 17)}
+      {#if hasRole(at)}<text class="role" x={at} y="42" {...role.fit}>{role.text}</text>{/if}
       {#if name !== null}
-        {@const { text, fit } = fitted(name, [Math.min(ROOM.role[0], gapTo(at) - 3), ROOM.role[1]], true)}
-        <text class="role" x={at} y="57" {...fit}>{text}</text>
+        {@const { text, fit } = fitted(name, [Math.min(ROOM.near[0], gapTo(at) - 4), ROOM.role[1]], true)}
+        <text class="role" x={at} y="58" {...fit}>{text}</text>
       {/if}
     {:else}
       {@const { text, fit } = fitted(cast.label(seat), picture.projected ? ROOM.projected : ROOM.near, name !== null)}

@@ -46,8 +46,7 @@
       : { turned, viewport: viewportBefore(state, moment), projectorAspect: Math.max(NARROWEST, aspect) };
     const picture = pictureOf(state, { ...look, moment }, pictureWords(part));
     const place = along(picture.frame, timeOf(state, moment));
-    const now = turned ? `M0 ${place}H${picture.width}` : `M${place} 0V${picture.height}`;
-    return { picture, cursor: { seq, place }, now, words: summaryWords(part, state) };
+    return { picture, cursor: { seq, place }, words: summaryWords(part, state) };
   });
 </script>
 
@@ -60,7 +59,6 @@
   >
     <desc id="{id}-words">{drawn.words}</desc>
     <PictureShapes {part} picture={drawn.picture} cursor={drawn.cursor} />
-    <path class="now" d={drawn.now} />
   </svg>
 </div>
 
@@ -73,10 +71,5 @@
     display: block;
     width: 100%;
     height: 100%;
-  }
-  .now {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.6;
   }
 </style>

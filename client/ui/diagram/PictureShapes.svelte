@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { PROJECTOR_LABEL_SCALE } from '../../../shared/engine/diagram/projector.ts';
   import { chain, cross, disc, lineTo, type Point } from '../../../shared/engine/diagram/geometry.ts';
   import { LINE_HEIGHT, widthOf } from '../../../shared/engine/diagram/labels.ts';
   import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
+  import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
@@ -57,13 +57,14 @@
         }),
   );
 
-  const lineHeight = $derived(picture.projected ? LINE_HEIGHT * PROJECTOR_LABEL_SCALE : LINE_HEIGHT);
+  const lineHeight = $derived(LINE_HEIGHT * labelScale(picture));
   const later = (seq: number): boolean => cursor !== null && seq > cursor.seq;
 
   /** Where a letter crosses the cursor's line. */
   function reached({ sent, ended, start, end, pale }: PictureLetter, { seq, place }: Cursor): Point | null {
-    if (pale || sent > seq || ended === null || ended <= seq) return null;
+    if (pale || sent > seq || (ended !== null && ended <= seq)) return null;
     const [from, to] = turned ? [start.y, end.y] : [start.x, end.x];
+    if (ended === null && place >= to) return null;
     const part = Math.min(1, Math.max(0, (place - from) / (to - from || 1)));
     return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
   }
@@ -75,7 +76,10 @@
 </script>
 
 {#snippet veiled()}
-  {#if veil !== null}<rect class="veil" {...veil} />{/if}
+  {#if cursor !== null}
+    <rect class="veil" {...veil} />
+    <path class="cursor" d={across(cursor.place, [0, turned ? picture.width : picture.height])} />
+  {/if}
 {/snippet}
 
 {#snippet slip({ x, y }: Point)}
@@ -83,7 +87,7 @@
   <circle class="wax" cx={x} cy={y + 1} r="4" />
 {/snippet}
 
-<g class="space-time {picture.detail}" class:projected={picture.projected}>
+<g class="space-time {picture.detail}" class:turned class:projected={picture.projected}>
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
@@ -104,7 +108,7 @@
     {/each}
     {#each picture.threads as { seq, points, rule, pale } (seq)}
       <g class:pale class:later={later(seq)}>
-        <path class="rule" d={across(rule, [picture.across[0] - 48, picture.across[1]])} />
+        <path class="rule" d={across(rule, [picture.across[0] - 48, turned ? picture.width : picture.across[1]])} />
         {#if points.length > 0}<path class="thread" d={chain(points)} />{/if}
       </g>
     {/each}
@@ -135,7 +139,9 @@
         </g>
       {/each}
       {@render veiled()}
-      {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">{@render slip(point)}</g>{/each}
+      {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">
+          {#if turned}<path class="wax" d={disc(point, 4)} />{:else}{@render slip(point)}{/if}
+        </g>{/each}
     {/if}
     <Soon now={!gradual}>
       {#each picture.labels as { key, seq, leader } (key)}
@@ -163,7 +169,7 @@
         </g>
       {/each}
       {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
-        <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
+        <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
           {#each lines as line, i (i)}<tspan
               class={army === null ? '' : `army a${army}`}
               x={at.x}

@@ -10,7 +10,7 @@
     items: readonly Item[];
     /** The event that the keys start from. */
     from: number;
-    onpick: ((seq: number) => void) | undefined;
+    onpick?: (seq: number) => void;
     /** Pans past the last item, or before the first. Returns false if there is nothing more. */
     turnpage: (forward: boolean) => boolean;
   }

@@ -67,6 +67,7 @@ export const ICONS = {
   dawn: { line: 'M2.5 18.5h19M6 18.5a6 6 0 0 1 12 0M12 3v4.5M4.2 8.7l2.5 2.5M19.8 8.7l-2.5 2.5' },
   tabs: { line: 'M3 20V7h5l1.5-2.5H15L16.5 7H21v13zM3 11h18' },
   screen: { line: 'M2.5 4h19M4.5 4v11.5h15V4M12 15.5V18M8 21l4-3 4 3' },
+  filter: { line: 'M4 7h16M7 12h10M10 17h4' },
   menu: { thick: { width: 4, path: 'M5 12v.01M12 12v.01M19 12v.01' } },
   letters: { line: 'M3 8h15v11H3zM3 8.5l7.5 6 7.5-6M6 5h15v11' },
   notes: { line: 'M6 3.5h13v17H6zM3.8 7.5H8M3.8 12H8M3.8 16.5H8M11 8.5h5M11 12.5h5' },

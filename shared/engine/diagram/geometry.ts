@@ -39,9 +39,10 @@ export function reachOf(flight: Flight, lanesCrossed: number, now: number): numb
   const { fate, walker } = flight;
   if (fate === 'arrived') return 1;
   if (fate === 'captured') return takenAt(lanesCrossed);
-  // If the record has no messengers, the letter's progress is unknown.
-  const gone = walker === null ? 0.5 : progressOf(walker, now);
-  return walker?.messenger.fate === 'capture' ? (gone / CAPTURED_AT) * takenAt(lanesCrossed) : gone;
+  // Without a messenger, the letter's progress is unknown. It stops half a lane short, which shows whom it is for.
+  if (walker === null) return 1 - 0.5 / Math.max(1, lanesCrossed);
+  const gone = progressOf(walker, now);
+  return walker.messenger.fate === 'capture' ? (gone / CAPTURED_AT) * takenAt(lanesCrossed) : gone;
 }
 
 /** A letter is captured at 80 % of its way. If it crosses other lanes, it is captured just before the last lane. */

@@ -35,6 +35,8 @@ export interface Wanted {
   readonly inLane?: boolean;
   /** The label names a cross, and so may stand close to one. */
   readonly byCross?: boolean;
+  /** The label stands close to its letter, and no other letter may be as close. */
+  readonly alone?: boolean;
   /** The lines are a wrapped sentence, which may also be set as this one line. */
   readonly unwrapped?: string;
   readonly places: readonly Place[];
@@ -51,14 +53,28 @@ export const LINE_HEIGHT = 16;
 /** The height of the text above the baseline, and below it. */
 const ASCENT = 11;
 const DESCENT = 4;
-/** A safety factor for text width, because fonts differ. */
-const SLACK = 1.15;
 
-/** Estimates the width of a text at a font size of 14 units. Chinese characters are square. */
+/** Widths of characters at a font size of 14 units, in the widest of the usual bold fonts. */
+const WIDTHS = [
+  [/[ijlI .,:’]/, 5.2],
+  [/[ftr()-]/, 6.7],
+  [/[cszxy]/, 8.6],
+  [/[mwMW%@]/, 15],
+  [/[a-z\d“”]/, 9.8],
+  [/[!-\u052f]/, 11.7],
+  [/\p{Emoji}/u, 18],
+] as const;
+const widths = new Map<string, number>();
+
+/** Estimates the width of a text at a font size of 14 units. Other characters, such as Chinese ones, are square. */
 export function widthOf(words: string): number {
-  let width = 0;
-  for (const sign of words) width += sign.charCodeAt(0) > 0x2e7f ? 14 : 7.6;
-  return width * SLACK;
+  let total = 0;
+  for (const sign of words) {
+    const width = widths.get(sign) ?? WIDTHS.find(([signs]) => signs.test(sign))?.[1] ?? 14.5;
+    widths.set(sign, width);
+    total += width;
+  }
+  return total;
 }
 
 function boxOf(lines: readonly string[], least: number, { at, anchor }: Place, size: number): Box {
@@ -96,13 +112,13 @@ export function placeLabels(
     !leaders.some((leader) => crosses(leader, box));
 
   function beside(
-    { key, lines: words, width = 0, inLane, byCross, places }: Wanted,
+    { key, lines: words, width = 0, inLane, byCross, alone, places }: Wanted,
     onLetters = false,
   ): Label | undefined {
     for (const place of places) {
       const box = boxOf(words, width, place, size);
-      if (isClear(box, inLane, byCross) && (onLetters || !lineGrid.meets(box)))
-        return { key, lines: words, box, ...place };
+      if (!isClear(box, inLane, byCross) || (!onLetters && lineGrid.meets(box))) continue;
+      if (!alone || lineGrid.count(padded(box)) <= 1) return { key, lines: words, box, ...place };
     }
     return undefined;
   }
@@ -151,7 +167,9 @@ export function placeLabels(
       beside(one, opaque) ??
       (needed ? beside(one, true) : undefined) ??
       (short ? beside({ ...one, lines: [short] }) : undefined) ??
-      (searches < LEADER.most ? apart(short ? { ...one, lines: [short] } : one) : undefined);
+      (searches < LEADER.most * Math.max(1, within.height / 1000)
+        ? apart(short ? { ...one, lines: [short] } : one)
+        : undefined);
     if (label === undefined) continue;
     labels.push(label);
     taken.add(label.box);
@@ -160,7 +178,7 @@ export function placeLabels(
   return labels;
 }
 
-/** A label moves away in steps. More than `most` leaders would be mistaken for letters. */
+/** A label moves away in steps. More than `most` leaders in 1,000 units of height would be mistaken for letters. */
 const LEADER = { step: 9, longest: 162, most: 12 };
 /** What a flaw in a position counts, in units of its leader's length. */
 const PENALTY = { onLetter: 50, onLane: 110, throughMark: 60, throughLabel: 150 };
@@ -199,8 +217,8 @@ export function wrapped(text: string, most: number): readonly string[] {
   return lines.map((line) => line.trim());
 }
 
-/** Pads a box on both sides, so that adjacent labels do not read as one. */
-const padded = ({ x, width, ...rest }: Box): Box => ({ ...rest, x: x - 3, width: width + 6 });
+/** Pads a box, so that adjacent labels do not read as one. */
+const padded = ({ x, y, width, height }: Box): Box => ({ x: x - 4, y: y - 4, width: width + 8, height: height + 8 });
 
 const SQUARE = 96;
 

@@ -4,9 +4,19 @@ import { isMistakeIn } from '../game/outline.ts';
 import { isProposer, type Seat } from '../game/seats.ts';
 import { PROJECTOR_LABEL_SCALE } from './projector.ts';
 import type { Line, Point } from './geometry.ts';
-import { overlap, placeLabels, widthOf, wrapped, type Box, type Label, type Place, type Wanted } from './labels.ts';
+import {
+  LINE_HEIGHT,
+  overlap,
+  placeLabels,
+  widthOf,
+  wrapped,
+  type Box,
+  type Label,
+  type Place,
+  type Wanted,
+} from './labels.ts';
 import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
-import { at, sizeOf, type Drawn, type View } from './view.ts';
+import { at, markBox, TRIANGLE_LIFT, type Drawn, type View } from './view.ts';
 
 type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt' | 'breach';
 
@@ -47,10 +57,15 @@ interface PlacedMark {
 
 /** An officer's equal letters share one label if they leave within this time of each other. */
 const FAN_MS = 4000;
-/** How far the middle of a warning triangle stands above its move. */
-const TRIANGLE_LIFT = 20;
 /** A rule's name is wrapped at this width. */
 const RULE_WIDTH = 210;
+
+const TURNED_SCALE = 12 / 14;
+
+/** The size of labels, relative to the font that `widthOf` measures. */
+export function labelScale({ projected, turned }: { readonly projected: boolean; readonly turned: boolean }): number {
+  return projected ? PROJECTOR_LABEL_SCALE : turned ? TURNED_SCALE : 1;
+}
 
 /** All `flights` and `marks` are obstacles. Only those that are not `pale` get labels. */
 export function labelsIn(
@@ -84,10 +99,12 @@ export function labelsIn(
         ),
     boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(endBox)],
   };
-  return placeLabels(requests, obstacles, view.projected ? PROJECTOR_LABEL_SCALE : 1).flatMap((label) => {
-    const request = byKey.get(label.key);
-    return request === undefined ? [] : [{ ...label, kind: request.kind, army: request.army, seq: request.seq }];
-  });
+  return placeLabels(requests, obstacles, labelScale({ projected: view.projected, turned: view.frame.turned })).flatMap(
+    (label) => {
+      const request = byKey.get(label.key);
+      return request === undefined ? [] : [{ ...label, kind: request.kind, army: request.army, seq: request.seq }];
+    },
+  );
 }
 
 /** At the least detail, a value that is chosen repeatedly gets only one label. */
@@ -102,7 +119,7 @@ function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Words)
   if (mark.shape !== 'diamond') return [];
   const line = words.mark(mark);
   // This label has a larger font than the others.
-  const width = widthOf(line) * 1.1;
+  const width = widthOf(line) * 1.17;
   const places = rulePlaces(view, point);
   const label = { key, lines: [line], width, places, kind: 'chosen', army: null, seq: mark.seq } as const;
   const isFirst = view.state.chosen.find(({ value }) => value === mark.value) === mark;
@@ -118,12 +135,8 @@ function mishapLabel(
 ): readonly LabelRequest[] {
   if (mark.shape !== 'badge') return [];
   // If time runs down, a raid's bars lie below its mark.
-  const beside: readonly Place[] = [
-    { at: { x: x + 18, y: y + 5 }, anchor: 'start' },
-    { at: { x: x - 18, y: y + 5 }, anchor: 'end' },
-  ];
   const places = [
-    ...(frame.turned ? beside : []),
+    ...(frame.turned ? sidePlaces({ x, y: y + 5 }, 18) : []),
     ...[32, -22].map((dy): Place => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
     ...[32, -22].map((dy): Place => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
   ];
@@ -145,8 +158,8 @@ function mishapLabel(
 function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: Words): readonly LabelRequest[] {
   if (kind !== 'doubt') return [];
   const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
-  const width = widthOf(words.doubt);
   const { turned } = view.frame;
+  const width = widthOf(words.doubt) * (turned ? TURNED_SCALE : 1);
   const room = turned ? to.y - from.y - 20 : to.x - from.x - width;
   const places = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): Place => {
     const by = 8 + 20 * i;
@@ -170,35 +183,44 @@ function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: 
   ];
 }
 
-function markLabel({ state, detail }: View, { key, mark, point }: PlacedMark, words: Words): readonly LabelRequest[] {
-  const places = aroundPlaces(point);
-  const shared = { key, places, army: null, seq: mark.seq };
+function markLabel(
+  { state, detail, frame }: View,
+  { key, mark, point }: PlacedMark,
+  words: Words,
+): readonly LabelRequest[] {
+  const places = [
+    ...(frame.turned ? [4, 14, -6] : []).flatMap((dy) => sidePlaces({ ...point, y: point.y + dy }, 20)),
+    ...aroundPlaces(point),
+  ];
+  const shared = { key, army: null, seq: mark.seq };
   if (mark.shape === 'eye') {
     const [first] = state.knowing.keys();
     const told =
       mark.seat === first &&
       detail !== 'least' &&
       ({ rank: 'proof', targets: [-12, 12].map((dy) => ({ ...point, y: point.y + dy })) } as const);
-    return [{ ...shared, lines: [words.mark(mark)], kind: 'knows', ...told }];
+    return [{ ...shared, places, lines: [words.mark(mark)], kind: 'knows', ...told }];
   }
-  return mark.shape === 'pennant' ? [{ ...shared, lines: [words.mark(mark)], kind: 'order' }] : [];
+  if (mark.shape !== 'pennant') return [];
+  const byFlag = [-10, 0].flatMap((dy) => sidePlaces({ x: point.x + 8, y: point.y + dy }, 13));
+  return [{ ...shared, places: byFlag, lines: [words.mark(mark)], kind: 'order' }];
 }
 
 /** Each seat's first breach of a rule has the rule's name. A safe departure from the textbook has only its title. */
-function ruleLabels({ state }: View, marks: readonly PlacedMark[], words: Words): readonly LabelRequest[] {
+function ruleLabels({ state, frame }: View, marks: readonly PlacedMark[], words: Words): readonly LabelRequest[] {
   const named = new Set<string>();
-  return marks.flatMap(({ key, mark, point }): LabelRequest[] => {
+  return marks.flatMap(({ key, mark, centre }): LabelRequest[] => {
     const rule = mark.shape === 'triangle' ? mark.rules.find((id) => isMistakeIn(state.outline, id)) : undefined;
     if (rule === undefined || named.has(`${mark.seat} ${rule}`)) return [];
     named.add(`${mark.seat} ${rule}`);
     const lines = wrapped(words.rule(rule), RULE_WIDTH);
-    const targets = [-8, 8].map((dx) => ({ x: point.x + dx, y: point.y - TRIANGLE_LIFT }));
+    const targets = [-8, 8].map((dx) => ({ x: centre.x + dx, y: centre.y - TRIANGLE_LIFT }));
     return [
       {
         key,
         lines,
         unwrapped: words.rule(rule),
-        places: [],
+        places: frame.turned ? [-20, -8].flatMap((dy) => sidePlaces({ ...centre, y: centre.y + dy }, 20)) : [],
         targets,
         rank: 'breach',
         kind: 'breach',
@@ -248,12 +270,20 @@ function letterLabels(
       if (isReply) {
         // Where space is tight, a reply shows only its kind. A second line is too important to drop.
         const short = lines.length === 1 && rank !== 'offence' ? lines[0]?.split(' ')[0] : undefined;
-        return [...taken, { ...shared, short, places: besidePlaces(view, line) }];
+        return [
+          ...taken,
+          {
+            ...shared,
+            short,
+            alone: view.frame.turned,
+            places: view.frame.turned ? cornerPlaces(line, lines.length) : besidePlaces(view, line),
+          },
+        ];
       }
       const before = fans.get(content);
       fans.set(content, start);
       if (rank === 'routine' && before !== undefined && Math.abs(start - before) <= FAN_MS) return taken;
-      return [...taken, { ...shared, places: fanPlaces(view, letter.from, line.start) }];
+      return [...taken, { ...shared, places: fanPlaces(view, letter.from, line) }];
     });
 }
 
@@ -264,12 +294,10 @@ function pointsOn({ within }: View, { start, end }: Line, isReply: boolean): rea
     .filter((point) => overlap(within, { ...point, width: 0, height: 0 }));
 }
 
-function boxAround(view: View, { mark, centre }: PlacedMark): Box {
-  const size = sizeOf(view, mark.shape);
-  const glow = mark.shape === 'stamp' && typeof mark.golden === 'number' ? 10 : 0;
-  const [width, height] = [size.width + glow, size.height + glow];
-  const y = mark.shape === 'triangle' ? centre.y - TRIANGLE_LIFT : centre.y;
-  return { x: centre.x - width / 2, y: y - height / 2, width, height };
+function boxAround(view: View, { mark, point }: PlacedMark): Box {
+  const { x, y, width, height } = markBox(view, mark.shape, point);
+  const glow = mark.shape === 'stamp' && typeof mark.golden === 'number' ? 5 : 0;
+  return { x: x - glow, y: y - glow, width: width + 2 * glow, height: height + 2 * glow };
 }
 
 /** A walking messenger's letter, or a captured one's cross. */
@@ -278,12 +306,14 @@ function endBox({ flight, line: { end } }: Drawn): readonly Box[] {
 }
 
 /**
- * One label for an officer's letters, where they leave. It stands outside the outer lane, or right of it if time runs
+ * One label for an officer's letters, where they leave. It stands outside the outer lane, or above the letters if time runs
  * down.
  */
-function fanPlaces({ frame, lanes }: View, seat: Seat, { x, y }: Point): readonly Place[] {
+function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly Place[] {
+  const { x, y } = line.start;
   if (frame.turned) {
-    return [-6, 12, 26, -20].map((dy) => ({ at: { x: x + 9, y: y + dy }, anchor: 'start' as const }));
+    const sides = sidePlaces({ x, y: y - 6 }, 8);
+    return [...(line.end.x < x ? sides.toReversed() : sides), ...cornerPlaces(line, 1)];
   }
   const above = lanes[0]?.seat === seat;
   const rows = above ? [-14, -32] : [22, 40];
@@ -307,11 +337,31 @@ function besidePlaces(view: View, line: Line): readonly Place[] {
   });
 }
 
-const TURNED_PARTS = [0.5, 0.36, 0.64, 0.24, 0.76];
+/** To the right of a point, and to its left. */
+function sidePlaces({ x, y }: Point, gap: number): readonly Place[] {
+  return [
+    { at: { x: x + gap, y }, anchor: 'start' },
+    { at: { x: x - gap, y }, anchor: 'end' },
+  ];
+}
+
+/** Positions at which a corner of the label all but touches a descending line: first above it, then below it. */
+function cornerPlaces({ start, end }: Line, lines: number): readonly Place[] {
+  const way = end.x < start.x ? -1 : 1;
+  const [ahead, behind] = way > 0 ? (['start', 'end'] as const) : (['end', 'start'] as const);
+  const rise = 5 + (lines - 1) * LINE_HEIGHT * TURNED_SCALE;
+  const points = [0.3, 0.2, 0.4, 0.12, 0.5, 0.05, 0.6, 0.7, 0.8, 0.9].map((part) => ({
+    x: start.x + (end.x - start.x) * part,
+    y: start.y + (end.y - start.y) * part,
+  }));
+  return [
+    ...points.map(({ x, y }) => ({ at: { x: x + 3 * way, y: y - rise }, anchor: ahead })),
+    ...points.toReversed().map(({ x, y }) => ({ at: { x: x - 3 * way, y: y + 12 }, anchor: behind })),
+  ];
+}
 
 /** Where a line crosses the space between the lanes. Places near the middle of the line come first. */
-function partsOf({ frame, lanes, projected }: View, { start, end }: Line): readonly number[] {
-  if (frame.turned) return TURNED_PARTS;
+function partsOf({ lanes, projected }: View, { start, end }: Line): readonly number[] {
   const parts = lanes.slice(1).flatMap(({ at }, i) => {
     const gutter = (at + (lanes[i]?.at ?? at)) / 2;
     return (projected ? [0, -5, 5, -10, 10, -16] : [0, -10, 10]).map(
@@ -354,17 +404,14 @@ function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[])
 
 function aroundPlaces({ x, y }: Point): readonly Place[] {
   return [
-    { at: { x: x + 8, y: y + 26 }, anchor: 'start' },
-    { at: { x: x + 8, y: y - 16 }, anchor: 'start' },
-    { at: { x: x - 8, y: y + 26 }, anchor: 'end' },
-    { at: { x: x - 8, y: y - 16 }, anchor: 'end' },
+    { at: { x: x + 8, y: y + 28 }, anchor: 'start' },
+    { at: { x: x + 8, y: y - 21 }, anchor: 'start' },
+    { at: { x: x - 8, y: y + 28 }, anchor: 'end' },
+    { at: { x: x - 8, y: y - 21 }, anchor: 'end' },
   ];
 }
 
 function capturedLabel(key: string, { x, y }: Point, words: string, seq: number): LabelRequest {
-  const places: readonly Place[] = [
-    { at: { x: x + 14, y: y + 5 }, anchor: 'start' },
-    { at: { x: x - 14, y: y + 5 }, anchor: 'end' },
-  ];
+  const places = sidePlaces({ x, y: y + 5 }, 14);
   return { key, lines: [words], places, byCross: true, kind: 'captured', army: null, seq };
 }

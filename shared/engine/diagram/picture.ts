@@ -102,8 +102,8 @@ export interface Look {
   readonly units?: number;
   readonly breadth?: number;
   readonly filter?: Filter;
-  /** Forces the least detail, even if there are few letters. */
-  readonly rough?: boolean;
+  /** By default, the detail depends on how crowded the picture is. */
+  readonly detail?: Detail;
   /** Selects the view for the back of a classroom. The value is the ratio of width to height. */
   readonly projectorAspect?: number;
 }
@@ -111,13 +111,9 @@ export interface Look {
 /** On a page narrower than this, time runs down. */
 export const TURNED_BELOW = 760;
 
-/**
- * A picture is as many units wide as it has pixels, within limits. So words keep their size. `least` is the least length
- * of the whole picture: a longer picture is drawn smaller, and so takes less height.
- */
-export function unitsFor(width: number, least = 0): number {
-  if (width === 0) return UNITS;
-  return Math.max(Math.min(1300, Math.max(TURNED_BELOW, width) - EDGE - AFTER), least - EDGE - AFTER);
+/** A picture is as many units wide as it has pixels, within limits. So words keep their size. */
+export function unitsFor(width: number): number {
+  return width === 0 ? UNITS : Math.min(1300, Math.max(TURNED_BELOW, width)) - EDGE - AFTER;
 }
 
 /** The units on the time axis of a picture of this height, when time runs down. */
@@ -135,9 +131,11 @@ const TURNED_EDGE = 64;
 /** The space after the last moment. */
 const AFTER = 16;
 /** Between the edge and the first moment: room for its marks. */
-const MARGIN = 56;
+export const MARGIN = 56;
 const SPACING: Spacing = { start: 78, gap: 84, silentGap: 48 };
-const TURNED: Spacing = { start: 44, gap: 66, silentGap: 44 };
+const TURNED: Spacing = { start: 38, gap: 56, silentGap: 30 };
+/** A page is wider than a stamp. */
+const PAGE_GAP = 74;
 const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
 const SMALL_HEAD = { length: 7, half: 3, gap: 2, eyeGap: 9 };
 /** Milliseconds. A shorter skipped time gets no label. */
@@ -158,7 +156,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
       lanes,
       moment,
       gap: spacing.gap,
-      detail: look.rough === true ? 'least' : projected ? 'full' : detailOf(state, viewport, units),
+      detail: look.detail ?? (projected ? 'full' : detailOf(state, viewport, units)),
     },
     from: Math.max(0, viewport.start - MARGIN / frame.scale),
     until: timeOf(state, moment),
@@ -216,18 +214,23 @@ function layoutOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, projec
   const edge = turned ? TURNED_EDGE : EDGE;
   const length = edge + units + AFTER;
   const size = turned
-    ? { width: Math.max((lanes.at(-1)?.at ?? spacing.start) + 56, breadth), height: length }
+    ? { width: Math.max((lanes.at(-1)?.at ?? spacing.start) + TURNED.start, breadth), height: length }
     : { width: length, height: heightOf(lanes, spacing) };
   return { spacing, lanes, edge, units, ...size };
 }
 
 const heightOf = (lanes: readonly Lane[], { start }: Spacing): number => (lanes.at(-1)?.at ?? start) + start * 0.6;
 
-/** The spacing of vertical lanes: as wide as possible, and at least the width of a stamp. */
+/** Vertical lanes are spread evenly. If that leaves too little room for their marks, silent officers make way. */
 function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
-  const last = lanesOf(state, TURNED).at(-1)?.at ?? TURNED.start;
-  const factor = Math.min(1.5, Math.max(0.85, (breadth - TURNED.start - 56) / Math.max(1, last - TURNED.start)));
-  return { start: TURNED.start, gap: TURNED.gap * factor, silentGap: TURNED.silentGap * factor };
+  const { start } = TURNED;
+  const least = state.marks.some(({ shape }) => shape === 'page') ? PAGE_GAP : TURNED.gap;
+  const lanes = lanesOf(state, TURNED);
+  const room = breadth - 2 * start;
+  const even = room / (lanes.length - 1);
+  if (even >= least) return { start, gap: even, silentGap: even };
+  const factor = Math.max(least / TURNED.gap, room / ((lanes.at(-1)?.at ?? 0) - start));
+  return { start, gap: TURNED.gap * factor, silentGap: TURNED.silentGap * factor };
 }
 
 /** Depends on the whole game, so the style does not change while the reader scrolls. */

@@ -219,9 +219,15 @@ function earliest(state: SpaceTime, event: GameEvent): number {
 export const roomAfter = (time: number | undefined, room: number): number => (time === undefined ? 0 : time + room);
 
 export function draw(state: SpaceTime, judged: JudgedEvent): void {
+  const { event } = judged;
+  passTime(state, event.seq, event.at, Math.max(earliest(state, event), state.notation.earliest(state, judged)));
+  drawNow(state, judged);
+}
+
+/** Draws an event at the drawn time that the caller has advanced to. */
+export function drawNow(state: SpaceTime, judged: JudgedEvent): void {
   const { event, broken } = judged;
   const { notation, marks } = state;
-  passTime(state, event.seq, event.at, Math.max(earliest(state, event), notation.earliest(state, judged)));
   updateSpans(state, event);
   state.longest = isLull(state) ? LONGEST_LULL : LONGEST_WAIT;
   const mishap = mishapOf(event);

@@ -44,13 +44,6 @@ export function timeOfSeq({ moments }: TimeScale, seq: number): number {
   return moments[binarySearch(moments, (each) => each.seq > seq) - 1]?.time ?? 0;
 }
 
-/** Where a moment after an event is drawn: never before that event, and never after the next one. */
-export function timeAfter({ moments, time: last, longest }: TimeScale, seq: number, moment: number): number {
-  const count = binarySearch(moments, (each) => each.seq > seq);
-  const { at, time } = moments[count - 1] ?? { at: 0, time: 0 };
-  return Math.min(moments[count]?.time ?? last + longest, time + Math.min(LONGEST_WAIT, Math.max(0, moment - at)));
-}
-
 /** Advances the scale to an event, which is drawn at `earliest` or later. */
 export function passTime(state: TimeScale, seq: number, at: number, earliest: number): void {
   const gone = at - state.at;

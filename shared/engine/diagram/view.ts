@@ -92,7 +92,7 @@ const FULL: Readonly<Record<Mark['shape'], MarkSize>> = {
   ring: { before: 9, width: 18, height: 18 },
   lozenge: { before: 0, width: 14, height: 16 },
   dot: { before: 0, width: 8, height: 8 },
-  pennant: { before: 0, width: 16, height: 44 },
+  pennant: { before: 0, width: 16, height: 22 },
   triangle: { before: 0, width: 30, height: 26 },
   diamond: { before: 0, width: 18, height: 20 },
   eye: { before: 0, width: 24, height: 24 },
@@ -105,7 +105,7 @@ const LESS: Readonly<Record<Mark['shape'], MarkSize>> = {
   page: { before: 32, width: 52, height: 18 },
   stamp: { before: 13, width: 24, height: 20 },
   ring: { before: 6, width: 12, height: 12 },
-  pennant: { before: 0, width: 12, height: 30 },
+  pennant: { before: 0, width: 12, height: 15 },
   eye: { before: 0, width: 16, height: 16 },
 };
 
@@ -117,7 +117,22 @@ export function sizeOf({ detail }: Pick<View, 'detail'>, shape: Mark['shape']): 
 export function centreOf(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], { x, y }: Point): Point {
   const { before, width, height } = sizeOf(view, shape);
   if (!view.frame.turned) return { x: x - before, y };
+  // The move's own mark is above the act, so the warning goes below it.
+  if (shape === 'triangle') return { x, y: y + TRIANGLE_LIFT + 22 };
+  // A diamond may follow a stamp, and must not cover its text.
+  if (shape === 'stamp') return { x, y: y - height / 2 - 8 };
   return { x, y: y - (before > 0 ? before - width / 2 + height / 2 : 0) };
+}
+
+/** How far the middle of a warning triangle stands above the point at which it is drawn. */
+export const TRIANGLE_LIFT = 20;
+
+/** What the mark of an act at this point covers. */
+export function markBox(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], point: Point): Box {
+  const [{ width, height }, { x, y }] = [sizeOf(view, shape), centreOf(view, shape, point)];
+  if (shape === 'pennant') return { x, y: y - height, width, height };
+  const top = y - height / 2 - (shape === 'triangle' ? TRIANGLE_LIFT : 0);
+  return { x: x - width / 2, y: top, width, height };
 }
 
 /** Everything that overlaps a part of drawn time. A span that ends over `longest` after it also starts after it. */

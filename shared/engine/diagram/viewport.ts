@@ -39,14 +39,3 @@ export function zoomed({ start, length }: Viewport, factor: number, around: numb
 export function panned({ start, length }: Viewport, by: number, whole: Viewport): Viewport {
   return within({ start: start + by, length }, whole);
 }
-
-/**
- * The same viewport if the moment is well inside it. Otherwise a new one with more time after the moment than before
- * it.
- */
-export function showing(viewport: Viewport, moment: number, whole: Viewport): Viewport {
-  const { start, length } = viewport;
-  if (moment >= start && moment <= start + length * 0.98) return viewport;
-  const next = within({ start: moment - length * 0.3, length }, whole);
-  return next.start === start ? viewport : next;
-}

@@ -2,13 +2,16 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
+import { replayFor } from '../../../../client/replay/viewer/plan-game.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { overlap } from '../../../../shared/engine/diagram/labels.ts';
+import { crosses, overlap } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf, unitsFor } from '../../../../shared/engine/diagram/picture.ts';
+import { inRows, lookAtRows, PER_UNIT } from '../../../../shared/engine/diagram/rows.ts';
+import { markBox } from '../../../../shared/engine/diagram/view.ts';
 import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
-import { paxos } from '../../support/render.ts';
+import { paxos, twoPhaseCommit } from '../../support/render.ts';
 import { exampleSession } from '../../support/replays.ts';
 
 afterEach(() => language.choose('en'));
@@ -64,4 +67,52 @@ describe.each([
       size.turned ? 0.1 : 0.05,
     );
   });
+});
+
+const grown = ({ x, y, width, height }, by) => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
+
+test.each([
+  ['paxos', 'en', 455, paxos],
+  ['paxos', 'zh', 360, paxos],
+  ['two-phase-commit', 'en', 390, twoPhaseCommit],
+])('in rows, no labels or marks touch, and a label keeps to its letter (%s, %s, %i)', (id, tag, breadth, protocol) => {
+  language.choose(tag);
+  let checked = 0;
+  for (const seed of seedsFrom(1, 150)) {
+    const record = sloppyGame(id, seed);
+    const { drawing, header, seen } = replayFor(protocol, record.header).index(record);
+    const rows = inRows(drawing, header, seen);
+    const picture = pictureOf(
+      rows,
+      lookAtRows(rows, breadth, 0, rows.time / PER_UNIT),
+      pictureWords(diagramOf(protocol)),
+    );
+    const marks = picture.marks.map(({ key, mark, point }) => ({
+      ...mark,
+      key,
+      box: markBox(picture, mark.shape, point),
+    }));
+    const covered = marks.filter((a) =>
+      marks.some((b) => a.seat === b.seat && a.time < b.time && overlap(a.box, b.box)),
+    );
+    const touching = picture.labels.filter((a) =>
+      [...picture.labels, ...marks].some((b) => a !== b && overlap(grown(a.box, 3), b.box)),
+    );
+    const adrift = picture.letters.filter((letter) => {
+      const label = picture.labels.find(({ key }) => key === `letter ${letter.key}`);
+      if (label === undefined) return false;
+      checked += 1;
+      return !crosses(
+        letter,
+        label.leader ? grown({ ...label.leader.end, width: 0, height: 0 }, 1) : grown(label.box, 9),
+      );
+    });
+    expect({ covered, touching, adrift }, `seed ${seed}`).toEqual({ covered: [], touching: [], adrift: [] });
+  }
+  expect(checked).toBeGreaterThan(50);
 });

@@ -5,7 +5,7 @@ import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import Diagram from '../../../../client/ui/diagram/Diagram.svelte';
 import DiagramFilter from '../../../../client/ui/diagram/DiagramFilter.svelte';
-import ExportMenu from '../../../../client/ui/diagram/ExportMenu.svelte';
+import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
 import { scaleOf } from '../../../../client/ui/diagram/png.ts';
 import { mermaidWords, pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { mermaidText } from '../../../../shared/engine/diagram/mermaid.ts';
@@ -14,7 +14,11 @@ import { SYMBOLS } from '../../../../client/ui/parts/symbols.ts';
 import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
 import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
+import { exampleSession } from '../../support/replays.ts';
+import { longRecord } from '../../../../bench/support/long-record.ts';
 
+const replay = { index: exampleSession('story-crossing').index, seq: 0, moment: 0 };
+const long = { ...replay, index: paxos.replay.index(longRecord(1000)) };
 const { armies, seen } = exampleGame('story-crossing');
 const game = { setting: { armies }, session: 'game-1', seen, now: 57_000 };
 
@@ -29,41 +33,40 @@ const spot = () => {
 
 describe('a cursor', () => {
   test('by event: what comes after it is pale, and gold is not yet gold', () => {
-    render(Diagram, { ...game, seq: 31 });
+    render(ScrollingDiagram, { ...replay, seq: 31 });
     flushSync();
     // The votes after the 31st event, and of those before it none is of a quorum yet.
     expect(all('.mark.later .outer')).toHaveLength(3);
     expect(all('.glow')).toHaveLength(0);
   });
 
-  test('by time: letters on their way carry a slip where they cross it', () => {
-    render(Diagram, { ...game, cursor: 4500 });
+  test('by time: letters on their way carry a dot where they cross it', () => {
+    render(ScrollingDiagram, { ...replay, seq: 4, moment: 4500 });
     flushSync();
     const walking = seen.filter(({ event }) => event.at <= 4500 && event.type === 'sent').length - 1;
-    expect(all('.slip')).toHaveLength(walking);
+    expect(all('.wax')).toHaveLength(walking);
   });
 
   test('a veil lies on what comes after it', () => {
-    const veil = () => Number(all('.veil')[0]?.getAttribute('width'));
-    const { rerender } = render(Diagram, { ...game, cursor: 4500 });
+    const veil = () => Number(all('.veil')[0]?.getAttribute('height'));
+    const { rerender } = render(ScrollingDiagram, { ...replay, seq: 4, moment: 4500 });
     flushSync();
     const early = veil();
-    void rerender({ cursor: 30_000 });
+    void rerender({ seq: 30 });
     flushSync();
     expect(veil()).toBeLessThan(early);
     expect(veil()).toBeGreaterThan(0);
   });
 
   test('in haste, what it brings into view is drawn without words until it rests', async () => {
-    const close = { start: 0, length: 10_000 };
-    const { rerender } = render(Diagram, { ...game, seq: 1, stretch: close, scrubbing: true });
+    const { rerender } = render(ScrollingDiagram, { ...long, seq: 1, scrubbing: true });
     await tick();
     const words = () => all('.space-time .label').length;
     const inView = words();
     expect(inView).toBeGreaterThan(0);
     await rerender({ seq: 3 });
     expect(words()).toBe(inView);
-    await rerender({ seq: 40 });
+    await rerender({ seq: 900 });
     await tick();
     expect(all('.in-small')).not.toHaveLength(0);
     expect(all('.letter')).toHaveLength(0);
@@ -75,7 +78,7 @@ describe('a cursor', () => {
   });
 
   test('moves without drawing anything anew', async () => {
-    const { rerender } = render(Diagram, { ...game, seq: 20 });
+    const { rerender } = render(ScrollingDiagram, { ...replay, seq: 20 });
     flushSync();
     await tick();
     const before = new Map(all('[data-key]').map((node) => [node.getAttribute('data-key'), node.innerHTML]));
@@ -87,10 +90,29 @@ describe('a cursor', () => {
   });
 });
 
+test('scrolling reaches every letter of a long game, though only some are drawn at once', async () => {
+  render(ScrollingDiagram, long);
+  const met = new Set();
+  for (let scrollTop = 0; scrollTop < parseFloat(all('.sheet')[0].style.height); scrollTop += 1000) {
+    await fireEvent.scroll(all('.diagram')[0], { target: { scrollTop } });
+    expect(all('.letter').length).toBeLessThan(150);
+    for (const letter of all('g.letter')) met.add(letter.getAttribute('data-key'));
+  }
+  const { done, open } = long.index.drawing.flights;
+  expect(met.size).toBe(done.length + open.size);
+});
+
+test('long waits between events that share a row are drawn', () => {
+  const { header, events } = exampleSession('story-crossing').record;
+  const index = paxos.replay.index({ header, events: events.map((event) => ({ ...event, at: event.seq * 60_000 })) });
+  render(ScrollingDiagram, { ...replay, index });
+  expect(all('g.letter')).toHaveLength(27);
+});
+
 describe('letters and marks', () => {
   test('a click on one picks its event', async () => {
     const onpick = vi.fn();
-    render(Diagram, { ...game, seq: 40, onpick });
+    render(ScrollingDiagram, { ...replay, seq: 40, onpick });
     const title = all('.letter title').find(({ textContent }) => textContent.includes('prepare #1, captured'));
     await fireEvent.click(title?.parentElement ?? document.body);
     expect(onpick.mock.calls).toEqual([[3]]);
@@ -98,7 +120,7 @@ describe('letters and marks', () => {
 
   test('are one stop for the tab key, and the arrows go through them in the order of events', async () => {
     const onpick = vi.fn();
-    render(Diagram, { ...game, seq: 0, onpick });
+    render(ScrollingDiagram, { ...replay, seq: 0, onpick });
     expect(all('.spot[tabindex="0"]')).toHaveLength(1);
     spot().focus();
     const heard: (string | null)[] = [];
@@ -123,7 +145,7 @@ describe('letters and marks', () => {
 
 describe('closer and farther', () => {
   test('buttons and keys show less of the game and all of it again', async () => {
-    render(Diagram, { ...game, seq: 0 });
+    render(Diagram, game);
     flushSync();
     const letters = () => all('g.letter').length;
     expect(letters()).toBe(27);
@@ -131,10 +153,10 @@ describe('closer and farther', () => {
     await fireEvent.keyDown(screen.getByRole('button', { name: 'Zoom in' }), { key: '+' });
     expect(letters()).toBeLessThan(20);
     const place = screen.getByRole('slider', { name: 'Position in the game' });
-    expect(place.getAttribute('aria-valuetext')).toMatch(/^from 0:00 to 0:\d\d of 0:5\d$/);
-    const early = all('g.letter').map((node) => node.getAttribute('data-seq'));
-    await fireEvent.click(screen.getByRole('button', { name: 'Later' }));
-    expect(all('g.letter').map((node) => node.getAttribute('data-seq'))).not.toEqual(early);
+    expect(place.getAttribute('aria-valuetext')).toMatch(/^from 0:\d\d to 0:57 of 1:00$/);
+    const late = all('g.letter').map((node) => node.getAttribute('data-seq'));
+    await fireEvent.click(screen.getByRole('button', { name: 'Earlier' }));
+    expect(all('g.letter').map((node) => node.getAttribute('data-seq'))).not.toEqual(late);
     await fireEvent.keyDown(place, { key: '0' });
     expect(letters()).toBe(27);
     expect(screen.queryByRole('slider')).toBeNull();
@@ -142,7 +164,7 @@ describe('closer and farther', () => {
 });
 
 test('a filter pales what it does not ask for, and is chosen from two lists', async () => {
-  render(Diagram, { ...game, filter: { n: 2, seat: null } });
+  render(ScrollingDiagram, { ...replay, filter: { n: 2, seat: null } });
   expect([all('g.letter:not(.pale)').length, all('g.letter').length]).toEqual([9, 27]);
   cleanup();
   render(DiagramFilter, { seats: seatsOf(armies), numbers: [1, 2, 3] });
@@ -195,12 +217,5 @@ describe('a picture to keep', () => {
   test('as an image it is twice as fine, unless that is more than browsers make', () => {
     expect(scaleOf({ width: 1000, height: 500 })).toBe(2);
     expect(40_000 * scaleOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
-  });
-
-  test('is offered in three forms', () => {
-    render(ExportMenu, { ...game, name: 'story', stretch: wholeOf(57_000) });
-    for (const name of ['Vector (SVG)', 'Image (PNG)', 'Text (Mermaid)']) {
-      expect(screen.getByText(name).tagName).toBe('BUTTON');
-    }
   });
 });

@@ -1,13 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  IN_VIEW,
-  panned,
-  showing,
-  wholeOf,
-  wholeSoFar,
-  within,
-  zoomed,
-} from '../../../../shared/engine/diagram/viewport.ts';
+import { IN_VIEW, panned, wholeOf, wholeSoFar, within, zoomed } from '../../../../shared/engine/diagram/viewport.ts';
 
 const WHOLE = wholeOf(300_000);
 
@@ -46,23 +38,4 @@ test('to and fro stops at the ends', () => {
   expect(panned(stretch, 20_000, WHOLE).start).toBe(120_000);
   expect(panned(stretch, 1e9, WHOLE).start).toBe(240_000);
   expect(panned(stretch, -1e9, WHOLE).start).toBe(0);
-});
-
-describe('a cursor', () => {
-  const stretch = { start: 100_000, length: 60_000 };
-
-  test('within the stretch leaves it the very same, so that nothing is drawn anew', () => {
-    expect(showing(stretch, 130_000, WHOLE)).toBe(stretch);
-  });
-
-  test('beyond it takes it along, with more to come than gone by', () => {
-    const { start, length } = showing(stretch, 200_000, WHOLE);
-    expect([start, length]).toEqual([182_000, 60_000]);
-    expect(showing(stretch, 20_000, WHOLE).start).toBeLessThan(20_000);
-  });
-
-  test('at the very end of the game changes nothing any more', () => {
-    const last = { start: 240_000, length: 60_000 };
-    expect(showing(last, 300_000, WHOLE)).toBe(last);
-  });
 });

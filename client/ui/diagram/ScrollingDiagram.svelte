@@ -1,0 +1,210 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
+  import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
+  import { EVERYTHING, type Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { pictureOf, sheetOf } from '../../../shared/engine/diagram/picture.ts';
+  import { inRows, lookAtRows, PER_UNIT, playheadTime } from '../../../shared/engine/diagram/rows.ts';
+  import { wholeOf, within, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
+  import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { viewerProtocol } from '../../protocol.ts';
+  import { castHere } from '../parts/cast.ts';
+  import { diagramOf } from './diagram-part.ts';
+  import { itemNear, itemsOf } from './items.ts';
+  import LaneHeads from './LaneHeads.svelte';
+  import PictureShapes from './PictureShapes.svelte';
+  import { pictureWords, summaryWords } from './picture-words.ts';
+  import Spots from './Spots.svelte';
+
+  /** A recorded game, with time running down. It fills its container, scrolls inside it, and follows the playhead. */
+  interface Props {
+    index: SessionIndex;
+    /** The playhead's event and game time. Everything after it is pale. */
+    seq: number;
+    moment: number;
+    /** The playhead is being dragged. Parts that come into view are drawn roughly until it stops. */
+    scrubbing?: boolean;
+    filter?: Filter;
+    /** Called with the event of a letter or mark that the user picked. */
+    onpick: (seq: number) => void;
+  }
+  let { index, seq, moment, scrubbing = false, filter = EVERYTHING, onpick }: Props = $props();
+
+  /** In units. A game up to `SHORT` is drawn whole. Of a longer one, only the pages around the visible part are. */
+  const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
+  /** Pixels per unit. The picture grows in a box wider than `from`. At `least`, it scrolls sideways instead of shrinking. */
+  const ZOOM = { least: 0.72, most: 1.25, from: 560 };
+  /** As parts of the visible height: where the playhead may be, and where it is put when it leaves. */
+  const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
+  /** A click picks an item within this many units. */
+  const REACH = 12;
+
+  const id = $props.id();
+  const protocol = viewerProtocol();
+  const here = castHere();
+  let box = $state<HTMLElement>();
+  /** It exists once the box is measured, so it has its real height when the box first scrolls. */
+  let content = $state<HTMLElement>();
+  let width = $state<number>();
+  let height = $state(0);
+  /** How far the box is scrolled, in units. */
+  let top = $state(0);
+  /** Nothing is drawn until the box is measured and scrolled, which happens before the first paint. */
+  let placed = $state(false);
+  let rough = $state(false);
+
+  const part = $derived(diagramOf(protocol, here.names));
+  const rows = $derived(inRows(index.drawing, index.header, index.seen));
+  const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / ZOOM.most));
+  const sheet = $derived(sheetOf(rows, lookAtRows(rows, breadth, 0, rows.time / PER_UNIT)));
+  const zoom = $derived(Math.max(ZOOM.least, (width ?? 0) / sheet.width));
+  const visible = $derived(height / zoom);
+  /** The lanes of a short game run on to the bottom of the box. */
+  const spare = $derived(Math.max(0, visible - sheet.height));
+  const total = $derived(rows.time / PER_UNIT + spare);
+
+  const page = $derived(rough ? ROUGH_PAGE : PAGE);
+  const from = $derived(total <= SHORT ? 0 : Math.max(0, Math.floor(top / page) - 1) * page);
+  const length = $derived(total <= SHORT ? total : Math.min(total - from, visible + 3 * page));
+  const look = $derived({ ...lookAtRows(rows, breadth, from, length), filter });
+  const picture = $derived(pictureOf(rows, rough ? { ...look, detail: 'least' } : look, pictureWords(part)));
+  const items = $derived(itemsOf(part, picture));
+  const playhead = $derived(sheet.frame.start + playheadTime(rows, seq, moment) / PER_UNIT);
+
+  $effect(() => {
+    if (!content) return;
+    void [seq, playhead, visible];
+    untrack(follow);
+  });
+  $effect(() => {
+    if (!scrubbing) rough = false;
+  });
+
+  function follow(): void {
+    const room = visible - sheet.edge;
+    const where = (playhead - top - sheet.edge) / room;
+    if (!placed || where < (scrubbing ? 0 : FOLLOW.from) || where > (scrubbing ? 1 : FOLLOW.to)) {
+      // A dragged playhead gets the whole box to cross before the next jump.
+      const rest = !scrubbing ? FOLLOW.rest : where > FOLLOW.to ? FOLLOW.from : FOLLOW.to;
+      const goal = playhead - sheet.edge - room * rest;
+      const glides = placed && room > 0 && !scrubbing && Math.abs(goal - top) < PAGE && !prefersReducedMotion.current;
+      const before = from;
+      if (glides) box?.scrollTo({ top: goal * zoom, behavior: 'smooth' });
+      else jump(goal);
+      if (scrubbing && from !== before) rough = true;
+    }
+    placed = true;
+  }
+
+  function jump(goal: number): void {
+    top = Math.max(0, Math.min(goal, sheet.height - visible));
+    if (box) box.scrollTop = top * zoom;
+  }
+
+  function turnpage(forward: boolean): boolean {
+    if (forward ? from + length >= total : from === 0) return false;
+    jump(forward ? from + length : from);
+    return true;
+  }
+
+  /** Picks the clicked item, or the nearest one. */
+  function picks(svg: SVGSVGElement): () => void {
+    const pick = ({ target, clientX, clientY }: MouseEvent) => {
+      const hit = target instanceof Element ? target.closest('[data-seq]') : null;
+      if (hit !== null) return onpick(Number(hit.getAttribute('data-seq')));
+      const { x, y } = svg.getBoundingClientRect();
+      const near = itemNear(items, { x: (clientX - x) / zoom, y: (clientY - y) / zoom }, REACH);
+      if (near !== null) onpick(near.seq);
+    };
+    svg.addEventListener('click', pick);
+    return () => svg.removeEventListener('click', pick);
+  }
+
+  /** The visible events, in the drawn time of `index.drawing`. */
+  export function inView(): Viewport {
+    const { moments, time: end } = index.drawing;
+    const timeAt = (place: number): number =>
+      moments[binarySearch(rows.moments, ({ time }) => sheet.frame.start + time / PER_UNIT >= place)]?.time ?? end;
+    const start = timeAt(top + sheet.edge);
+    return within({ start, length: timeAt(top + visible) - start }, wholeOf(end));
+  }
+</script>
+
+<figure
+  class="diagram"
+  style:scroll-padding-top="{sheet.edge * zoom}px"
+  bind:this={box}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  onscroll={({ currentTarget }) => {
+    if (!rough) top = currentTarget.scrollTop / zoom;
+  }}
+>
+  {#if width !== undefined}
+    <div
+      class="sheet"
+      bind:this={content}
+      style:min-width="{sheet.width * ZOOM.least}px"
+      style:height="{(sheet.height + spare) * zoom}px"
+    >
+      {#if placed}
+        <svg
+          class="rows"
+          style:top="{from * zoom}px"
+          viewBox="0 0 {picture.width} {picture.height}"
+          role="group"
+          aria-label={m.diagram_title()}
+          aria-describedby={id}
+          {@attach picks}
+        >
+          <desc {id}>{summaryWords(part, rows)}</desc>
+          <PictureShapes
+            {part}
+            {picture}
+            cursor={rows.posted.size > 0 ? { seq, place: playhead - from } : null}
+            heads={false}
+          />
+          {#if !scrubbing}<Spots {items} from={seq} {onpick} {turnpage} />{/if}
+        </svg>
+        <svg class="heads space-time" viewBox="0 0 {sheet.width} {sheet.edge}" aria-hidden="true">
+          <LaneHeads cast={part.words.cast} picture={{ lanes: sheet.lanes, turned: true, projected: false }} />
+        </svg>
+      {/if}
+    </div>
+  {/if}
+</figure>
+
+<style>
+  figure {
+    height: 100%;
+    margin: 0;
+    /* A scroll bar that came and went would change the width, and with it the height. */
+    overflow: auto scroll;
+    overflow-anchor: none;
+    scrollbar-width: thin;
+    background: var(--raised);
+    contain: strict;
+  }
+  .sheet {
+    position: relative;
+    overflow: clip;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    user-select: none;
+  }
+  .rows {
+    position: absolute;
+  }
+  .rows :global([data-seq]) {
+    cursor: pointer;
+  }
+  .heads {
+    position: sticky;
+    top: 0;
+    border-bottom: 1px solid var(--edge);
+    background: var(--raised);
+  }
+</style>

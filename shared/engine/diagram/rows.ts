@@ -1,0 +1,110 @@
+/**
+ * Lays a recorded game out for scrolling. Time runs down, and each event gets the room that its marks and labels need,
+ * however long it took. An event's place depends only on the events before it.
+ */
+import type { Setting } from '../game/header.ts';
+import type { Letter } from '../game/message-log.ts';
+import type { Seat } from '../game/seats.ts';
+import type { JudgedEvent } from '../game/verdict.ts';
+import { binarySearch } from './binary-search.ts';
+import { MARGIN, type Look } from './picture.ts';
+import { drawNow, newSpaceTime, type Mark, type SpaceTime } from './space-time.ts';
+import { passTime } from './time-scale.ts';
+import { markBox } from './view.ts';
+
+/** Drawn milliseconds in a unit of the picture. */
+export const PER_UNIT = 50;
+
+/** In units. */
+const ROOM = {
+  /** From one visible event to the next, and between two things on a lane. */
+  step: 10,
+  /** The least that a letter descends on its way. */
+  walk: 20,
+  /** For a line of a label. */
+  label: 22,
+  /** Across all lanes: for the name of a broken rule, and below a decision's line. */
+  breach: 76,
+  decision: 24,
+  /** After the last event. */
+  tail: 40,
+};
+
+/** The letters that are still under way end one below another, in at most this many rows. */
+const OPEN_ROWS = 12;
+
+const FULL_SIZE = { detail: 'full', frame: { turned: true, from: 0, start: 0, scale: 1 } } as const;
+
+/** `drawing` is the fold of `seen` in game time. It says which marks each event has. */
+export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
+  const state = newSpaceTime(drawing.outline, drawing.notation, setting);
+  /** Where each lane is free again. */
+  const free = new Map<Seat, number>();
+  let row = 0;
+  /** Where all lanes are free again. */
+  let floor = 0;
+  let fan: Letter | null = null;
+  for (const judged of seen) {
+    const { event } = judged;
+    const end = binarySearch(drawing.marks, ({ seq }) => seq > event.seq);
+    const marks = drawing.marks.slice(state.marks.length, end);
+    const needs = marks.map(needOf);
+    // Letters that leave together start at one point, and share a label.
+    const joinsFan = event.type === 'sent' && fan !== null && isSameFan(fan, event.letter);
+    if (event.type === 'sent') needs.push({ seat: event.letter.from, above: ROOM.label, below: 0 });
+    else if (event.type === 'answered') needs.push({ seat: event.by, above: ROOM.step, below: 0 });
+    else if (event.type === 'delivered' || event.type === 'captured') {
+      const posted = state.posted.get(event.letter);
+      if (posted !== undefined) {
+        const { letter, flights } = posted;
+        const lines = state.notation.isCrucial?.(letter) === true ? 2 : 1;
+        row = Math.max(row, (flights.get(event.copy) ?? posted).start / PER_UNIT + ROOM.walk);
+        needs.push({ seat: letter.to, above: ROOM.label * lines, below: 0 });
+      }
+    }
+    if (needs.length > 0 && !joinsFan) {
+      row = Math.max(row, floor, ...needs.map(({ seat, above }) => (free.get(seat) ?? -above) + above)) + ROOM.step;
+      fan = event.type === 'sent' ? event.letter : null;
+    }
+    for (const { seat, below } of needs) free.set(seat, Math.max(free.get(seat) ?? 0, row + below));
+    if (marks.some(({ shape }) => shape === 'diamond')) floor = row + ROOM.decision;
+    if (marks.some(({ shape }) => shape === 'triangle')) floor = row + ROOM.breach;
+    // Game time takes no room.
+    state.longest = 0;
+    passTime(state, event.seq, event.at, row * PER_UNIT);
+    drawNow(state, judged);
+  }
+  row = Math.max(row, floor);
+  const open = [...state.flights.open];
+  open.forEach((flight, i) => {
+    // A held messenger may not have left its lane, where its line wouldn't show whom the letter is for.
+    flight.walker = null;
+    flight.end = (row + ROOM.label * (1 + (i % OPEN_ROWS))) * PER_UNIT;
+  });
+  state.time = (Math.max(row + ROOM.label * Math.min(OPEN_ROWS, open.length), ...free.values()) + ROOM.tail) * PER_UNIT;
+  // No wait is to scale, so none is marked as shortened.
+  return { ...state, folds: [] };
+}
+
+const contentOf = (letter: Letter): string => JSON.stringify({ ...letter, id: null, to: null });
+const isSameFan = (a: Letter, b: Letter): boolean => a.to !== b.to && contentOf(a) === contentOf(b);
+
+/** How much of its lane a mark takes, above and below its event. */
+function needOf(mark: Mark): { readonly seat: Seat; readonly above: number; readonly below: number } {
+  const { y, height } = markBox(FULL_SIZE, mark.shape, { x: 0, y: 0 });
+  return { seat: mark.seat, above: -y, below: y + height };
+}
+
+/** Shows `length` units of the rows, beginning at `from`. */
+export function lookAtRows({ at }: SpaceTime, breadth: number, from: number, length: number): Look {
+  const viewport = { start: from * PER_UNIT, length: length * PER_UNIT };
+  return { moment: at, viewport, turned: true, breadth, units: MARGIN + length, detail: 'full' };
+}
+
+/** The drawn time of a playhead. It moves evenly from one event to the next, and ends below everything. */
+export function playheadTime({ moments, time: end }: SpaceTime, seq: number, moment: number): number {
+  const count = binarySearch(moments, (each) => each.seq > seq);
+  const [{ at, time } = { at: 0, time: 0 }, next] = [moments[count - 1], moments[count]];
+  if (next === undefined) return end;
+  return time + (next.time - time) * Math.min(1, Math.max(0, moment - at) / Math.max(1, next.at - at));
+}
