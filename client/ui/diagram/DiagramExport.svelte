@@ -7,7 +7,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { saveFile } from '../../platform/browser/save-file.ts';
-  import { castHere } from '../parts/cast.ts';
   import { viewerProtocol } from '../../protocol.ts';
   import { diagramOf } from './diagram-part.ts';
   import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
@@ -28,8 +27,8 @@
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
   const protocol = viewerProtocol();
-  const here = castHere();
-  const part = $derived(diagramOf(protocol, here.names));
+  /** A file may be passed on, so it names seats and not players. */
+  const part = $derived(diagramOf(protocol));
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);
 
