@@ -45,7 +45,8 @@
                 {#snippet actions()}{@render exit('')}{/snippet}
                 {#snippet children(session)}
                   <EmbeddedGame
-                    game={opened.game ?? new ReplayedGame(session)}
+                    first={opened.game ?? new ReplayedGame(session)}
+                    lines={opened.lines}
                     search={fort === null ? location.search : `?fort=${fort}`}
                     {exit}
                   />

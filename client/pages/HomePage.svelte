@@ -126,6 +126,7 @@
       <section aria-labelledby="teach-heading">
         <h2 class="heading-4" id="teach-heading">{m.home_teach()}</h2>
         <OpenClass />
+        <a class="tap-line" href={withBase('/board')}>{m.home_board()}</a>
       </section>
     {:else}
       <section class="serverless" aria-labelledby="serverless-heading">

@@ -13,7 +13,7 @@ async function stepToTheEnd(page: Page): Promise<void> {
   const next = page.getByRole('button', { name: 'Next move' });
   let steps = 0;
   for (let more = true; more; steps += 1) {
-    for (const part of ['.board', '.caption', '.controls']) {
+    for (const part of ['.board', '.caption .words', '.controls']) {
       expect(await isWhollyInSight(page.locator(`.desk ${part}`)), `${part}, step ${steps}`).toBe(true);
     }
     const hidden = await page.locator('.desk .picture').evaluate((one) => one.scrollHeight - one.clientHeight);

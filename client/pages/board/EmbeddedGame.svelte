@@ -2,6 +2,8 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { placeIn, searchWith } from '../../replay/viewer/address.ts';
+  import { Analysis } from '../../replay/viewer/analysis.svelte.ts';
+  import LinePicker from '../../replay/viewer/LinePicker.svelte';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { runShortcut, shortcutOf } from '../../replay/viewer/keys.ts';
   import { stampsOf } from '../../replay/viewer/open-session.ts';
@@ -10,30 +12,40 @@
   import { Position } from '../../replay/viewer/position.svelte.ts';
   import PositionBoard from '../../replay/viewer/PositionBoard.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
-  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
+  import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
 
-  /** `search` says where to start. `exit` is given the query of the moment on screen. */
-  let { game, search, exit }: { game: ReplayedGame; search: string; exit: Snippet<[string]> } = $props();
-
-  const { session } = $derived(game);
-  const isEmptyBoard = $derived(stampsOf((game.side?.played ?? game).session).length === 0);
+  interface Props {
+    /** The line that is shown at first, and all of its game's side lines. */
+    first: ReplayedGame;
+    lines: readonly ReplayedGame[];
+    /** Says at which moment to start. */
+    search: string;
+    /** Is given the query of the moment on screen. */
+    exit: Snippet<[string]>;
+  }
+  let { first, lines, search, exit }: Props = $props();
 
   function start() {
-    const [query, head] = [new URLSearchParams(search), new Playhead(stampsOf(session))];
-    const { seq, as } = placeIn(search, session);
-    head.go(query.has('at') ? seq : game.opening(as));
-    return { head, as, line: Number(query.get('line')) };
+    const played = first.side?.played ?? first;
+    const analysis = new Analysis(played, new Playhead(stampsOf(played.session)));
+    const { seq, as } = placeIn(search, first.session);
+    analysis.restore(lines, lines.indexOf(first) + 1);
+    analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
+    return { analysis, as };
   }
-  const { head, as, line } = start();
+  const { analysis, as } = start();
+  const { game, head, isEmptyBoard } = $derived(analysis);
+  const { session } = $derived(game);
+  const line = $derived(lines.indexOf(game) + 1);
 
   provideCast(() => game.setting);
   const cast = castHere();
   const position = new Position(() => ({ game, head, as, cast }));
-  const wide = new MediaQuery('(min-width: 900px) and (min-height: 501px)');
+  const wide = new MediaQuery('(min-width: 720px) and (min-height: 501px)');
 
   function press(event: KeyboardEvent): void {
-    const shortcut = shortcutOf(event);
+    const shortcut = shortcutOf(event, true);
     if (shortcut === null) return;
     event.preventDefault();
     runShortcut(shortcut, position);
@@ -44,7 +56,7 @@
 
 <div class="result row-2">
   <ResultLine {position} withheld={false} {isEmptyBoard} />
-  {@render exit(searchWith(search, { seq: head.seq, as, line }))}
+  <p class="row-2"><LinePicker {analysis} />{@render exit(searchWith(search, { seq: head.seq, as, line }))}</p>
 </div>
 <div class="game">
   <Player {game} {head} {as}>
@@ -52,7 +64,14 @@
       <div class="pictures">
         <div class="board"><PositionBoard {position} /></div>
         {#if wide.current && as === 'all' && session.kind === 'record'}
-          <div class="diagram"><MomentDiagram index={session.index} seq={head.seq} moment={head.moment} /></div>
+          <div class="diagram">
+            {#key session}<ScrollingDiagram
+                index={session.index}
+                seq={head.seq}
+                moment={head.moment}
+                onpick={(seq: number) => head.go(seq)}
+              />{/key}
+          </div>
         {/if}
       </div>
     {/snippet}
@@ -60,7 +79,16 @@
 </div>
 
 <style>
+  .result > :global(div) {
+    flex-basis: 20rem;
+  }
+  p {
+    max-width: 100%;
+    font-size: var(--text-1);
+    white-space: nowrap;
+  }
   .result {
+    flex-wrap: wrap;
     padding: var(--s-1) var(--s-3);
     border-bottom: 1px solid var(--edge);
   }
@@ -74,12 +102,11 @@
   }
   .board {
     position: relative;
-    flex: 2;
+    flex: 1;
     min-width: 0;
   }
   .diagram {
-    display: flex;
-    flex: 3;
+    flex: 1;
     min-width: 0;
   }
 </style>

@@ -15,7 +15,7 @@
   const isEmpty = $derived(record.events.length === 0);
 
   // For a night's road, which has no desk to provide it.
-  provideOnScreen(() => ({ played: record, record, line: null, seq: 0, as: 'all' }));
+  provideOnScreen(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
 </script>
 
 <WithViewer of={record.header}>

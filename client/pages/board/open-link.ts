@@ -4,17 +4,15 @@ import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { unpack } from '../../replay/library/packing.ts';
-import { DAMAGED, recordIn, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
+import { areTooLong, DAMAGED, recordIn, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
 import { hashWith, linesIn } from '../../replay/viewer/address.ts';
+import { MOST_LINES } from '../../replay/viewer/analysis.svelte.ts';
 import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import { fortSession } from '../../replay/viewer/forts.ts';
 import { openRecord, type FullSession, type ReplayProtocols, type Session } from '../../replay/viewer/open-session.ts';
 
 type Address = Pick<URL, 'search' | 'hash'>;
 type OpenedLink = { readonly ok: true; readonly session: FullSession } | LinkRefusal;
-
-/** Each side line is judged as a whole game, although the events that it shares take no room in the link. */
-const MOST_JUDGED = 6000;
 
 export const ARMIES = [2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -39,8 +37,7 @@ function sideLinesIn(hash: string): readonly SideLine[] {
 export async function openGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
   const lines = unpack(linesIn(hash));
   if (!lines.ok && lines.reason === 'too-large') return lines;
-  const judged = sideLinesIn(hash).reduce((sum, { from, events }) => sum + from + events.length, 0);
-  if (judged > MOST_JUDGED) return { ok: false, reason: 'too-large' };
+  if (areTooLong(sideLinesIn(hash))) return { ok: false, reason: 'too-large' };
   const packed = hashWith(hash, '').slice(1);
   if (packed === '') {
     const header = { format: RECORD_FORMAT, id: 'board', armies: armiesIn(search) } as const;
@@ -50,11 +47,18 @@ export async function openGame(protocols: ReplayProtocols, { search, hash }: Add
   return record.ok ? open(protocols, record.text) : record;
 }
 
+interface Selected {
+  readonly ok: true;
+  readonly session: Session;
+  readonly game: ReplayedGame | null;
+  readonly lines: readonly ReplayedGame[];
+}
+
 /** The game, or the fort and the side line of it that the query selects. A whole night has no `game`. */
 export async function openSelected(
   protocols: ReplayProtocols,
   { search, hash }: Address,
-): Promise<{ readonly ok: true; readonly session: Session; readonly game: ReplayedGame | null } | LinkRefusal> {
+): Promise<Selected | LinkRefusal> {
   const whole = await openGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
@@ -62,9 +66,11 @@ export async function openSelected(
     ? await fortSession(protocols, whole.session, Number(query.get('fort')))
     : whole.session;
   if (session === null) return DAMAGED;
-  if (session.protocol.road !== undefined) return { ok: true, session, game: null };
+  if (session.protocol.road !== undefined) return { ok: true, session, game: null, lines: [] };
   const played = new ReplayedGame(session);
-  const line = sideLinesIn(hash)[Number(query.get('line')) - 1];
-  const game = query.has('line') ? line && played.along(line) : played;
-  return game ? { ok: true, session: game.session, game } : DAMAGED;
+  const lines = sideLinesIn(hash)
+    .slice(0, MOST_LINES)
+    .map((line) => played.along(line));
+  const game = query.has('line') ? lines[Number(query.get('line')) - 1] : played;
+  return game && lines.every((line) => line !== null) ? { ok: true, session: game.session, game, lines } : DAMAGED;
 }

@@ -62,6 +62,10 @@ function storage(name: 'localStorage' | 'sessionStorage'): Storage {
 export const browserMemory = webStorage(() => storage('localStorage'));
 export const { recall, remember, forget } = browserMemory;
 
+/** A choice such as the language. An embedded page takes it from the query. */
+export const recallSetting = (key: string): string | null =>
+  IS_EMBEDDED ? new URLSearchParams(location.search).get(key) : recall(key);
+
 /** Storage for this tab only. It survives a reload. */
 export const tabMemory = webStorage(() => storage('sessionStorage'), 'tab/');
 

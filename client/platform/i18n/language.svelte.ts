@@ -1,7 +1,6 @@
 /** The page's language: the stored choice, or else the browser's. Messages read it, so switching redraws them. */
-import { IS_EMBEDDED } from '../browser/base.ts';
 import { downloads } from '../browser/download.svelte.ts';
-import { recall, remember } from '../browser/storage.ts';
+import { recallSetting, remember } from '../browser/storage.ts';
 import { catalogues, loadCatalogue, type Locale } from './catalogues.ts';
 
 /** The language tag that fonts and screen readers want. */
@@ -13,10 +12,8 @@ export function firstLanguage(remembered: string | null, preferred: readonly str
   return known ?? 'en';
 }
 
-const chosen = IS_EMBEDDED ? new URLSearchParams(location.search).get('language') : recall('language');
-
 class Language {
-  #locale = $state<Locale>(firstLanguage(chosen, navigator.languages));
+  #locale = $state<Locale>(firstLanguage(recallSetting('language'), navigator.languages));
   /** The most recently chosen language. It may still be loading. */
   #wanted = $state<Locale | null>(null);
   /** True if the chosen language could not be fetched. */

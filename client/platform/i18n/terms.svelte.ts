@@ -3,11 +3,11 @@
  * texts read it, so switching redraws them. See docs/contributors/words.md.
  */
 import { downloads } from '../browser/download.svelte.ts';
-import { recall, remember } from '../browser/storage.ts';
+import { recallSetting, remember } from '../browser/storage.ts';
 import { loadTextbook, textbook, type Locale, type Wording } from './catalogues.ts';
 
 class Terms {
-  #chosen = $state(recall('terms') === 'textbook');
+  #chosen = $state(recallSetting('terms') === 'textbook');
   #loaded = $state(false);
   /** True if the textbook's words could not be fetched. */
   lost = $state(false);

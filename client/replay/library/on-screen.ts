@@ -6,7 +6,8 @@ import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
 
 export interface OnScreen {
   readonly played: SessionRecord;
-  /** Null for the game as played. */
+  readonly lines: readonly SideLine[];
+  /** One of them, or null for the game as played. */
   readonly line: SideLine | null;
   /** The line's record, or else `played`. */
   readonly record: SessionRecord;

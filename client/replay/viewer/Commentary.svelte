@@ -30,8 +30,6 @@
   const isOver = $derived(!led && position.move === position.moves);
   const firstWrong = $derived(lines.find((one) => one.fault));
 
-  /** A phone has room for the whole explanation only at the cost of the board. */
-  let expanded = $state(false);
   let root: HTMLElement;
 
   /** The button that was pressed goes away, so the caption takes the focus. */
@@ -42,11 +40,7 @@
   };
 </script>
 
-<div
-  class={['commentary no-outline', { wrong, expanded: expanded && wrong, brief: analysis.isAsking }]}
-  tabindex="-1"
-  bind:this={root}
->
+<div class={['commentary no-outline', { wrong, brief: analysis.isAsking }]} tabindex="-1" bind:this={root}>
   {#if analysis.error}<p class="small fault-text" role="alert">{analysis.error()}</p>{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long explanation scrolls) -->
   <div class="text" role="group" aria-label={m.why_comment()} tabindex="0">
@@ -101,11 +95,6 @@
         </button>
       {/if}
     {/if}
-    {#if wrong}
-      <button class="button plain short why" aria-expanded={expanded} onclick={() => (expanded = !expanded)}>
-        {expanded ? m.why_less() : m.why_more()}
-      </button>
-    {/if}
   </div>
 </div>
 
@@ -159,27 +148,24 @@
     align-items: center;
     gap: var(--s-2);
   }
-  .why {
-    display: none;
-  }
-  /* The height is fixed, so that the step buttons below stay under the thumb. */
   @media screen and (max-width: 999.9px), screen and (max-height: 500.9px) {
+    /* The buttons stay on the first screen, however long the explanation is. */
+    .choices {
+      order: -1;
+    }
     .commentary {
-      height: 8.75rem;
+      min-height: 6.25rem;
     }
     .brief {
-      height: 6.25rem;
+      min-height: 0;
     }
-    .expanded {
-      height: auto;
+    /* Most captions take two lines, so the moves below seldom shift. */
+    .brief :global(.words) {
+      min-height: 2.5em;
     }
-    .choices .button.why {
-      display: block;
-      text-decoration: underline;
-    }
-    .wrong:not(.expanded) .aside,
-    :is(.wrong, .brief):not(.expanded) :global(.reason),
+    .brief:not(.wrong) :global(.reason),
     .brief :global(.where),
+    .brief .aside,
     .choices :global(.icon) {
       display: none;
     }

@@ -13,7 +13,13 @@
 </script>
 
 {#each FATES.filter(([type]) => type !== except) as [type, words] (type)}
-  <button class="button" onclick={() => void analysis.play({ type, letter })}>{words()}</button>
+  <button
+    class="button"
+    title={type === 'copy' ? m.line_copy_means() : undefined}
+    onclick={() => void analysis.play({ type, letter })}
+  >
+    {words()}
+  </button>
 {/each}
 
 <style>

@@ -7,7 +7,7 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
-  import type { Analysis, Branch } from './analysis.svelte.ts';
+  import type { Analysis } from './analysis.svelte.ts';
   import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
@@ -40,14 +40,9 @@
   let to = $derived(isLong ? (page + 2) * NEAR : lines.length);
   const end = $derived(led ? current + 1 : lines.length);
 
-  const shared = $derived(analysis.isEmptyBoard ? Infinity : (game.side?.line.from ?? Infinity));
+  const shared = $derived(analysis.isEmptyBoard ? Infinity : (game.firstChange?.first ?? Infinity) - 1);
   const branches = $derived(led || as !== 'all' ? [] : analysis.branches);
   const attempts = $derived(blocked.filter(({ seq, seat }) => seq <= shared && (as === 'all' || as === seat)));
-
-  function nameOf({ game: { side } }: Branch): string {
-    if (side === null) return m.why_as_played();
-    return side.line.corrects ? m.line_corrected() : m.line_name();
-  }
 
   let box = $state<HTMLElement>();
   let height = $state(0);
@@ -142,10 +137,10 @@
           </p>
         {/each}
         {#each branches.filter(({ after }) => lineIndexAt(lines, after) === from + i) as branch (branch.game)}
-          <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
+          <button class="bare-button branch" onclick={() => analysis.switchTo(branch.game)}>
             <span class="who"><Icon name="fork" /></span>
             <span class="told breaks">
-              <span><b>{nameOf(branch)}</b> · {branch.game.words(branch.move, as, cast)}</span>
+              <span><b>{analysis.nameOf(branch.game)}</b> · {branch.game.words(branch.move, as, cast)}</span>
               <i>{branch.game.result(cast)}</i>
             </span>
           </button>

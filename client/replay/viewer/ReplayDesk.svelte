@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick, untrack, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
@@ -25,7 +25,6 @@
   import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
-  import { linesToOpen } from './prepared-lines.ts';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
   import { keepAddress } from './sync-address.svelte.ts';
@@ -94,7 +93,8 @@
   provideOnScreen(() => {
     const [original, { session, side }] = [played.session, game];
     if (original.kind !== 'record' || session.kind !== 'record') return null;
-    return { played: original.record, line: side?.line ?? null, record: session.record, seq: head.seq, as };
+    const lines = analysis.lines.flatMap((one) => one.side?.line ?? []);
+    return { played: original.record, lines, line: side?.line ?? null, record: session.record, seq: head.seq, as };
   });
   const id = $props.id();
   const Facts = replay?.Facts;
@@ -114,13 +114,6 @@
   $effect.pre(() => {
     if (led) untrack(() => analysis.leave());
   });
-  onMount(() => {
-    const session = whole?.record.header.id ?? '';
-    const prepared = linesToOpen.get(session);
-    if (prepared === undefined) return;
-    linesToOpen.delete(session);
-    void analysis.open(prepared);
-  });
 
   const panes = $derived.by(() => {
     const offered: Record<Pane, boolean> = {
@@ -134,6 +127,7 @@
   let asked = $state<Pane>('moves');
   const pane = $derived(panes.includes(asked) && !printed.current ? asked : 'moves');
   let listing = $state(false);
+  let comment = $state<HTMLElement>();
   let paneBox = $state<HTMLElement>();
 
   /** On a phone, the pane lies below the board. */
@@ -142,17 +136,18 @@
     if (!wide.current) void tick().then(() => paneBox?.scrollIntoView({ block: 'end' }));
   }
 
-  function reveal(moves: HTMLElement): void {
-    if (!wide.current && !analysis.isEmptyBoard) moves.scrollIntoView({ block: 'nearest' });
+  function ask(): void {
+    analysis.isAsking = !asking;
+    if (asking && !wide.current) comment?.scrollIntoView({ block: 'start' });
   }
 
   function press(event: KeyboardEvent): void {
-    const shortcut = shortcutOf(event);
+    const shortcut = shortcutOf(event, wide.current && pane === 'moves');
     if (shortcut === null) return;
     event.preventDefault();
     if (shortcut.type === 'keys') listing = true;
     else if (shortcut.type === 'rejoin') presenter?.onrejoin();
-    else if (shortcut.type === 'ask') analysis.isAsking = !asking;
+    else if (shortcut.type === 'ask') ask();
     else if (shortcut.type !== 'undo') runShortcut(shortcut, position);
     else if (!led) analysis.undo();
   }
@@ -177,7 +172,15 @@
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
   <div
-    class={['desk', { asking, one: whole === null, sideline: game.side !== null && !analysis.isEmptyBoard }]}
+    class={[
+      'desk',
+      {
+        asking,
+        moving: pane === 'moves' && whole !== null,
+        one: whole === null,
+        sideline: game.side !== null && !analysis.isEmptyBoard,
+      },
+    ]}
     role="group"
     aria-label={m.replay_stage()}
     {@attach measureTop}
@@ -186,22 +189,29 @@
       <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} invitation={m.line_empty_words()} />
       {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
       {@render exits?.()}
-      <ReplayMenu {analysis} bind:as actions={actions && items} wide={wide.current} onkeys={() => (listing = true)} />
+      <ReplayMenu
+        {analysis}
+        bind:as
+        actions={actions && items}
+        wide={wide.current}
+        {led}
+        onkeys={() => (listing = true)}
+      />
     </div>
     {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
     <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>
-    <div class="comment"><Commentary {position} {analysis} {led} /></div>
     <div class="helm">
       <Controls {position} {led}>
         {#if analyser !== undefined}
-          <button class="button ask" aria-expanded={asking} onclick={() => (analysis.isAsking = !asking)}>
+          <button class="button ask" aria-expanded={asking} onclick={ask}>
             <Icon name="fork" />{m.line_ask()}
           </button>
         {/if}
       </Controls>
     </div>
+    <div class="comment" bind:this={comment}><Commentary {position} {analysis} {led} /></div>
     {#if analyser !== undefined && asking}
-      <section class="what-if screen-only" aria-label={m.line_ask()} {@attach reveal}>
+      <section class="what-if screen-only" aria-label={m.line_ask()}>
         <Later part={async () => ({ default: (await analyser.load()).WhatIf })}>
           {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
         </Later>
@@ -307,11 +317,13 @@
   @media screen {
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
-      --board: clamp(17rem, var(--screen) - 18.5rem, 34rem);
+      --board: clamp(17rem, var(--screen) - 19rem, 30rem);
+      /* How much of the board stays at the top of a phone's screen. */
+      --stuck: 0px;
       display: grid;
       grid-template:
-        'result' minmax(3.25rem, auto) 'board' var(--board) 'comment' auto 'helm' auto 'what-if' auto 'tabs' auto
-        'pane' max(15rem, var(--screen) - 12rem) / minmax(0, 1fr);
+        'result' minmax(3.25rem, auto) 'board' var(--board) 'helm' auto 'comment' auto 'what-if' auto 'tabs' auto
+        'pane' max(12rem, 100svh - var(--stuck) - var(--foot, 0px) - 6.25rem) / minmax(0, 1fr);
       background: var(--raised);
     }
     .picture,
@@ -322,9 +334,6 @@
     }
   }
   @media screen and (max-width: 999.9px) and (min-height: 501px) {
-    .asking {
-      --board: clamp(17rem, 100svh - 23.5rem, 30rem);
-    }
     /* The valley needs the room more than it needs a steady height. */
     .picture :global(.note:empty) {
       display: none;
@@ -335,11 +344,24 @@
     .helm {
       position: sticky;
       z-index: 2;
-      top: var(--pinned, 0);
+      top: calc(var(--pinned, 0px) + var(--stuck));
       bottom: var(--foot, 0);
+      border-bottom: 1px solid var(--edge);
     }
-    .what-if {
-      height: max(10rem, 100svh - var(--board) - 13rem);
+    .comment,
+    :is(.comment, .what-if) :global(:is(button, select, input, form)) {
+      scroll-margin-top: calc(var(--pinned, 0px) + var(--board) + 3.5rem);
+    }
+  }
+  /* The moves scroll under the board, so that each is seen as it is made. */
+  @media screen and (max-width: 999.9px) and (min-height: 620px) {
+    .desk.moving {
+      --stuck: var(--board);
+    }
+    .moving .picture {
+      position: sticky;
+      z-index: 2;
+      top: var(--pinned, 0);
     }
   }
   @media (max-width: 999.9px), (max-height: 500.9px) {
@@ -359,7 +381,7 @@
   @media screen and (max-height: 500px) and (min-width: 35rem) {
     .desk {
       grid-template:
-        'board result' auto 'board comment' auto 'board helm' auto 'board what-if' auto 'board tabs' auto
+        'board result' auto 'board helm' auto 'board comment' auto 'board what-if' auto 'board tabs' auto
         'board pane' 15rem / minmax(0, 1fr) 20rem;
     }
     .picture {
@@ -372,7 +394,7 @@
     .desk {
       grid-template:
         'result result result' 4.25rem 'diagram board tabs' auto 'diagram board pane' minmax(0, 2fr)
-        'diagram board pane' minmax(0, 2fr) 'comment comment pane' 6.25rem
+        'diagram board pane' minmax(0, 2.6fr) 'comment comment pane' 6.25rem
         'comment comment helm' auto / minmax(0, 1fr) minmax(0, 1fr) clamp(22rem, 30%, 34rem);
       /* Below the least height, the board no longer fits and the page scrolls. */
       height: max(33rem, var(--screen));

@@ -5,6 +5,7 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { Analysis } from './analysis.svelte.ts';
+  import LinePicker from './LinePicker.svelte';
   import { seatsIn } from './open-session.ts';
   import { SPEEDS } from './playhead.svelte.ts';
   import type { Viewpoint } from './track.ts';
@@ -15,10 +16,11 @@
     as: Viewpoint;
     /** The viewpoint has room beside the menu. */
     wide: boolean;
+    led: boolean;
     onkeys: () => void;
     actions: Snippet | undefined;
   }
-  let { analysis, as = $bindable(), wide, onkeys, actions }: Props = $props();
+  let { analysis, as = $bindable(), wide, led, onkeys, actions }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -51,6 +53,7 @@
 <svelte:window onpointerdown={leave} onfocusin={leave} onkeydown={press} />
 
 {#snippet viewpoint()}
+  {#if !led}<LinePicker {analysis} />{/if}
   {#if game.session.kind === 'record'}
     <label class="spread screen-only">
       {m.replay_as()}
@@ -73,9 +76,14 @@
   </button>
   <div class="items floating" class:open {id}>
     {@render actions?.()}
-    {#if game.side !== null}
-      <button class="button" onclick={closing(() => analysis.remove())}>
-        <Icon name="bin" />{analysis.isEmptyBoard ? m.line_clear() : m.line_delete()}
+    {#if game.side !== null && (!analysis.isEmptyBoard || analysis.lines.length > 1)}
+      <button class="button" onclick={closing(() => analysis.remove([game]))}>
+        <Icon name="bin" />{m.line_delete()}
+      </button>
+    {/if}
+    {#if analysis.isEmptyBoard && analysis.lines.length > 0}
+      <button class="button" onclick={closing(() => analysis.remove(analysis.lines))}>
+        <Icon name="bin" />{m.line_clear()}
       </button>
     {/if}
     {#if !wide}{@render viewpoint()}{/if}

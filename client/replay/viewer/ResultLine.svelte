@@ -30,7 +30,9 @@
     if (side === null)
       return game.isOpen && story?.upset !== 'broken' ? [invitation] : (story?.cause.map(cast.sentence) ?? []);
     const before = side.played.result(cast);
+    const change = corrects.length === 0 && game.firstChange;
     return [
+      change && m.line_change({ move: game.lines('all').indexOf(change), words: game.words(change, 'all', cast) }),
       corrects.length > 1 && m.why_several({ count: corrects.length }),
       before === game.result(cast) ? m.why_same_result() : m.why_played_result({ result: before }),
     ];
@@ -41,13 +43,13 @@
   {#if track.log !== null}
     <h2>{titled(m.replay_seen_by({ who: cast.label(track.log.seat) }))}</h2>
     <p>{m.replay_only_own({ who: cast.label(track.log.seat) })}</p>
-  {:else if withheld}
+  {:else if withheld || (isEmptyBoard && position.move < position.moves)}
     <p>{m.replay_result_later()}</p>
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
   {:else}
     <h2 class:fault-text={story.upset === 'broken'}>{titled(game.result(cast))}</h2>
-    <p data-cuts>{sentences(details)}</p>
+    <p class:plain={side === null} data-cuts>{sentences(details)}</p>
   {/if}
 </div>
 
@@ -77,7 +79,7 @@
     h2 {
       font-size: var(--text-2);
     }
-    [data-cuts] {
+    .plain {
       -webkit-line-clamp: 1;
       line-clamp: 1;
     }

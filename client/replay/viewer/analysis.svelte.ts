@@ -7,7 +7,7 @@ import { endOfMove } from '../../../shared/engine/replay/steps.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { ReplayedGame } from './game.svelte.ts';
-import { seqOfLine, type MoveLine } from './moves.ts';
+import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
 import { stampsOf } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
@@ -29,8 +29,14 @@ interface Shown {
   readonly head: Playhead;
 }
 
+interface Snapshot {
+  readonly lines: readonly ReplayedGame[];
+  readonly game: ReplayedGame;
+  readonly seq: number;
+}
+
 /** Another line, at the place where it parts from the one on screen. */
-export interface Branch {
+interface Branch {
   readonly game: ReplayedGame;
   /** The last event that they share. */
   readonly after: number;
@@ -43,9 +49,6 @@ const eventsOf = ({ session }: ReplayedGame): readonly RecordEvent[] =>
 
 const beginsWith = (game: ReplayedGame, start: ReplayedGame): boolean =>
   sharedBy(eventsOf(start), eventsOf(game)) === eventsOf(start).length;
-
-const moveAfter = (game: ReplayedGame, seq: number): MoveLine | undefined =>
-  game.lines('all').find(({ last }) => last > seq);
 
 export class Analysis {
   readonly played: ReplayedGame;
@@ -61,7 +64,7 @@ export class Analysis {
   error = $state.raw<(() => string) | null>(null);
   readonly #playedHead: Playhead;
   #shown: Shown;
-  #history = $state.raw<readonly { lines: readonly ReplayedGame[]; game: ReplayedGame; seq: number }[]>([]);
+  #history = $state.raw<readonly Snapshot[]>([]);
 
   /** `head` stays in the game as played, where others may be following it. */
   constructor(played: ReplayedGame, head: Playhead, analyser?: Lazy<Analyser>) {
@@ -69,7 +72,7 @@ export class Analysis {
     this.#playedHead = head;
     this.#shown = $state.raw({ game: played, head });
     this.analyser = played.session.kind === 'record' && !played.followsPlan ? analyser : undefined;
-    this.isEmptyBoard = this.analyser !== undefined && eventsOf(played).length === 0;
+    this.isEmptyBoard = played.session.kind === 'record' && played.isOpen;
     this.isAsking = this.isEmptyBoard;
   }
 
@@ -88,15 +91,13 @@ export class Analysis {
   }
 
   get canUndo(): boolean {
-    return this.#history.length > 0;
+    return this.#history.length > 0 || (this.game.side !== null && !this.game.side.line.corrects);
   }
 
   readonly branches: readonly Branch[] = $derived.by(() =>
     [this.played, ...this.lines].flatMap((game) => {
-      if (game === this.game) return [];
-      const after = sharedBy(eventsOf(game), eventsOf(this.game));
-      const move = moveAfter(game, after);
-      return move === undefined ? [] : [{ game, after, move }];
+      const parting = game === this.game ? null : partingOf(game.lines('all'), this.game.lines('all'));
+      return parting === null ? [] : [{ game, ...parting }];
     }),
   );
 
@@ -111,9 +112,22 @@ export class Analysis {
     [this.seat, this.error] = [null, null];
   }
 
-  /** Returns to where the reader left the game as played. */
+  nameOf(game: ReplayedGame): string {
+    if (game.side === null) return m.why_as_played();
+    if (game.side.line.corrects) return m.line_corrected();
+    return (this.isEmptyBoard ? m.line_board_name : m.line_name)({ number: this.lines.indexOf(game) + 1 });
+  }
+
+  /** Goes to the move at which another line parts from the one on screen. */
+  switchTo(game: ReplayedGame): void {
+    const branch = this.branches.find((one) => one.game === game);
+    this.show(game, branch ? seqOfLine(branch.move) : 0);
+  }
+
+  /** Returns to where the reader left the game as played. An empty board has its first line instead. */
   leave(): void {
-    this.show(this.played, this.#playedHead.seq);
+    const [first] = this.isEmptyBoard ? this.lines : [];
+    this.show(first ?? this.played, first ? Infinity : this.#playedHead.seq);
   }
 
   /** Takes the lines of an address. `shown` counts them from 1. */
@@ -121,8 +135,8 @@ export class Analysis {
     const game = lines[shown - 1];
     this.lines = lines;
     if (!game?.side) return this.leave();
-    this.#playedHead.go(game.side.line.corrects?.[0] ?? game.side.line.from);
     this.show(game, Infinity);
+    this.#playedHead.go(this.branches.find((one) => one.game === this.played)?.move.first ?? 0);
   }
 
   async play(action: Action, after = this.seq): Promise<void> {
@@ -143,33 +157,49 @@ export class Analysis {
     if (line !== null) this.#add(line, 'start');
   }
 
-  /** Deletes the line on screen, or clears an empty board of all its lines. */
-  remove(): void {
+  remove(unwanted: readonly ReplayedGame[]): void {
     this.#remember();
-    this.lines = this.isEmptyBoard ? [] : this.lines.filter((one) => one !== this.game);
+    this.lines = this.lines.filter((one) => !unwanted.includes(one));
     this.leave();
   }
 
   undo(): void {
-    const before = this.#history.at(-1);
-    if (before === undefined) return;
+    const before = this.#history.at(-1) ?? this.#withoutLastMove();
+    if (before === null) return;
     [this.#history, this.lines] = [this.#history.slice(0, -1), before.lines];
     this.show(before.game, before.seq);
+  }
+
+  /** A reload forgets the history. The events of one action are those that have the same time. */
+  #withoutLastMove(): Snapshot | null {
+    const { game, played } = this;
+    if (game.side === null || !this.canUndo) return null;
+    const { from, events } = game.side.line;
+    const earlier = events.filter(({ at }) => at !== events.at(-1)?.at);
+    const shorter = earlier.length === 0 ? null : played.along({ from, events: earlier });
+    const others = this.lines.filter((one) => one !== game);
+    const known = shorter === null ? played : others.find((one) => beginsWith(one, shorter));
+    const seq = from + earlier.length;
+    if (known !== undefined || shorter === null) return { lines: others, game: known ?? played, seq };
+    return { lines: this.lines.map((one) => (one === game ? shorter : one)), game: shorter, seq };
   }
 
   #remember(): void {
     this.#history = [...this.#history, { lines: this.lines, game: this.game, seq: this.head.seq }];
   }
 
-  /** A line replaces those that it continues. If another has made the same moves already, the reader follows that one. */
+  /** A line replaces the one that it continues. If another has made the same moves already, the reader follows that one. */
   #add(line: SideLine, at: 'start' | 'end'): void {
     const made = this.played.along(line);
     if (made === null) return void (this.error = m.line_failed);
     this.#remember();
     const known = [this.game, ...this.lines].find((one) => one.side !== null && beginsWith(one, made));
+    const continued = this.lines.find((one) => beginsWith(made, one));
     if (known === undefined)
-      this.lines = [...this.lines.filter((one) => !beginsWith(made, one)), made].slice(-MOST_LINES);
-    const move = (at === 'start' ? moveAfter(made, line.from) : undefined) ?? made.lines('all').at(-1);
+      this.lines = continued
+        ? this.lines.map((one) => (one === continued ? made : one))
+        : [...this.lines, made].slice(-MOST_LINES);
+    const move = at === 'start' ? made.firstChange : made.lines('all').at(-1);
     this.show(known ?? made, move ? seqOfLine(move) : 0);
   }
 }

@@ -9,6 +9,7 @@ import { recordOfLine, sideLineOf, type SideLine } from '../../../shared/engine/
 import { m } from '../../platform/i18n/generated/messages.js';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
+import { sentences } from '../../ui/words/text.ts';
 import { vanguardCast } from '../../ui/words/vanguard.ts';
 import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { followsPlan, replayFor } from './plan-game.ts';
@@ -16,7 +17,7 @@ import { mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
 import { moverOf } from './voice.ts';
-import { lineIndexAt, linesOf, moveWords, noteChanges, type MoveLine } from './moves.ts';
+import { lineIndexAt, linesOf, moveWords, noteChanges, partingOf, type MoveLine } from './moves.ts';
 
 const judge = judgeInWorker();
 /** Up to this many events, judging takes less time than fetching and starting the worker. */
@@ -87,7 +88,12 @@ export class ReplayedGame<S extends Session = Session> {
     const ending: Stop = {
       seq: track.seqs.at(-1) ?? 0,
       words: (cast) => endingWords(this.story(cast)),
-      reason: (cast) => (this.followsPlan ? this.story(cast)?.cause[0] : this.story(cast)?.charge) ?? null,
+      reason: (cast) => {
+        const { cause = [], charge = null } = this.story(cast) ?? {};
+        // A side line's heading says what was changed, so its cause is told here.
+        if (this.side !== null) return sentences(cause.slice(0, 2).map(cast.sentence));
+        return this.followsPlan ? (cause[0] ?? null) : charge && cast.sentence(charge);
+      },
     };
     return [...stops, ending];
   }
@@ -117,6 +123,11 @@ export class ReplayedGame<S extends Session = Session> {
   story(cast: NamedCast): Story | null {
     const moment = (seq: number): string => this.momentWords(seq);
     return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast), moment });
+  }
+
+  /** A side line's first move that wasn't played. */
+  get firstChange(): MoveLine | undefined {
+    return this.side ? partingOf(this.lines('all'), this.side.played.lines('all'))?.move : undefined;
   }
 
   momentWords(seq: number): string {

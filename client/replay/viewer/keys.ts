@@ -30,16 +30,19 @@ const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
   '?': { type: 'keys' },
 };
 
+/** A lecturer's clicker sends the keys that otherwise scroll the page. */
+const CLICKER: Readonly<Record<string, string>> = { PageDown: 'ArrowRight', PageUp: 'ArrowLeft' };
+
 /** These keys work only on the slider. Elsewhere they scroll the page. */
 const SLIDER = new Set(['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown']);
 /** Keys that buttons, radio buttons and ranges handle themselves. */
 const OF_BUTTONS = new Set([' ']);
 const OF_INPUTS = new Set([' ', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
-/** The shortcut for a key press. Null if the key is meant for something else. */
-export function shortcutOf(event: KeyboardEvent): Shortcut | null {
+/** The shortcut for a key press. Null if the key is meant for something else. `fits`: the page needs no scrolling. */
+export function shortcutOf(event: KeyboardEvent, fits = false): Shortcut | null {
   const { target } = event;
-  const key = keyOf(event);
+  const key = (fits && CLICKER[keyOf(event)]) || keyOf(event);
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return null;
   const element = target instanceof Element ? target : null;
   if (isElsewhere(element, key)) return null;

@@ -74,10 +74,27 @@ function identityOf(event: GameEvent): string {
   return [event.at, event.type, about, seatChangedBy(event)].join(' ');
 }
 
+const contentOf = ({ events }: MoveLine): string => JSON.stringify({ ...events[0], seq: 0 });
+
+/** Where a game parts from an `other` one: its first move that differs, and the seq there of the last that doesn't. */
+export function partingOf(
+  lines: readonly MoveLine[],
+  other: readonly MoveLine[],
+): { readonly move: MoveLine; readonly after: number } | null {
+  const isMove = ({ events }: MoveLine): boolean => events.length > 0;
+  const [own, theirs] = [lines.filter(isMove), other.filter(isMove)];
+  const isSame = (a: MoveLine, b?: MoveLine): boolean =>
+    a.events.length === b?.events.length && contentOf(a) === contentOf(b);
+  const differs = own.findIndex((line, i) => !isSame(line, theirs[i]));
+  // A game that only stops sooner differs in its ending.
+  const move = own[differs] ?? lines.at(-1);
+  const shared = differs === -1 ? own.length : differs;
+  return move && move.first > 0 ? { move, after: theirs[shared - 1]?.last ?? 0 } : null;
+}
+
 /** Notes on the lines of a corrected game how they differ from those that were played. */
 export function noteChanges(lines: readonly MoveLine[], played: readonly MoveLine[]): void {
   const byIdentity = new Map(lines.flatMap((line) => line.events.map((event) => [identityOf(event), line] as const)));
-  const contentOf = ({ events }: MoveLine): string => JSON.stringify({ ...events[0], seq: 0 });
   let [last] = lines;
   for (const before of played.filter(({ events }) => events.length > 0)) {
     const [now] = before.events.flatMap((event) => byIdentity.get(identityOf(event)) ?? []);

@@ -1,10 +1,15 @@
-/** Keeps a replay's side lines and position in the address, so that a reload or a link returns to them. */
+/**
+ * Keeps a replay's side lines and position in the address, so that a reload or a link returns to them. An address without
+ * lines gets those that this browser saved for the game.
+ */
 import { untrack } from 'svelte';
 import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import { savedLines, saveLines } from '../library/saved-lines.ts';
 import { hashWith, linesIn, placeIn, searchWith } from './address.ts';
 import { MOST_LINES, type Analysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
+import { linesToOpen } from './prepared-lines.ts';
 import type { Viewpoint } from './track.ts';
 
 /** On each URL change, the browser looks up the page's icon again. It also refuses too many changes. */
@@ -23,25 +28,35 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   let behind = 0;
   let isMounted = true;
   const gameIn = ({ pathname, hash }: Location): string => pathname + hashWith(hash, '');
+  const { session, setting } = analysis.played;
+  const id = session.kind === 'record' ? session.record.header.id : '';
+  /** Every empty board has the same id. */
+  const key = `${id} ${setting.armies}`;
   const own = gameIn(location);
   const isHere = (): boolean => isMounted && gameIn(location) === own;
 
   async function read(): Promise<void> {
     if (!isHere()) return;
     const { search, hash } = location;
-    const [query, packed] = [new URLSearchParams(search), linesIn(hash)];
+    const [query, packed] = [
+      new URLSearchParams(search),
+      linesIn(hash) || (search.includes('line=') ? '' : savedLines(key)),
+    ];
     let lines: readonly ReplayedGame[] | null = packed === '' ? [] : kept.lines;
     if (packed !== '' && packed !== kept.packed) {
       status.isReading = true;
       lines = await unpackLines(analysis.played, packed).catch(() => null);
       status.isReading = false;
     }
-    kept = { lines: lines ?? [], packed };
+    kept = lines === null ? { lines: [], packed: linesIn(hash) } : { lines, packed };
     analysis.restore(kept.lines, Number(query.get('line')));
     const { seq, as } = placeIn(search, analysis.game.session);
     view.as = as;
-    if (lines === null || (query.has('line') && analysis.game.side === null)) analysis.error = m.line_damaged;
+    if ((lines === null && linesIn(hash) !== '') || (query.has('line') && analysis.game.side === null))
+      analysis.error = m.line_damaged;
     else if (query.has('at')) analysis.head.go(seq);
+    const prepared = linesToOpen.get(id);
+    if (prepared !== undefined && linesToOpen.delete(id)) await analysis.open(prepared);
   }
 
   async function write(): Promise<void> {
@@ -53,6 +68,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     if (pack !== null) {
       const packed = lines.length === 0 ? '' : pack(lines.map(({ side }) => side?.line));
       if (packed === null) analysis.error = m.line_too_long;
+      else saveLines(key, packed);
       kept = { lines, packed: packed ?? '' };
     }
     const { pathname, search, hash } = location;
@@ -75,7 +91,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   });
   // A reload straight after a move mustn't lose it.
   $effect(() => {
-    if (analysis.game.side !== null || analysis.lines.length > 0) untrack(save);
+    if (analysis.game.side !== null || analysis.lines.length > 0 || kept.lines.length > 0) untrack(save);
   });
   $effect(() => {
     const obey = (): void => void read();

@@ -47,7 +47,7 @@ export type Action =
   | { readonly type: 'deliver' | 'capture' | 'copy'; readonly letter: string }
   | { readonly type: 'raid' | 'recover' | 'rain'; readonly seat: Seat }
   | { readonly type: 'move'; readonly seat: Seat; readonly move: Move }
-  /** `finish`: correct players go on to the end, and no more letters are lost. */
-  | { readonly type: 'deliver-all' | 'finish' }
+  /** `answer-all`: every general does what is due. `finish`: correct players go on to the end, and lose no letter. */
+  | { readonly type: 'deliver-all' | 'answer-all' | 'finish' }
   /** Acts out the protocol's events of a line that was prepared without messengers. */
   | { readonly type: 'follow'; readonly events: readonly RecordEvent[] };

@@ -6,6 +6,7 @@
   import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
   import { saveFile } from '../../../platform/browser/save-file.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { terms } from '../../../platform/i18n/terms.svelte.ts';
   import { playableProtocols, type ViewerProtocol } from '../../../protocol.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { library } from '../library.ts';
@@ -24,14 +25,15 @@
     const named = protocolOfRecord(protocols, text);
     const read = readRecord(named ? [await viewerOf<ViewerProtocol>(named).load()] : [], text);
     if (!read.ok) throw new Error(read.flaw.code);
-    return { played: read.record, record: read.record, line: null };
+    return { played: read.record, record: read.record, lines: [], line: null };
   }
 
   async function make() {
     const game = typeof whole === 'string' ? await stored(whole) : whole;
     const protocol = await viewerOf<ViewerProtocol>(protocolIn(protocols, game.played.header)).load();
     const save = (): void => saveFile(`${game.record.header.id}.jsonl`, writeRecord(game.record), 'application/jsonl');
-    return { link: linkTo(protocol, game), hasLine: game.line !== null, save };
+    const [{ lines, ...alone }, link] = [game, linkTo(protocol, game)];
+    return { link: link ?? linkTo(protocol, alone), count: lines.length, isPartial: link === null, save };
   }
   // It is made once, so it holds still while the replay plays on behind the dialog.
   const making = make();
@@ -41,15 +43,17 @@
     location.origin + withBase(HAS_SERVER ? page : `${page}/`) + link;
 
   function frameOf(link: string): string {
-    const src = addressOf('/embed', link);
-    const attributes = { title: m.embed_title(), width: '100%', height: '620', src };
+    const src = new URL(addressOf('/embed', link));
+    if (terms.textbook) src.searchParams.set('terms', 'textbook');
+    const attributes = { title: m.embed_title(), width: '100%', height: '620', src: src.href };
     return Object.assign(document.createElement('iframe'), attributes).outerHTML;
   }
 </script>
 
 {#await making}
   <p role="status">{m.replay_opening()}</p>
-{:then { link, hasLine, save }}
+{:then { link, count, isPartial, save }}
+  {#if link !== null && isPartial}<p class="bold">{m.share_one_line()}</p>{/if}
   {#if link === null}
     <p role="status">{m.share_too_long()}</p>
     <p><button class="button primary" onclick={save}><Icon name="save" />{m.library_save()}</button></p>
@@ -57,7 +61,7 @@
     <p>{m.share_embed_words()}</p>
     <CopyField text={frameOf(link)} note={m.share_for_good()} isCode />
   {:else}
-    <p>{hasLine ? m.share_lasting_line() : m.share_lasting_words()}</p>
+    <p>{count > 0 && !isPartial ? m.share_lasting_line({ count }) : m.share_lasting_words()}</p>
     <CopyField text={addressOf('/board', link)} note={m.share_for_good()} />
   {/if}
 {:catch}

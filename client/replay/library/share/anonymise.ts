@@ -11,9 +11,9 @@ import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.t
 import type { SideLine } from '../../../../shared/engine/replay/side-line.ts';
 import { itemWith } from '../../../../shared/learning/course/course.ts';
 
-export interface GameWithLine {
+interface GameWithLines {
   readonly played: SessionRecord;
-  readonly line: SideLine | null;
+  readonly lines: readonly SideLine[];
 }
 
 /** Returns undefined for a value that is left out. */
@@ -145,7 +145,7 @@ function readinessIn(protocol: Protocol, header: Header): object {
 const isBuiltIn = ({ outline }: Protocol, id: string): boolean =>
   id === 'sandbox' || itemWith(id) !== null || (outline.puzzles ?? []).some((one) => id === `puzzle-${one}`);
 
-export function anonymise(protocol: Protocol, { played, line }: GameWithLine): GameWithLine {
+export function anonymise(protocol: Protocol, { played, lines }: GameWithLines): GameWithLines {
   const value = renamer((count, text) => (PLAIN_VALUE.test(text) ? text : `v-${count}`));
   const fieldsByType = eventFields(protocol, value);
   const copy = (event: RecordEvent): RecordEvent => {
@@ -162,6 +162,10 @@ export function anonymise(protocol: Protocol, { played, line }: GameWithLine): G
       header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as Header,
       events,
     },
-    line: line && { from: line.from, events: line.events.map(copy), ...(line.corrects && { corrects: line.corrects }) },
+    lines: lines.map(({ from, events: own, corrects }) => ({
+      from,
+      events: own.map(copy),
+      ...(corrects && { corrects }),
+    })),
   };
 }

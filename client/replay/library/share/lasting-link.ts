@@ -3,26 +3,33 @@ import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { isObject } from '../../../../shared/engine/game/record-validation.ts';
 import type { OnScreen } from '../on-screen.ts';
 import { pack, unpack, type Unpacked } from '../packing.ts';
-import { anonymise, type GameWithLine } from './anonymise.ts';
+import { anonymise } from './anonymise.ts';
 
 /** In characters. Browsers take far more, but mail and chat programs may not. */
 const LONGEST_FRAGMENT = 16_000;
 
-/** Without a moment, the link opens where any replay does. */
-export type Linked = GameWithLine & Partial<Pick<OnScreen, 'seq' | 'as'>>;
+/** Each side line is judged as a whole game, although the events that it shares take no room in the link. */
+const MOST_JUDGED = 6000;
+
+export const areTooLong = (lines: OnScreen['lines']): boolean =>
+  lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
+
+/** Without a moment, the link opens where any replay does. Without `lines`, it has only the one on screen. */
+export type Linked = Pick<OnScreen, 'played' | 'line'> & Partial<Pick<OnScreen, 'lines' | 'seq' | 'as'>>;
 
 /** The query and the fragment that follow `/board` or `/embed`. Null if the game is too long. */
-export function linkTo(protocol: Protocol, { seq, as = 'all', ...game }: Linked): string | null {
-  const { played, line } = anonymise(protocol, game);
+export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: Linked): string | null {
+  const all = game.lines ?? (line === null ? [] : [line]);
+  const { played, lines } = anonymise(protocol, { played: game.played, lines: all });
   // Seqs compress badly, and follow from the order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
-  const parts = line === null ? [pack(rows)] : [pack(rows), pack([line])];
+  const parts = lines.length === 0 ? [pack(rows)] : [pack(rows), pack(lines)];
   const fragment = parts.join('~');
-  if (parts.includes(null) || fragment.length > LONGEST_FRAGMENT) return null;
+  if (parts.includes(null) || fragment.length > LONGEST_FRAGMENT || areTooLong(lines)) return null;
   const query = new URLSearchParams({
     ...(seq !== undefined && { at: String(seq) }),
     ...(as !== 'all' && { as }),
-    ...(line !== null && { line: '1' }),
+    ...(line !== null && { line: String(all.indexOf(line) + 1) }),
   }).toString();
   return `${query === '' ? '' : '?'}${query}#${fragment}`;
 }

@@ -4,6 +4,7 @@
  */
 import type { Actor } from '../../../engine/game/commands.ts';
 import type * as Engine from '../../../engine/game/events.ts';
+import { seatChangedBy } from '../../../engine/game/events.ts';
 import { newRedactor } from '../../../engine/game/evolve.ts';
 import { CALM_VALLEY, type Messenger } from '../../../engine/game/network.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';
@@ -15,6 +16,7 @@ import { isSameAct } from '../../../engine/replay/steps.ts';
 import { replayable } from '../../../engine/replay/tolerant-reader.ts';
 import { wishOf } from '../account/ballots.ts';
 import { firstKnownAt } from '../knowledge.ts';
+import { isRequest } from '../letters.ts';
 import { EMPTY_NOTEBOOK } from '../notebook.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
 import { nextNumber, officerBot } from '../play/bots/officer-bot.ts';
@@ -121,14 +123,35 @@ function deliver(board: Board, messengers: Iterable<Messenger>): null {
   return null;
 }
 
-/** The game's events after an action at the event `seq`. A letter that has landed by then is taken just before it did. */
+/** The game's events after an action at the event `seq`. A letter that has landed by then is first put back on its way. */
 export function playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | Refusal {
   let board = boardAfter(record, seq);
-  if ('letter' in action && messengerOf(board, action.letter) === undefined) {
-    const landing = board.events.findLast((event) => 'letter' in event && event.letter === action.letter);
-    if (landing !== undefined) board = boardAfter(record, landing.seq - 1);
-  }
+  if ('letter' in action && messengerOf(board, action.letter) === undefined)
+    board = boardAfter({ ...record, events: withoutLanding(board, record.events.slice(0, seq), action.letter) }, seq);
   return act(board, action) ?? board.events;
+}
+
+/** Takes a letter's last arrival or capture out of a game, with every move that may have depended on it. */
+function withoutLanding({ state }: Board, past: readonly RecordEvent[], id: string): readonly RecordEvent[] {
+  const events = past as readonly GameEvent[];
+  const landing = events.findLastIndex(
+    (one) => (one.type === 'delivered' || one.type === 'captured') && one.letter === id,
+  );
+  const [gone, affected] = [new Set<unknown>([id]), new Set<Seat | null>()];
+  function stays(event: GameEvent): boolean {
+    if ('letter' in event && gone.has(event.letter)) {
+      const letter = event.type === 'delivered' ? state.referee.messages.letters.get(event.letter) : undefined;
+      // A request changes nothing until it is answered.
+      if (letter !== undefined && !isRequest(letter)) affected.add(letter.to);
+      return false;
+    }
+    if (event.type === 'answered' && gone.has(event.re)) affected.add(event.by);
+    if (event.type === 'crashed' || !affected.has(seatChangedBy(event as Engine.GameEvent))) return true;
+    if (event.type === 'answered' && state.header.tent === 'shared') affected.add(`P${armyOf(event.by)}`);
+    gone.add(letterSentBy(event)?.id);
+    return false;
+  }
+  return events.filter((event, i) => i < landing || stays(event)).map((event, i) => ({ ...event, seq: i + 1 }));
 }
 
 function act(board: Board, action: Action): Refusal | null {
@@ -151,6 +174,9 @@ function carryOut(board: Board, action: Action): Refusal | null {
     }
     case 'deliver-all':
       return deliver(board, board.state.messengers.values());
+    case 'answer-all':
+      for (const seat of acceptorsOf(board.state.header.armies)) makeDueMoves(board, seat);
+      return null;
     case 'raid':
     case 'recover':
       return run(board, { type: action.type, seat: action.seat }, HOST);

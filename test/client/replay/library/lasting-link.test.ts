@@ -95,7 +95,7 @@ describe('a link restores the line, the moment, the verdict and the telling', ()
   test.each(['first', 'storm', 'turncoat'])('of the night “%s” and its forts', async (id) => {
     const { session } = await openRecord(PROTOCOLS, playedNight(id).text);
     const { protocol, record } = session;
-    const { played } = anonymise(protocol, { played: record, line: null });
+    const { played } = anonymise(protocol, { played: record, lines: [] });
     expect(verdictOf(await open(played))).toEqual(verdictOf(session));
     const fieldsIn = ({ events }) =>
       JSON.stringify(events)
@@ -137,6 +137,9 @@ test('a line keeps what was done by hand, and what it corrects', () => {
   }));
   const line = { from: 1, events, corrects: [2] };
   expect(unpack(linkTo(protocol, { played, line }).split('~')[1]).value).toEqual([line]);
+  const lines = [{ from: 0, events: [] }, line];
+  const [start, packed] = linkTo(protocol, { played, lines, line }).split('~');
+  expect([start.split('#')[0], unpack(packed).value]).toEqual(['?line=2', lines]);
 });
 
 test('a published link stays readable', async () => {

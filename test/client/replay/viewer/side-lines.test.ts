@@ -17,6 +17,7 @@ const stubborn = exampleSession('story-stubborn');
 fakeWays({ id: 'some' });
 afterEach(() => {
   cleanup();
+  localStorage.clear();
   history.replaceState(null, '', '/');
 });
 
@@ -42,7 +43,7 @@ describe('a side line', () => {
     expect(result()).toBe('Side line · Consensus reached: 07:00');
     expect(head.seq).toBe(27);
     await press('Back to the game as played');
-    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', ['Side line']]);
+    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', ['Side line 1']]);
     await press(/^Side line.*is captured/);
     expect(where()).toMatch(/^Move 13 of/);
   });
@@ -53,10 +54,10 @@ describe('a side line', () => {
     await press('Previous move');
     await press('Copy', await row(/^accept #2.*to general 3/));
     await row(/^accept #2.*×2/);
-    expect(branches()).toEqual(['As played', 'Side line']);
+    expect(branches()).toEqual(['As played', 'Side line 1']);
     await press('Previous move');
     await press('Lose', await row(/^accept #2.*to general 3/));
-    expect(branches()).toEqual(['As played', 'Side line']);
+    expect(branches()).toEqual(['As played', 'Side line 2']);
     for (let i = 0; i < 3; i += 1) await press('Undo');
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
@@ -87,7 +88,7 @@ describe('a side line', () => {
 
   test('that dawn has prepared opens with the replay', async () => {
     linesToOpen.set('story-stubborn', { corrects: 48 });
-    openDesk(stubborn);
+    render(OpenSession, { id: null, session: stubborn, name: 'Stubborn' });
     await screen.findByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' });
     expect(linesToOpen.size).toBe(0);
   });
@@ -105,7 +106,7 @@ describe('a side line', () => {
 describe('the address', () => {
   const open = () => render(OpenSession, { id: null, session: crossing, name: 'Crossing' });
 
-  test('brings back the line and the moment', async () => {
+  test('brings back the line and the moment, and the browser keeps the line for the next visit', async () => {
     history.replaceState(null, '', '/replay/some?at=27');
     open();
     await loseProposal();
@@ -115,6 +116,14 @@ describe('the address', () => {
     open();
     await screen.findByRole('slider');
     expect([result(), where(), caption()]).toEqual(before);
+
+    cleanup();
+    history.replaceState(null, '', '/replay/some');
+    open();
+    await press(/^Side line 1/);
+    expect([result(), where(), caption()]).toEqual(before);
+    await press('Undo');
+    expect([result(), where(), branches()]).toEqual(['Consensus reached: 07:00', 'Move 12 of 25', []]);
   });
 
   test.each([

@@ -90,12 +90,18 @@
   {#if analysis.seat !== null}
     {#key [board, analysis.seat]}<MoveForm {analysis} {board} seat={analysis.seat} />{/key}
   {:else}
+    {#if event?.type === 'ended'}<p class="over">{m.if_over()}</p>{/if}
     {#if event && instead}
       <h3>{m.if_instead({ move: position.move })}</h3>
       {@render row(instead, event.seq - 1)}
     {/if}
     <div class="spread">
       <h3>{m.if_letters()}</h3>
+      {#if letters.filter(({ copies }) => !copies).length > 1}
+        <button class="button plain" onclick={() => void analysis.play({ type: 'answer-all' })}>
+          {m.if_answer_all()}
+        </button>
+      {/if}
       {#if board.state.messengers.size > 1}
         <button class="button plain" onclick={() => void analysis.play({ type: 'deliver-all' })}>
           {m.if_deliver_all()}
@@ -142,6 +148,10 @@
     margin-bottom: 2px;
     padding: 2px;
     border-radius: var(--r-control);
+  }
+  .over {
+    padding-top: var(--s-2);
+    font-weight: 600;
   }
   .arrived {
     background: var(--sunk);

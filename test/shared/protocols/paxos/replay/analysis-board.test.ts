@@ -115,10 +115,21 @@ test('O4: the tempting move that the board offers breaks agreement', () => {
   ]);
 });
 
-test('a letter that has arrived is lost just before it would have', () => {
-  const { events } = after(CROSSING, 20, { type: 'capture', letter: 'L2' });
-  expect(sideLineOf(CROSSING, events).from).toBe(4);
-  expect(events.at(-1)).toMatchObject({ type: 'captured', letter: 'L2' });
+test('losing a letter that has arrived undoes only the moves that depended on it', () => {
+  const movers = (seq, letter) =>
+    after(CROSSING, seq, { type: 'capture', letter })
+      .events.flatMap((one) => one.by ?? one.letter.from ?? [])
+      .join(' ');
+  expect(movers(7, 'L2')).toBe('P1 P1 P1 A1');
+  expect(movers(20, 'L2')).toBe('P1 P1 P1 A1 P2 P2 P2 A3');
+});
+
+test('any letter that arrived in a battle can be lost afterwards, without a mistake by anybody', () => {
+  const [played] = BATTLES;
+  for (const { seq, letter } of played.events.filter(({ type }) => type === 'delivered')) {
+    const game = after(after(played, seq + 15, { type: 'capture', letter }), Infinity, { type: 'answer-all' });
+    expect(judgeRecord(readRecord(writeRecord(game)).record).violations.filter(isMistake)).toEqual([]);
+  }
 });
 
 test('an impossible action is refused', () => {

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { Analysis } from './analysis.svelte.ts';
+
+  /** Switches between a game's lines, once it has several. */
+  let { analysis }: { analysis: Analysis } = $props();
+
+  const cast = castHere();
+  const games = $derived(analysis.isEmptyBoard ? analysis.lines : [analysis.played, ...analysis.lines]);
+</script>
+
+{#if games.length > 1}
+  <select
+    class="select screen-only"
+    aria-label={m.line_pick()}
+    bind:value={() => analysis.game, (game) => analysis.switchTo(game)}
+  >
+    {#each games as game (game)}<option value={game}>{analysis.nameOf(game)} · {game.result(cast)}</option>{/each}
+  </select>
+{/if}
+
+<style>
+  select {
+    width: 100%;
+    min-width: 0;
+    max-width: 16.5rem;
+    font-size: var(--text-2);
+    text-overflow: ellipsis;
+  }
+</style>
