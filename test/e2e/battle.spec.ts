@@ -69,6 +69,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await bo.page.getByRole('listitem').filter({ hasText: 'Ann' }).getByRole('link').first().click();
   await bo.page.setViewportSize({ width: 1280, height: 800 });
   await expect(consensus(bo)).toBeInViewport();
+  await bo.page.locator('.pane .diamond').first().click();
   await expect(bo.page.locator('svg').getByText('07:00 chosen').first()).toBeInViewport();
   await expect(bo.page.getByLabel('View as').getByRole('option')).toHaveCount(7);
 });

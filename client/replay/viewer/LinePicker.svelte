@@ -25,7 +25,6 @@
     width: 100%;
     min-width: 0;
     max-width: 16.5rem;
-    font-size: var(--text-2);
     text-overflow: ellipsis;
   }
 </style>

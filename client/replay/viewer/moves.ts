@@ -65,6 +65,8 @@ export function linesOf(
 function isListed(event: GameEvent, { log }: Track): boolean {
   if (event.type === 'delivered') return log !== null || event.byHand === true;
   if (event.type === 'departed') return event.copy > 1;
+  // Everybody's list ends with the result instead.
+  if (event.type === 'ended') return log !== null;
   return isAct(event) || event.type === 'captured' || event.type === 'recovered';
 }
 
