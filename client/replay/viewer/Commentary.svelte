@@ -18,7 +18,7 @@
   const { side } = $derived(game);
 
   const wrong = $derived(!led && line?.fault ? line : null);
-  const isSettled = $derived(!game.isOpen || story?.upset === 'broken');
+  const isSettled = $derived(!analysis.hidesFuture && (!game.isOpen || story?.upset === 'broken'));
   const fault = $derived(isSettled && position.track.log === null ? wrong?.fault : undefined);
   const isBlamed = $derived(game.account !== null && causesIn(game.account).some(({ seq }) => seq === fault?.seq));
   const followed = $derived.by(() => {
@@ -38,6 +38,12 @@
     await tick();
     if (!root.contains(document.activeElement)) root.focus({ preventScroll: true });
   };
+
+  /** A phone may have scrolled past the result. */
+  async function finish(): Promise<void> {
+    await analysis.finish();
+    scrollTo({ top: 0 });
+  }
 </script>
 
 <div class={['commentary no-outline', { wrong, brief: analysis.isAsking }]} tabindex="-1" bind:this={root}>
@@ -70,8 +76,12 @@
   </div>
   <div class="choices screen-only">
     {#if side !== null || analysis.isEmptyBoard}
-      {#if game.isOpen && analysis.analyser !== undefined}
-        <button class="button primary" onclick={pressing(() => analysis.play({ type: 'finish' }, Infinity))}>
+      {#if side !== null && game.isOpen && analysis.analyser !== undefined}
+        <button
+          class="button primary"
+          title={analysis.isEmptyBoard ? undefined : m.line_finish_means()}
+          onclick={pressing(finish)}
+        >
           <Icon name="last" />{m.line_finish()}
         </button>
       {/if}
@@ -80,7 +90,7 @@
           <Icon name="close" />{m.why_mended_hide()}
         </button>
       {/if}
-      {#if analysis.canUndo && !side?.line.corrects}
+      {#if analysis.canUndo}
         <button class="button short" onclick={pressing(() => analysis.undo())}>{m.line_undo()}</button>
       {/if}
     {:else if wrong && game.session.kind === 'record' && game.part.correct !== undefined}

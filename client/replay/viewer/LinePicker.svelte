@@ -16,7 +16,9 @@
     aria-label={m.line_pick()}
     bind:value={() => analysis.game, (game) => analysis.switchTo(game)}
   >
-    {#each games as game (game)}<option value={game}>{analysis.nameOf(game)} · {game.result(cast)}</option>{/each}
+    {#each games as game (game)}<option value={game}>
+        {analysis.nameOf(game)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}
+      </option>{/each}
   </select>
 {/if}
 

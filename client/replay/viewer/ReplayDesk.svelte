@@ -103,8 +103,9 @@
   const printed = new MediaQuery('print');
 
   const led = $derived(presenter?.follows === true);
-  const withheld = $derived(led && head.seq < head.last);
+  const veiled = $derived(led || analysis.hidesFuture);
   const position = new Position(() => ({ game, head, as, cast }));
+  const withheld = $derived(veiled && position.move < position.moves);
   offerGoTo((seq) => head.go(seq));
   nameMoments((seq) => game.momentWords(seq));
   const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
@@ -161,7 +162,7 @@
 {/snippet}
 
 {#snippet diagram()}
-  {#if whole !== null && led}
+  {#if whole !== null && veiled}
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
   {:else if whole !== null}
     {#key whole}<DiagramPanel session={whole} {head} {name} />{/key}
@@ -201,7 +202,7 @@
     {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
     <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>
     <div class="helm">
-      <Controls {position} {led}>
+      <Controls {position} led={veiled}>
         {#if analyser !== undefined}
           <button class="button ask" aria-expanded={asking} onclick={ask}>
             <Icon name="fork" />{m.line_ask()}
@@ -228,11 +229,13 @@
         bind:this={paneBox}
       >
         {#if pane === 'diagram'}{@render diagram()}
-        {:else if pane === 'moves'}<Soon now={printed.current}><MoveList {position} {analysis} {blocked} {led} /></Soon>
+        {:else if pane === 'moves'}<Soon now={printed.current}>
+            <MoveList {position} {analysis} {blocked} led={veiled} />
+          </Soon>
         {:else if whole !== null}
           <div class="prose stack-3">
             {#if pane === 'verdict'}<VerdictPanel {position} session={whole} />
-            {:else if Facts}<Facts index={whole.index} seq={head.seq} {led} />{/if}
+            {:else if Facts}<Facts index={whole.index} seq={head.seq} led={veiled} />{/if}
           </div>
         {/if}
       </div>
@@ -369,8 +372,16 @@
       gap: var(--s-1);
       padding-right: var(--s-1);
     }
-    .result > :global(.button),
     .result > :global(.menu > .button) {
+      width: 5.25rem;
+      padding: 0 var(--s-1);
+      font-size: var(--text-1);
+      line-height: 1.1;
+    }
+    .result > :global(.menu > .button .icon) {
+      display: none;
+    }
+    .result > :global(.button) {
       gap: 0;
       width: var(--touch);
       padding: 0;

@@ -44,6 +44,12 @@
     if (open && keyOf(event) === 'Escape' && root.querySelector('dialog[open]') === null) close();
   }
 
+  function hide(hides: boolean): void {
+    analysis.hidesFuture = hides;
+    if (hides) analysis.isAsking = false;
+    close();
+  }
+
   const closing = (act: () => void) => (): void => {
     close();
     act();
@@ -92,6 +98,13 @@
       <select class="select" bind:value={head.speed}>
         {#each SPEEDS as speed (speed)}<option value={speed}>{m.replay_times({ speed })}</option>{/each}
       </select>
+    </label>
+    <label class="spread tap-line">
+      {m.replay_hide_future()}<input
+        class="small-tick-box"
+        type="checkbox"
+        bind:checked={() => analysis.hidesFuture, hide}
+      />
     </label>
     <button class="button keys" onclick={closing(onkeys)}><Icon name="ask" />{m.replay_keys()}</button>
   </div>

@@ -43,7 +43,7 @@
   {#if track.log !== null}
     <h2>{titled(m.replay_seen_by({ who: cast.label(track.log.seat) }))}</h2>
     <p>{m.replay_only_own({ who: cast.label(track.log.seat) })}</p>
-  {:else if withheld || (isEmptyBoard && position.move < position.moves)}
+  {:else if withheld}
     <p>{m.replay_result_later()}</p>
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>

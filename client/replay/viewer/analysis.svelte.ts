@@ -59,6 +59,8 @@ export class Analysis {
   lines = $state.raw<readonly ReplayedGame[]>([]);
   /** The moves that can be made are on show. */
   isAsking = $state(false);
+  /** For a lecture: nothing after the playhead is shown. */
+  hidesFuture = $state(false);
   /** The seat whose move is being written out. */
   seat = $state<Seat | null>(null);
   error = $state.raw<(() => string) | null>(null);
@@ -90,8 +92,11 @@ export class Analysis {
     return session.kind === 'record' ? endOfMove(session.index, this.head.seq) : this.head.seq;
   }
 
+  /** Never in the middle of a side line, where it would remove a move that isn't on screen. */
   get canUndo(): boolean {
-    return this.#history.length > 0 || (this.game.side !== null && !this.game.side.line.corrects);
+    const { game, head } = this;
+    if (game.side === null) return this.#history.length > 0;
+    return !game.side.line.corrects && head.seq >= (game.lines('all').at(-1)?.first ?? 0);
   }
 
   readonly branches: readonly Branch[] = $derived.by(() =>
@@ -150,6 +155,11 @@ export class Analysis {
     else this.#add(sideLineOf(played.record, events), action.type === 'follow' ? 'start' : 'end');
   }
 
+  finish(): Promise<void> {
+    const like = { events: eventsOf(this.played), from: this.game.side?.line.from ?? 0 };
+    return this.play({ type: 'finish', like }, Infinity);
+  }
+
   async open(prepared: PreparedLine): Promise<void> {
     this.show(this.played, 'corrects' in prepared ? prepared.corrects : prepared.after + 1);
     if ('events' in prepared) return this.play({ type: 'follow', events: prepared.events }, prepared.after);
@@ -164,6 +174,7 @@ export class Analysis {
   }
 
   undo(): void {
+    if (!this.canUndo) return;
     const before = this.#history.at(-1) ?? this.#withoutLastMove();
     if (before === null) return;
     [this.#history, this.lines] = [this.#history.slice(0, -1), before.lines];
@@ -173,7 +184,7 @@ export class Analysis {
   /** A reload forgets the history. The events of one action are those that have the same time. */
   #withoutLastMove(): Snapshot | null {
     const { game, played } = this;
-    if (game.side === null || !this.canUndo) return null;
+    if (game.side === null) return null;
     const { from, events } = game.side.line;
     const earlier = events.filter(({ at }) => at !== events.at(-1)?.at);
     const shorter = earlier.length === 0 ? null : played.along({ from, events: earlier });

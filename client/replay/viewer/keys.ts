@@ -82,6 +82,8 @@ function isElsewhere(element: Element | null, key: string): boolean {
   if (element?.matches('.controls input') === true) return false;
   if (SLIDER.has(key)) return true;
   if (element === null) return false;
+  // After a line or a viewpoint is picked, up and down pick another, while left and right step as before.
+  if (element.matches('.result select') && SHORTCUTS[key]?.type === 'step') return false;
   if (element.closest('textarea, select, dialog, [contenteditable]') !== null) return true;
   const input = element.closest('input');
   if (input !== null) return !['range', 'radio', 'checkbox'].includes(input.type) || OF_INPUTS.has(key);

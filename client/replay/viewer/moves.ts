@@ -123,7 +123,10 @@ export function moverIn({ events: [event] }: MoveLine): Seat | null {
 export function moveWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
   const { words, replay } = session.protocol;
   const [event] = events;
-  if (event?.type === 'delivered' && events.length > 1) return m.move_arrivals({ count: events.length });
+  if (event?.type === 'delivered' && events.length > 1) {
+    const readers = new Set(events.flatMap((one) => (one.type === 'delivered' && track.find(one.letter)?.to) || []));
+    return m.move_arrivals({ count: events.length, to: listed([...readers].map(cast.label)) });
+  }
   const letter = event && letterSentBy(event);
   if (!letter || (event.type === 'answered' && words.retell?.(event, cast, track.find)))
     return track.words(first, cast);

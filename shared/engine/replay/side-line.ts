@@ -47,7 +47,8 @@ export type Action =
   | { readonly type: 'deliver' | 'capture' | 'copy'; readonly letter: string }
   | { readonly type: 'raid' | 'recover' | 'rain'; readonly seat: Seat }
   | { readonly type: 'move'; readonly seat: Seat; readonly move: Move }
-  /** `answer-all`: every general does what is due. `finish`: correct players go on to the end, and lose no letter. */
-  | { readonly type: 'deliver-all' | 'answer-all' | 'finish' }
+  | { readonly type: 'deliver-all' | 'answer-all' }
+  /** Correct players go on to the end. They keep to the game that it is `like` after `from` events, as far as they can. */
+  | { readonly type: 'finish'; readonly like?: { readonly events: readonly RecordEvent[]; readonly from: number } }
   /** Acts out the protocol's events of a line that was prepared without messengers. */
   | { readonly type: 'follow'; readonly events: readonly RecordEvent[] };

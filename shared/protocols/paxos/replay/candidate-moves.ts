@@ -11,7 +11,8 @@ import type { Act } from '../play/events.ts';
 import { armyKnowsOrWasTold, findings } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { dueMove, newRound, type Board } from './analysis-board.ts';
+import { dueMove, newRound, proposalOf } from './correct-players.ts';
+import type { Board } from './analysis-board.ts';
 
 type Answer = Extract<PlayerCommand, { type: 'answer' }>;
 
@@ -62,9 +63,10 @@ export function officerMoves(board: Board, seat: Proposer): readonly PlayerComma
   const due = dueMove(board, seat);
   const n = proposer.highest;
   const reports = proposer.promises.get(n);
-  if (due?.type === 'accept') {
-    const times = [due.value, header.wish, ...[...(reports?.values() ?? [])].map((report) => report?.value)];
-    return [...new Set(times)].flatMap((value) => (value ? [{ ...due, value }] : []));
+  const proposal = proposalOf(board, seat, header.wish ?? '');
+  if (proposal !== null) {
+    const times = [proposal.value, header.wish, ...[...(reports?.values() ?? [])].map((report) => report?.value)];
+    return [...new Set(times)].flatMap((value) => (value ? [{ ...proposal, value }] : []));
   }
   if (due !== null) return [due];
   const again = newRound(board, seat);

@@ -167,5 +167,5 @@ test('players are named on the board, in captions and on lanes, exactly as they 
   flushSync();
   expect(caption()).toContain('Ann and general 3 accepted');
   await fireEvent.click(screen.getByRole('tab', { name: 'Diagram' }));
-  expect(texts('.space-time .seat')).toEqual(expect.arrayContaining(['Ann', expect.stringMatching(/^bell.*…$/)]));
+  expect(texts('.heads text')).toEqual(expect.arrayContaining(['Ann', expect.stringMatching(/^bel.*…$/)]));
 });

@@ -58,7 +58,9 @@ describe('a side line', () => {
     await press('Previous move');
     await press('Lose', await row(/^accept #2.*to general 3/));
     expect(branches()).toEqual(['As played', 'Side line 2']);
-    for (let i = 0; i < 3; i += 1) await press('Undo');
+    await press('Previous move');
+    expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
+    for (const name of ['Delete this line', /^Side line 1/, 'Delete this line']) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
@@ -139,6 +141,13 @@ describe('the address', () => {
     expect((await screen.findByRole('alert')).textContent).toContain('damaged or incomplete');
     expect(result()).toBe('Consensus reached: 07:00');
   });
+});
+
+test('a lecturer can hide what comes next', async () => {
+  openDesk(stubborn, { at: 47 });
+  expect(document.body.textContent).toContain('broken');
+  await fireEvent.click(screen.getByLabelText('Hide what comes next'));
+  expect(document.body.textContent).not.toContain('broken');
 });
 
 test('Download gives the game on screen', async () => {

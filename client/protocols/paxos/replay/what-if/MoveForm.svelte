@@ -7,12 +7,9 @@
   import { claimOf } from '../../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
   import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
   import { adviceOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import {
-    dueMove,
-    moveBy,
-    newRound,
-    type Board,
-  } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+  import { dueMove, newRound } from '../../../../../shared/protocols/paxos/replay/correct-players.ts';
+  import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
+  import type { Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
   import { granting, previewOf, refusing } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';

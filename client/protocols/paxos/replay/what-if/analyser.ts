@@ -1,6 +1,6 @@
 /** Paxos's side lines. A replay loads this file when its reader first asks "What if?". */
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { playOn } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import type { Analyser } from '../../../../replay/viewer/analysis.svelte.ts';
 import { refusalWords } from '../../../../ui/words/refusals.ts';
 import WhatIf from './WhatIf.svelte';

@@ -6,7 +6,8 @@ import { isRequest, type Letter } from '../../../../../shared/protocols/paxos/le
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import { letterSentBy, type GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { boardAfter, moveBy, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { boardAfter, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';

@@ -12,7 +12,8 @@ import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.t
 import { isRequest } from '../../../../../shared/protocols/paxos/letters.ts';
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { boardAfter, moveBy, playOn } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { boardAfter } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
+import { moveBy, playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
@@ -44,6 +45,12 @@ function after(record, seq, action) {
   expect(events.code, JSON.stringify(action)).toBeUndefined();
   return { header: record.header, events };
 }
+
+const finished = (line, played) =>
+  after(line, Infinity, {
+    type: 'finish',
+    like: { events: played.events, from: sideLineOf(played, line.events).from },
+  });
 
 /** Correct moves are those that the board doesn't mark as breaking a rule. */
 function randomAction(board, chance, mayErr) {
@@ -81,7 +88,7 @@ describe.each(Object.entries(GAMES))('from %s', (_, gameOf) => {
     const played = gameOf(seed, 0.1);
     const text = writeRecord(played);
     const open = randomLine(played, seed, true);
-    for (const game of [open, after(open, Infinity, { type: 'finish' })]) {
+    for (const game of [open, finished(open, played)]) {
       const record = recordOfLine(played, sideLineOf(played, game.events));
       const read = readRecord(writeRecord(record));
       expect(read.flaw).toBeUndefined();
@@ -95,7 +102,8 @@ describe.each(Object.entries(GAMES))('from %s', (_, gameOf) => {
   });
 
   test.each(seedsFrom(1000, 250))('correct moves keep agreement, and correct players reach it: seed %i', (seed) => {
-    const game = after(randomLine(gameOf(seed, 0), seed, false), Infinity, { type: 'finish' });
+    const played = gameOf(seed, 0);
+    const game = finished(randomLine(played, seed, false), played);
     const { outcome, violations } = judgeRecord(game);
     expect(violations.filter(isMistake)).toEqual([]);
     expect(outcome).toBe('consensus');
@@ -130,6 +138,13 @@ test('any letter that arrived in a battle can be lost afterwards, without a mist
     const game = after(after(played, seq + 15, { type: 'capture', letter }), Infinity, { type: 'answer-all' });
     expect(judgeRecord(readRecord(writeRecord(game)).record).violations.filter(isMistake)).toEqual([]);
   }
+});
+
+test('if nothing is changed, finishing makes the same choices as the game did', () => {
+  const choices = (record) => judgeRecord(record).chosen.map(({ n, value }) => `${n} ${value}`);
+  for (const played of [CROSSING, ...BATTLES])
+    for (const { seq } of [{ seq: 0 }, ...played.events.filter(({ type }) => type === 'answered')])
+      expect(choices(finished({ ...played, events: played.events.slice(0, seq) }, played))).toEqual(choices(played));
 });
 
 test('an impossible action is refused', () => {
