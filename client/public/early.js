@@ -9,9 +9,10 @@
 
   // Storage may be forbidden. The names are those of client/platform/browser/storage.ts.
   const recall = (key) => {
-    if (isEmbedded) return new URLSearchParams(location.search).get(key);
+    const linked = new URLSearchParams(location.search).get(key);
+    if (isEmbedded) return linked;
     try {
-      return localStorage.getItem((page.dataset.base ?? '') + key);
+      return localStorage.getItem((page.dataset.base ?? '') + key) ?? linked;
     } catch {
       return null;
     }

@@ -83,6 +83,7 @@ test('a letter that is lost on the board changes the chosen time @picture', asyn
   await picture('side-line', page);
   await page.getByRole('button', { name: 'Let correct players finish' }).click();
   await expect(page.getByRole('heading', { name: 'Side line · Consensus reached: 06:00' })).toBeVisible();
+  await expect(page.locator('.caption')).toContainText('In round #3, general 1 reported 06:00');
   await page.keyboard.press('z');
   await page.keyboard.press('w');
   await lookAround(page, 'side-line');

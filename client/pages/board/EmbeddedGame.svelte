@@ -12,6 +12,7 @@
   import { Position } from '../../replay/viewer/position.svelte.ts';
   import PositionBoard from '../../replay/viewer/PositionBoard.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
+  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
 
@@ -32,10 +33,11 @@
     const { seq, as } = placeIn(search, first.session);
     analysis.restore(lines, lines.indexOf(first) + 1);
     analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
+    analysis.hidesFuture = new URLSearchParams(search).has('hide');
     return { analysis, as };
   }
   const { analysis, as } = start();
-  const { game, head, isEmptyBoard } = $derived(analysis);
+  const { game, head, isEmptyBoard, hidesFuture } = $derived(analysis);
   const { session } = $derived(game);
   const line = $derived(lines.indexOf(game) + 1);
 
@@ -55,22 +57,28 @@
 <svelte:window onkeydown={press} />
 
 <div class="result row-2">
-  <ResultLine {position} withheld={false} {isEmptyBoard} />
-  <p class="row-2"><LinePicker {analysis} />{@render exit(searchWith(search, { seq: head.seq, as, line }))}</p>
+  <ResultLine {position} withheld={hidesFuture && position.move < position.moves} {isEmptyBoard} />
+  <p class="row-2">
+    <LinePicker {analysis} />{@render exit(searchWith(search, { seq: head.seq, as, line, hidesFuture }))}
+  </p>
 </div>
 <div class="game">
-  <Player {game} {head} {as}>
+  <Player {game} {head} {as} led={hidesFuture}>
     {#snippet picture()}
       <div class="pictures">
         <div class="board"><PositionBoard {position} /></div>
         {#if wide.current && as === 'all' && session.kind === 'record'}
-          <div class="diagram">
-            {#key session}<ScrollingDiagram
+          <div class="diagram" class:moment={hidesFuture}>
+            {#if hidesFuture}<MomentDiagram
                 index={session.index}
                 seq={head.seq}
                 moment={head.moment}
-                onpick={(seq: number) => head.go(seq)}
-              />{/key}
+              />{:else}{#key session}<ScrollingDiagram
+                  index={session.index}
+                  seq={head.seq}
+                  moment={head.moment}
+                  onpick={(seq: number) => head.go(seq)}
+                />{/key}{/if}
           </div>
         {/if}
       </div>
@@ -104,6 +112,9 @@
     position: relative;
     flex: 1;
     min-width: 0;
+  }
+  .moment {
+    display: flex;
   }
   .diagram {
     flex: 1;

@@ -62,9 +62,9 @@ function storage(name: 'localStorage' | 'sessionStorage'): Storage {
 export const browserMemory = webStorage(() => storage('localStorage'));
 export const { recall, remember, forget } = browserMemory;
 
-/** A choice such as the language. An embedded page takes it from the query. */
+/** A choice such as the language. A link's query sets it for a reader who has made none, and so in any embedded page. */
 export const recallSetting = (key: string): string | null =>
-  IS_EMBEDDED ? new URLSearchParams(location.search).get(key) : recall(key);
+  recall(key) ?? new URLSearchParams(location.search).get(key);
 
 /** Storage for this tab only. It survives a reload. */
 export const tabMemory = webStorage(() => storage('sessionStorage'), 'tab/');

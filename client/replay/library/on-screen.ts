@@ -14,6 +14,7 @@ export interface OnScreen {
   /** The last event of `record` that has happened. */
   readonly seq: number;
   readonly as: Seat | 'all';
+  readonly hidesFuture?: boolean;
 }
 
 /** Null outside a replay, and for a reader who has only their own log. */

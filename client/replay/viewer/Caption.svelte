@@ -2,6 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
+  import { sentences } from '../../ui/words/text.ts';
   import type { Position } from './position.svelte.ts';
 
   /** Says what happens at the playhead, and why it matters. `led`: somebody else moves the playhead. */
@@ -11,7 +12,13 @@
   const { head, halts, here, line, move, moves, caption } = $derived(position);
   const at = $derived(halts.indexOf(here.at(-1)?.seq ?? -1) + 1);
   const why = $derived(here.length === 1 || line?.fault ? here[0]?.reason?.(cast) : null);
-  const reason = $derived(why ?? (position.isYesterday ? m.fort_vanguard_is() : null));
+  /** Letters that arrive together are one move, whose words don't say what they hold. */
+  const arrivals = $derived.by(() => {
+    if (line?.events[1]?.type !== 'delivered') return null;
+    const told = line.events.map(({ seq }) => cast.sentence(position.track.words(seq, cast)));
+    return sentences(told.map((words) => m.dawn_sentence({ words })));
+  });
+  const reason = $derived(why ?? (position.isYesterday ? m.fort_vanguard_is() : arrivals));
 </script>
 
 <div class="caption">

@@ -11,7 +11,14 @@
   import type { Position } from './position.svelte.ts';
 
   /** The caption, and the ways into and out of a side line. At a mistake, it adds what followed. */
-  let { position, analysis, led }: { position: Position; analysis: Analysis; led: boolean } = $props();
+  interface Props {
+    position: Position;
+    analysis: Analysis;
+    led: boolean;
+    /** The page's address names a game that this browser has stored. */
+    isLocal: boolean;
+  }
+  let { position, analysis, led, isLocal }: Props = $props();
 
   const cast = castHere();
   const { game, head, as, lines, line, story } = $derived(position);
@@ -72,6 +79,8 @@
           <dd>{game.words(line, as, cast)}</dd>
         {/if}
       </dl>
+    {:else if side && isLocal && isOver && !game.isOpen}
+      <p class="aside muted">{m.line_share_hint()}</p>
     {/if}
   </div>
   <div class="choices screen-only">

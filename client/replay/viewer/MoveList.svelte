@@ -137,7 +137,7 @@
           </p>
         {/each}
         {#each branches.filter(({ after }) => lineIndexAt(lines, after) === from + i) as branch (branch.game)}
-          <button class="bare-button branch" onclick={() => analysis.switchTo(branch.game)}>
+          <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
             <span class="who"><Icon name="fork" /></span>
             <span class="told breaks">
               <span><b>{analysis.nameOf(branch.game)}</b> · {branch.game.words(branch.move, as, cast)}</span>

@@ -94,7 +94,15 @@
     const [original, { session, side }] = [played.session, game];
     if (original.kind !== 'record' || session.kind !== 'record') return null;
     const lines = analysis.lines.flatMap((one) => one.side?.line ?? []);
-    return { played: original.record, lines, line: side?.line ?? null, record: session.record, seq: head.seq, as };
+    return {
+      played: original.record,
+      lines,
+      line: side?.line ?? null,
+      record: session.record,
+      seq: head.seq,
+      as,
+      hidesFuture: analysis.hidesFuture,
+    };
   });
   const id = $props.id();
   const Facts = replay?.Facts;
@@ -210,7 +218,7 @@
         {/if}
       </Controls>
     </div>
-    <div class="comment" bind:this={comment}><Commentary {position} {analysis} {led} /></div>
+    <div class="comment" bind:this={comment}><Commentary {position} {analysis} {led} isLocal={stored !== null} /></div>
     {#if analyser !== undefined && asking}
       <section class="what-if screen-only" aria-label={m.line_ask()}>
         <Later part={async () => ({ default: (await analyser.load()).WhatIf })}>

@@ -32,9 +32,11 @@
     const before = side.played.result(cast);
     const change = corrects.length === 0 && game.firstChange;
     return [
+      before === game.result(cast)
+        ? m.why_same_result()
+        : m.dawn_sentence({ words: m.why_played_result({ result: before }) }),
       change && m.line_change({ move: game.lines('all').indexOf(change), words: game.words(change, 'all', cast) }),
       corrects.length > 1 && m.why_several({ count: corrects.length }),
-      before === game.result(cast) ? m.why_same_result() : m.why_played_result({ result: before }),
     ];
   });
 </script>

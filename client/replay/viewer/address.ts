@@ -8,6 +8,7 @@ export interface ReplayPlace {
   readonly as: Viewpoint;
   /** Which of the side lines, from 1. */
   readonly line?: number;
+  readonly hidesFuture?: boolean;
 }
 
 /** An invalid URL gives the nearest valid position. */
@@ -21,13 +22,15 @@ export function placeIn(search: string, session: Session): ReplayPlace {
 }
 
 /** Keeps the other query parameters. */
-export function searchWith(search: string, { seq, as, line = 0 }: ReplayPlace): string {
+export function searchWith(search: string, { seq, as, line = 0, hidesFuture = false }: ReplayPlace): string {
   const query = new URLSearchParams(search);
   query.set('at', String(seq));
   if (as === 'all') query.delete('as');
   else query.set('as', as);
   if (line === 0) query.delete('line');
   else query.set('line', String(line));
+  if (hidesFuture) query.set('hide', '1');
+  else query.delete('hide');
   const text = query.toString();
   return text === '' ? '' : `?${text}`;
 }
@@ -43,7 +46,7 @@ export function hashWith(hash: string, lines: string): string {
 /** The address of the same page once the replay is closed, or shows another game. */
 export function withoutPlace(address: string | URL): URL {
   const url = new URL(address);
-  for (const name of ['at', 'as', 'line']) url.searchParams.delete(name);
+  for (const name of ['at', 'as', 'line', 'hide']) url.searchParams.delete(name);
   url.hash = hashWith(url.hash, '');
   return url;
 }

@@ -123,10 +123,12 @@ export class Analysis {
     return (this.isEmptyBoard ? m.line_board_name : m.line_name)({ number: this.lines.indexOf(game) + 1 });
   }
 
-  /** Goes to the move at which another line parts from the one on screen. */
+  /** Shows another line at the same moment if they share it, at its end from the end, and otherwise where they part. */
   switchTo(game: ReplayedGame): void {
     const branch = this.branches.find((one) => one.game === game);
-    this.show(game, branch ? seqOfLine(branch.move) : 0);
+    const { seq, last } = this.head;
+    if (branch === undefined || seq <= branch.after) this.show(game, seq);
+    else this.show(game, seq === last && !this.hidesFuture ? Infinity : seqOfLine(branch.move));
   }
 
   /** Returns to where the reader left the game as played. An empty board has its first line instead. */

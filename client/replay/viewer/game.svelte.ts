@@ -91,7 +91,11 @@ export class ReplayedGame<S extends Session = Session> {
       reason: (cast) => {
         const { cause = [], charge = null } = this.story(cast) ?? {};
         // A side line's heading says what was changed, so its cause is told here.
-        if (this.side !== null) return sentences(cause.slice(0, 2).map(cast.sentence));
+        const [verdict, played] = [this.verdict, this.side?.played.verdict];
+        if (verdict && played) {
+          const why = this.part.contrast?.(session.index, verdict, played, cast) ?? cause.slice(0, 2);
+          return sentences(why.map(cast.sentence));
+        }
         return this.followsPlan ? (cause[0] ?? null) : charge && cast.sentence(charge);
       },
     };

@@ -70,6 +70,8 @@ export interface ReplayPart {
   consequences?(index: SessionIndex, verdict: Verdict, seq: number): readonly number[];
   /** The game as it would have gone with these moves corrected. Events keep their seqs. */
   correct?(record: SessionRecord, seqs: ReadonlySet<number>, account: Account): SessionRecord;
+  /** Explains a side line's result beside that of the game as played. With null, its story does. */
+  contrast?(index: SessionIndex, verdict: Verdict, played: Verdict, cast: NamedCast): readonly string[] | null;
 
   /** The name of the fort at which the game was played, if it was. */
   fortName?(header: Setting): string | null;

@@ -52,6 +52,8 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     analysis.restore(kept.lines, Number(query.get('line')));
     const { seq, as } = placeIn(search, analysis.game.session);
     view.as = as;
+    analysis.hidesFuture = query.has('hide');
+    if (analysis.hidesFuture) analysis.isAsking = false;
     if ((lines === null && linesIn(hash) !== '') || (query.has('line') && analysis.game.side === null))
       analysis.error = m.line_damaged;
     else if (query.has('at')) analysis.head.go(seq);
@@ -64,7 +66,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     if (status.isReading) return;
     const pack = analysis.lines === kept.lines ? null : (await packing()).pack;
     if (!isHere()) return;
-    const { lines, game, head } = analysis;
+    const { lines, game, head, hidesFuture } = analysis;
     if (pack !== null) {
       const packed = lines.length === 0 ? '' : pack(lines.map(({ side }) => side?.line));
       if (packed === null) analysis.error = m.line_too_long;
@@ -72,7 +74,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
       kept = { lines, packed: packed ?? '' };
     }
     const { pathname, search, hash } = location;
-    const place = { seq: head.seq, as: view.as, line: lines.indexOf(game) + 1 };
+    const place = { seq: head.seq, as: view.as, line: lines.indexOf(game) + 1, hidesFuture };
     const wanted = searchWith(search, place) + hashWith(hash, kept.packed);
     if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
   }
@@ -82,7 +84,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
 
   untrack(() => void read());
   $effect(() => {
-    void [analysis.head.seq, view.as];
+    void [analysis.head.seq, analysis.hidesFuture, view.as];
     const now = performance.now();
     if (timer === null) behind = now;
     else if (now - behind < MOVES_MS) clearTimeout(timer);

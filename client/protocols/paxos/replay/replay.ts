@@ -9,6 +9,7 @@ import { takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
 import type * as Replay from '../../../replay/viewer/replay-part.ts';
+import { contrast } from './contrast.ts';
 import Facts from './Facts.svelte';
 import PlayLive from './PlayLive.svelte';
 import { standingOf } from '../boards/standing.ts';
@@ -51,6 +52,7 @@ export default {
     return own.length === 0 ? [] : chainsOf(index, { chosen, blame: own }).flatMap(({ acts }) => [...acts].reverse());
   },
   correct: repairedGame,
+  contrast,
   // A game of announcements has no correct way to finish.
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
   Facts,

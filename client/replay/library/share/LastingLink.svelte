@@ -39,13 +39,14 @@
   const making = make();
 
   /** A static site's page is a folder, and not every host redirects to it. */
-  const addressOf = (page: string, link: string): string =>
-    location.origin + withBase(HAS_SERVER ? page : `${page}/`) + link;
+  function addressOf(page: string, link: string): string {
+    const url = new URL(withBase(HAS_SERVER ? page : `${page}/`) + link, location.origin);
+    if (terms.textbook) url.searchParams.set('terms', 'textbook');
+    return url.href;
+  }
 
   function frameOf(link: string): string {
-    const src = new URL(addressOf('/embed', link));
-    if (terms.textbook) src.searchParams.set('terms', 'textbook');
-    const attributes = { title: m.embed_title(), width: '100%', height: '620', src: src.href };
+    const attributes = { title: m.embed_title(), width: '100%', height: '620', src: addressOf('/embed', link) };
     return Object.assign(document.createElement('iframe'), attributes).outerHTML;
   }
 </script>

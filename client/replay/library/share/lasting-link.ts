@@ -15,7 +15,8 @@ export const areTooLong = (lines: OnScreen['lines']): boolean =>
   lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
 
 /** Without a moment, the link opens where any replay does. Without `lines`, it has only the one on screen. */
-export type Linked = Pick<OnScreen, 'played' | 'line'> & Partial<Pick<OnScreen, 'lines' | 'seq' | 'as'>>;
+export type Linked = Pick<OnScreen, 'played' | 'line'> &
+  Partial<Pick<OnScreen, 'lines' | 'seq' | 'as' | 'hidesFuture'>>;
 
 /** The query and the fragment that follow `/board` or `/embed`. Null if the game is too long. */
 export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: Linked): string | null {
@@ -30,6 +31,7 @@ export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: L
     ...(seq !== undefined && { at: String(seq) }),
     ...(as !== 'all' && { as }),
     ...(line !== null && { line: String(all.indexOf(line) + 1) }),
+    ...(game.hidesFuture === true && { hide: '1' }),
   }).toString();
   return `${query === '' ? '' : '?'}${query}#${fragment}`;
 }

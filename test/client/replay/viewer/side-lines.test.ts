@@ -41,6 +41,9 @@ describe('a side line', () => {
     expect(branches()).toEqual(['As played']);
     await press('Let correct players finish');
     expect(result()).toBe('Side line · Consensus reached: 07:00');
+    expect(document.querySelector('.reason').textContent).toMatch(
+      /only one general accepted it\. In round #3, general 2 reported 07:00/,
+    );
     expect(head.seq).toBe(27);
     await press('Back to the game as played');
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', ['Side line 1']]);

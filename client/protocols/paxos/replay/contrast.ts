@@ -1,0 +1,29 @@
+import { gameOf, votesFor } from '../../../../shared/protocols/paxos/account/ballots.ts';
+import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
+import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../../ui/words/named-cast.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { pairSign } from '../words/letters.ts';
+
+/** Why a side line chose the same time as the game as played, or another. Null unless it kept the rules and both chose one. */
+export function contrast(
+  index: SessionIndex,
+  verdict: Verdict,
+  played: Verdict,
+  { label }: NamedCast,
+): readonly string[] | null {
+  const [[now], [before]] = [verdict.chosen, played.chosen];
+  if (!now || !before || verdict.violations.some(({ severity }) => severity === 'unsafe')) return null;
+  const game = gameOf(index, verdict);
+  const voters = votesFor(game, before).map(({ by }) => label(by));
+  const pair = pairSign(before);
+  if (voters.length >= game.quorum) return [m.contrast_same({ pair, who: listed(voters) })];
+  const ballot = game.ballots.find(({ n }) => n === now.n);
+  if (ballot === undefined) return null;
+  const about = { who: label(ballot.officer), n: now.n, value: now.value };
+  return [
+    m.contrast_short({ pair, count: voters.length }),
+    ballot.report ? m.contrast_bound({ ...about, general: label(ballot.report.letter.from) }) : m.contrast_free(about),
+  ];
+}
