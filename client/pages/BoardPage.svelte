@@ -3,7 +3,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
-  import LinkedGame from './board/LinkedGame.svelte';
+  import LinkedGame from './LinkedGame.svelte';
   import { armiesIn, openGame, refusalText } from './board/open-link.ts';
 
   /** The game that the address's fragment carries, or else an empty board. */

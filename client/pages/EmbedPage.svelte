@@ -21,7 +21,7 @@
   }
 
   function boardAt(search: string): string {
-    return withBase(path.replace(/^\/embed/i, '/board')) + search + location.hash;
+    return path.replace(/^\/embed/i, '/board') + search + location.hash;
   }
 </script>
 
@@ -29,7 +29,9 @@
 <svelte:window onhashchange={reopen} />
 
 {#snippet refusal(text: string)}<p class="waiting-note" role="alert">{text}</p>{/snippet}
-{#snippet exit(search: string)}<a class="button" href={boardAt(search)} target="_blank">{m.embed_open()}</a>{/snippet}
+{#snippet exit(search: string)}<a class="button" href={withBase(boardAt(search))} target="_blank">
+    {m.embed_open()}
+  </a>{/snippet}
 
 <main>
   <h1 class="hidden">{m.embed_title()}</h1>
@@ -62,7 +64,11 @@
     {/await}
   {:else}
     {@render refusal(m.embed_refused())}
-    <p class="waiting-note"><a class="button primary" href={location.href} target="_blank">{m.embed_new_tab()}</a></p>
+    <p class="waiting-note">
+      <a class="button primary" href={withBase(path + location.search + location.hash)} target="_blank">
+        {m.embed_new_tab()}
+      </a>
+    </p>
   {/if}
 </main>
 

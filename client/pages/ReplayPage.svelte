@@ -13,7 +13,7 @@
   import { namesOn } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
   import { deskOf, wayBackFromReplay } from '../replay/library/way-back.ts';
-  import ShareButton from '../replay/library/ShareButton.svelte';
+  import ShareButton from '../replay/library/share/ShareButton.svelte';
   import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { withBase } from '../platform/browser/base.ts';

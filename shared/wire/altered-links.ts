@@ -63,9 +63,5 @@ export function repairAddress(address: string, base = ''): string | null {
   const fields = query.includes('=') ? query : encodeURI(decodeLink(query)).replaceAll('#', '%23');
   const search = queryInPath === '' ? fields : encodeURI(queryInPath) + fields.replace('?', '&');
   const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
-  return (
-    encodeURI(page) +
-    withoutPunctuation(search.replaceAll('&amp;', '&')) +
-    (FRAGMENT.exec(hash)?.[0] ?? fragment)
-  );
+  return encodeURI(page) + withoutPunctuation(search.replaceAll('&amp;', '&')) + (FRAGMENT.exec(hash)?.[0] ?? fragment);
 }

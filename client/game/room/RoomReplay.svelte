@@ -4,7 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { library } from '../../replay/library/library.ts';
   import { openStored } from '../../replay/library/store-session.ts';
-  import ShareButton from '../../replay/library/ShareButton.svelte';
+  import ShareButton from '../../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
   import { namesOn } from '../../replay/library/stored-names.ts';
   import { titleOf } from '../../replay/library/words.ts';

@@ -14,7 +14,7 @@
   <select
     class="select screen-only"
     aria-label={m.line_pick()}
-    bind:value={() => analysis.game, (game) => analysis.switchTo(game)}
+    bind:value={() => analysis.game, (game: Analysis['game']) => analysis.switchTo(game)}
   >
     {#each games as game (game)}<option value={game}>
         {analysis.nameOf(game)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}

@@ -38,10 +38,9 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   async function read(): Promise<void> {
     if (!isHere()) return;
     const { search, hash } = location;
-    const [query, packed] = [
-      new URLSearchParams(search),
-      linesIn(hash) || (search.includes('line=') ? '' : savedLines(key)),
-    ];
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- It is only read.
+    const query = new URLSearchParams(search);
+    const packed = linesIn(hash) || (query.has('line') ? '' : savedLines(key));
     let lines: readonly ReplayedGame[] | null = packed === '' ? [] : kept.lines;
     if (packed !== '' && packed !== kept.packed) {
       status.isReading = true;

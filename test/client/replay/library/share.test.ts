@@ -10,7 +10,7 @@ import { forgetPlace, rememberPlace } from '../../../../client/platform/net/cred
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { ownSession } from '../../support/replays.ts';
-import ShareButton from '../../../../client/replay/library/ShareButton.svelte';
+import ShareButton from '../../../../client/replay/library/share/ShareButton.svelte';
 import SharedPage from '../../../../client/pages/SharedReplayPage.svelte';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 

@@ -6,8 +6,14 @@ import { pack } from '../../../../client/replay/library/packing.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import { linesToOpen } from '../../../../client/replay/viewer/prepared-lines.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
+import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { randomGame } from '../../../support/random-game.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
-import { caption, exampleSession, openDesk, ownSession } from '../../support/replays.ts';
+import { caption, exampleSession, gameOf, openDesk, ownSession, sessionOf } from '../../support/replays.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { fakeWays } from '../../support/stand-ins.ts';
 
@@ -144,6 +150,25 @@ describe('the address', () => {
     expect((await screen.findByRole('alert')).textContent).toContain('damaged or incomplete');
     expect(result()).toBe('Consensus reached: 07:00');
   });
+});
+
+test.each(seedsFrom(1, 100))('each correction of a random game opens, and so does its finish: seed %i', (seed) => {
+  const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });
+  const game = gameOf(sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events })));
+  const { record, protocol } = game.session;
+  const cast = namedCast(protocol.words.cast);
+  const lines = game
+    .lines('all')
+    .filter(({ fault }) => fault)
+    .flatMap(({ first, last }) => [
+      game.correctionOf(first),
+      sideLineOf(record, playOn(record, last, { type: 'deliver-all' })),
+      sideLineOf(record, playOn(record, last, { type: 'finish', like: { events, from: last } })),
+    ]);
+  for (const side of [game, ...lines.map((line) => game.along(line))]) {
+    const told = side.stops('all').map(({ words, reason }) => `${words(cast)} ${reason?.(cast) ?? ''}`);
+    expect([side.result(cast), ...told].join()).not.toMatch(/undefined|NaN|\{/);
+  }
 });
 
 test('a lecturer can hide what comes next', async () => {

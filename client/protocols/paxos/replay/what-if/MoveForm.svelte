@@ -58,7 +58,7 @@
   let pair = $state(notebook.accepted ? pairSign(notebook.accepted) : '');
   let reply = $derived<string>(request && adviceOn(view, request.id).reply?.kind === 'reject' ? 'refuse' : 'grant');
   let isWritten = $state(true);
-  let omitted = $state<Partial<Record<Seat, boolean>>>({});
+  const omitted = $state<Partial<Record<Seat, boolean>>>({});
 
   const hasNumber = $derived(kind === 'prepare' || kind === 'accept' || kind === 'claim' || kind === 'write');
   const hasTime = $derived(kind === 'accept' || kind === 'claim' || kind === 'announce' || kind === 'order');
@@ -105,7 +105,7 @@
   class="stack-2"
   aria-label={m.if_other_by({ who: cast.label(seat) })}
   onsubmit={submit}
-  {@attach (form) => form.scrollIntoView({ block: 'nearest' })}
+  {@attach (form: HTMLElement) => form.scrollIntoView({ block: 'nearest' })}
 >
   <div class="row-2">
     <Badge {seat} />

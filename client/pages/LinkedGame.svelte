@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import { provideOnScreen } from '../../replay/library/on-screen.ts';
-  import ShareButton from '../../replay/library/ShareButton.svelte';
-  import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
-  import type { FullSession } from '../../replay/viewer/open-session.ts';
-  import WithViewer from '../../ui/parts/WithViewer.svelte';
-  import OpenSession from '../OpenSession.svelte';
-  import { ARMIES } from './open-link.ts';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { provideOnScreen } from '../replay/library/on-screen.ts';
+  import ShareButton from '../replay/library/share/ShareButton.svelte';
+  import DownloadButton from '../replay/viewer/DownloadButton.svelte';
+  import type { FullSession } from '../replay/viewer/open-session.ts';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
+  import OpenSession from './OpenSession.svelte';
+  import { ARMIES } from './board/open-link.ts';
 
   /** `onstart` asks for an empty board with this many armies. */
   let { session, onstart }: { session: FullSession; onstart: (armies: number) => void } = $props();

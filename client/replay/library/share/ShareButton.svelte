@@ -1,15 +1,15 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import { isAlone } from '../../platform/net/alone-room-code.ts';
-  import { recallPlace, type Credential } from '../../platform/net/credentials.ts';
-  import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
-  import { classCredentials } from '../../platform/net/student-credentials.ts';
-  import { onScreenHere } from './on-screen.ts';
-  import { sessionOf } from './session-summary.ts';
-  import type { SessionSummary } from './stored-session.ts';
-  import Icon from '../../ui/parts/Icon.svelte';
-  import Later from '../../ui/parts/Later.svelte';
-  import { instanceId } from '../../../shared/engine/judge/instances.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { recallPlace, type Credential } from '../../../platform/net/credentials.ts';
+  import { recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
+  import { classCredentials } from '../../../platform/net/student-credentials.ts';
+  import { onScreenHere } from '../on-screen.ts';
+  import { sessionOf } from '../session-summary.ts';
+  import type { SessionSummary } from '../stored-session.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import Later from '../../../ui/parts/Later.svelte';
+  import { instanceId } from '../../../../shared/engine/judge/instances.ts';
 
   /** Shown if this browser has the whole record, or a credential for the game's room or class. */
   let { card, fort = null }: { card?: SessionSummary; fort?: number | null } = $props();
@@ -39,7 +39,7 @@
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <Later part={() => import('./share/ShareDialog.svelte')}>
+    <Later part={() => import('./ShareDialog.svelte')}>
       {#snippet children(ShareDialog)}<ShareDialog
           {whole}
           asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
