@@ -8,7 +8,7 @@
 import { get, type IncomingMessage } from 'node:http';
 import { arrayBuffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
-import { chromium, type Locator } from '@playwright/test';
+import { chromium, expect, type Locator } from '@playwright/test';
 import { RECORD_FORMAT } from '../shared/engine/game/header.ts';
 import { writeRecord, type RecordEvent } from '../shared/engine/game/record.ts';
 import { acceptorsOf, proposerOf } from '../shared/engine/game/seats.ts';
@@ -105,7 +105,8 @@ async function open(link: Locator, result: Locator, steps: readonly Locator[]): 
   for (const step of steps) await step.click();
   const begun = performance.now();
   await link.click();
-  await result.waitFor();
+  // `waitFor` looks less and less often, which would add up to half a second.
+  await expect.poll(() => result.isVisible(), { intervals: [20], timeout: 30_000 }).toBe(true);
   return performance.now() - begun;
 }
 
