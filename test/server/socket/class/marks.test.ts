@@ -90,6 +90,7 @@ test('a homework lesson is marked on its first attempt, which a later one cannot
   const marks = { understanding: 100, participation: 100 };
   expect(await attempt()).toMatchObject({ work: { marks } });
   expect(await attempt()).toEqual({ ok: true, work: null });
+  await instructor.until(() => instructor.desk.played.length > 0, 'the game on the dashboard');
   const { review } = await instructor.request('session', { session: instructor.desk.played[0].session, review: true });
   expect(review).toEqual({ names: [{ seat: 'P1', name: 'Li' }], blocked: [] });
   expect(await instructor.request('marks', { scope: { assignment: 1 } })).toMatchObject({ marks: { p1: marks } });
