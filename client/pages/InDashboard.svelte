@@ -245,7 +245,7 @@
             onstarted={() => address.showStep()}
           />
         {:else if tab === 'students'}<StudentsTab {model} {view} bind:filter />
-        {:else if tab === 'marks'}<MarksTab {model} {view} />
+        {:else if tab === 'marks'}<MarksTab {model} {view} bind:column={address.column} />
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>
       {#if !view.otherSection}

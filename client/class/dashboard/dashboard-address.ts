@@ -1,4 +1,4 @@
-/** Stores the current tab and the open room or meeting in the URL, so they survive a reload and Back. */
+/** Stores the current tab and the open room, meeting or column in the URL, so they survive a reload and Back. */
 import { goBack, searchOf, showAtDesk } from '../../platform/browser/navigation.ts';
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 
@@ -67,6 +67,16 @@ export class DashboardAddress {
   /** Null shows the list. */
   openMeeting(key: MeetingKey | null): Promise<unknown> {
     return showAtDesk(this.#code, { tab: 'meetings', ...meetingField(key) }, false);
+  }
+
+  /** The id of the gradebook's column that is open on the Marks tab. */
+  get column(): string | null {
+    return searchOf('column');
+  }
+
+  /** Goes to the Marks tab from any other. Null shows the whole gradebook. */
+  set column(column: string | null) {
+    void showAtDesk(this.#code, { tab: 'marks', ...(column !== null && { column }) }, false);
   }
 
   /** Shows the class's current step, closing any room or debrief that covers it. */

@@ -151,7 +151,8 @@ export class ClassModel {
   }
 
   readonly teach = async (command: ClassCommand): Promise<Refused | null> => {
-    const storesMarks = command.type === 'hold-meeting' && this.#sitting?.unconfirmed === 'begun' && this.#sitting.held;
+    const endsSitting = command.type === 'hold-meeting' || command.type === 'next-meeting';
+    const storesMarks = endsSitting && this.#sitting?.unconfirmed === 'begun' && this.#sitting.held;
     if (this.needsSitting && (storesMarks || BEGINS_WORK.includes(command.type))) {
       const sends =
         this.resume === null &&

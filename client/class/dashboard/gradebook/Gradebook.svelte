@@ -37,11 +37,13 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
+    /** The id of the column that is shown instead of the term. */
+    openedId: string | null;
     /** Shown for the opened column, or else for the latest meeting. */
     diagnosis: Snippet<[Scope]>;
     onassign: () => void;
   }
-  let { model, view, diagnosis, onassign }: Props = $props();
+  let { model, view, openedId = $bindable(), diagnosis, onassign }: Props = $props();
 
   const uid = $props.id();
 
@@ -68,7 +70,6 @@
   let root = $state<HTMLElement>();
   let section = $state<string | null>(null);
   let filter = $state('');
-  let openedId = $state<string | null>(null);
   /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
   let cell = $state.raw<{
     book: Gradebook;
@@ -97,13 +98,14 @@
     return book && row && column ? { book, row, column } : null;
   });
 
-  /** Shows a column, or with null the term. The pressed button may disappear, so the focus moves to its counterpart. */
-  export async function open(id: string | null): Promise<void> {
-    const before = openedId;
-    [openedId, isEditingUpload] = [id, false];
-    await tick();
-    root?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
-  }
+  /** The button that opens or closes a column disappears, so the focus moves to its counterpart. */
+  let lastOpened: string | undefined;
+  $effect(() => {
+    const id = opened?.id;
+    if (id === lastOpened) return;
+    root?.querySelector<HTMLElement>(id === undefined ? `[data-column="${lastOpened ?? ''}"]` : 'h2')?.focus();
+    [lastOpened, isEditingUpload] = [id, false];
+  });
 
   function termColumns(shown: Gradebook): readonly GridColumn[] {
     return [
@@ -113,7 +115,7 @@
         name: columnWords(column),
         detail: [traitsOf(column).isLeftOut && m.book_left_out(), columnDetail(column)].filter(Boolean).join(' · '),
         value: (row) => cellOf(shown, row, i, shown.gradeBy).grade,
-        open: () => void open(column.id),
+        open: () => (openedId = column.id),
       })),
     ];
   }
@@ -129,7 +131,7 @@
 
   function showUpload(id: string): void {
     isUploading = false;
-    void open(id);
+    openedId = id;
   }
 
   function closeSettings(): void {
@@ -150,7 +152,7 @@
 
 <section class="stack-2" aria-labelledby={uid} bind:this={root}>
   <div class="tools line-1-2">
-    {#if opened}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
+    {#if opened}<button class="button" onclick={() => (openedId = null)}>{m.book_back()}</button>{/if}
     <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
       {opened ? columnWords(opened) : m.term_gradebook()}
     </h2>

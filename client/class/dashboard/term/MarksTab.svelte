@@ -15,13 +15,18 @@
   import ClassLessons from '../../lessons/ClassLessons.svelte';
   import Diagnosis from '../../results/Diagnosis.svelte';
 
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** The id of the gradebook's open column. */
+    column?: string | null;
+  }
+  let { model, view, column = $bindable(null) }: Props = $props();
 
   const uid = $props.id();
   /** Later assignments unfold as they appear, to show their links. */
   const lastKnown = untrack(() => view.assignments.at(-1)?.assignment ?? 0);
 
-  let gradebook = $state<Gradebook>();
   let heading = $state<HTMLElement>();
   let isAssigning = $state(false);
   let said = $state.raw<() => string>(() => '');
@@ -46,7 +51,7 @@
   }
 </script>
 
-<Gradebook bind:this={gradebook} {model} {view} onassign={() => (isAssigning = true)}>
+<Gradebook bind:openedId={column} {model} {view} onassign={() => (isAssigning = true)}>
   {#snippet diagnosis(scope: Scope)}<Diagnosis {model} {view} {scope} />{/snippet}
 </Gradebook>
 {#if isAssigning}<AssignDialog {model} {view} onclose={closeDialog} />{/if}
@@ -60,7 +65,7 @@
       {assignment}
       {now}
       open={assignment.assignment > lastKnown}
-      onresults={() => void gradebook?.open(homeworkColumn(assignment.assignment))}
+      onresults={() => (column = homeworkColumn(assignment.assignment))}
       ondrop={() => void drop(assignment)}
     />
   {:else}

@@ -1,0 +1,43 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { currentSittingWords } from '../../ui/words/gradebook.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import type { Refused } from '../../../shared/wire/refusal.ts';
+
+  /** Ends the current sitting at whichever step it is, and stores its marks. Who meets next is left open. */
+  interface Props {
+    model: Pick<ClassModel, 'teach' | 'rooms'>;
+    view: DeskView;
+    onended?: () => void;
+  }
+  let { model, view, onended }: Props = $props();
+
+  const uid = $props.id();
+  let refusal = $state.raw<Refused | null>(null);
+
+  const isPlaying = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
+
+  async function end(): Promise<void> {
+    refusal = await model.teach({ type: 'next-meeting', from: view.meeting });
+    if (refusal === null) onended?.();
+  }
+</script>
+
+{#if view.otherSection}
+  <p class="small">{m.sitting_end_theirs()}</p>
+{:else}
+  <p class="line-1-2 breaks">
+    <SureButton
+      sure={m.sitting_end_sure({ sitting: currentSittingWords(view) })}
+      describedby={uid}
+      onsure={() => void end()}
+    >
+      {m.sitting_end()}
+    </SureButton>
+    <span class="small" id={uid}>{isPlaying ? m.plan_next_ends() : ''}</span>
+    {#if refusal !== null}<span class="fault-text" role="alert">{refusalWords(refusal)}</span>{/if}
+  </p>
+{/if}
