@@ -14,11 +14,13 @@ import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
+import { BONUS_SINCE } from '../../shared/wire/wire.ts';
 import { checkAccess, checkNeed, MANAGE, RUN, type Need } from '../socket/access.ts';
 import { HANDLERS } from '../socket/handlers/all.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import type { Api } from '../socket/session.ts';
 import { OLDER_CLIENTS } from './older-clients.ts';
+import { OLDER_MARKS, olderUploads } from './older-marks.ts';
 
 const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], Need>> = {
   step: RUN,
@@ -65,7 +67,10 @@ const sheets = asInstructor(({ state, names }) => ({ ok: true, sheets: sheetView
 export const COMPAT = {
   host: MIXED_HOST,
   createApi(protocols: BaseProtocols): Api {
-    const handlers = { ...HANDLERS, ...OLDER_CLIENTS, sheets };
-    return { schemas: allSchemas(protocols), checkAccess: checkAnyAccess, handlers };
+    const handlers = { ...HANDLERS, ...OLDER_CLIENTS, ...OLDER_MARKS, sheets };
+    const schemas = allSchemas(protocols);
+    const beforeBonus = { ...schemas, uploads: olderUploads(schemas.uploads) };
+    const schemasFor = (version: number): RequestSchemas => (version < BONUS_SINCE ? beforeBonus : schemas);
+    return { schemas, schemasFor, checkAccess: checkAnyAccess, handlers };
   },
 };

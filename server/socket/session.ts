@@ -58,6 +58,8 @@ export type Handlers = {
 /** The requests that a server knows. Each is validated, then checked for access, and then handled. */
 export interface Api {
   readonly schemas: RequestSchemas;
+  /** Takes the place of `schemas` where a client's wire version makes a difference. */
+  readonly schemasFor?: (version: number) => RequestSchemas;
   readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
@@ -232,7 +234,8 @@ export class Session implements RoomReader {
     name: Name,
     args: readonly unknown[],
   ): { readonly ok: true; readonly payload: Requests[Name] } | Refused {
-    const schema: v.GenericSchema<unknown, Requests[Name]> = this.deps.schemas[name];
+    const schemas = this.deps.schemasFor?.(this.version) ?? this.deps.schemas;
+    const schema: v.GenericSchema<unknown, Requests[Name]> = schemas[name];
     const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
     if (parsed.success && args.length === 2) return { ok: true, payload: parsed.output };
     const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';

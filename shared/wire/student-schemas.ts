@@ -48,7 +48,7 @@ export const roster = v.pipe(
   v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
 );
 
-const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
+export const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const note = v.pipe(
   v.string(),
   v.maxLength(4 * LONGEST_NOTE),
@@ -83,22 +83,24 @@ const title = v.pipe(
   v.string(),
 );
 const percent = v.pipe(v.number(), v.minValue(0), v.maxValue(HIGHEST_BONUS));
-const marks = v.pipe(
-  v.array(
-    v.strictObject({
-      record,
-      mark: v.nullable(v.union([percent, v.picklist(['excused', 'rescaled'])])),
-      points: v.exactOptional(v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)))),
-      seen: v.exactOptional(v.nullable(percent)),
-    }),
-  ),
-  v.maxLength(5 * MOST_NAMES),
-  v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
+export const markList = <Given extends { readonly record: string }>(given: v.GenericSchema<unknown, Given>) =>
+  v.pipe(
+    v.array(given),
+    v.maxLength(5 * MOST_NAMES),
+    v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
+  );
+const marks = markList(
+  v.strictObject({
+    record,
+    mark: v.nullable(v.union([percent, v.picklist(['excused', 'rescaled'])])),
+    points: v.exactOptional(v.nullable(v.pipe(v.number(), v.finite(), v.minValue(0)))),
+    seen: v.exactOptional(v.nullable(percent)),
+  }),
 );
 const outOf = v.exactOptional(v.pipe(v.number(), v.finite(), v.gtValue(0)));
 const bonus = v.exactOptional(v.picklist(['keep', 'cap']));
 
-const uploadShapes = v.variant('type', [
+export const uploadShapes = v.variant('type', [
   v.strictObject({ type: v.literal('add'), title, marks, outOf, bonus }),
   v.strictObject({ type: v.literal('update'), column, marks, outOf, bonus }),
   v.strictObject({

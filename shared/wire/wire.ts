@@ -59,6 +59,8 @@ export const ONE_ROTATION_SINCE = 5;
 export const MARK_DETAILS_SINCE = 5;
 /** The first version whose gradebook has uploaded columns. */
 export const UPLOADS_SINCE = 7;
+/** The first version in which an uploaded mark can be above 100. */
+export const BONUS_SINCE = 8;
 /** The first version whose rosters say which of a student's groups is their section. */
 export const GROUPS_SINCE = 8;
 /** The first version whose clients know that a battle can swap their role. */
