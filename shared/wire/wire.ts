@@ -73,6 +73,8 @@ export const MEETING_LIST_SINCE = 8;
 export const LONG_LETTERS_SINCE = 8;
 /** The first version whose classes have a step of battles, and steps that are optional. */
 export const CLASS_BATTLES_SINCE = 9;
+/** Before this version, a warm-up could repeat a puzzle that homework or another meeting had named. */
+export const NEXT_PUZZLES_SINCE = 9;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

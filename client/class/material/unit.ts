@@ -1,27 +1,53 @@
 /** The five-week unit of docs/instructors/teaching.md, in the reader's language. */
 import { courseTask } from '../../../shared/class/course-work.ts';
-import { repeatedPlan } from '../../../shared/class/decide/plan.ts';
+import type { WrittenTask } from '../../../shared/class/model/homework.ts';
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { BATTLE_PLANS, PLANS, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
-import { allConcepts, conceptsOf } from '../../../shared/learning/questions/concepts.ts';
+import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import { nearestPlan } from '../meetings/meeting-list.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
+
+/** The plan with this warm-up, and an exit ticket on these concepts. */
+function focused(plan: readonly Step[], puzzle: string, concepts: readonly Concept[]): readonly Step[] {
+  return plan.map((step) => {
+    if (step.kind === 'warm-up') return { ...step, puzzle };
+    return step.kind === 'ticket' ? { ...step, concepts } : step;
+  });
+}
 
 export function unitMaterial(protocols: ClassProtocols): Material {
   const named = (protocol: string) => protocolIn(protocols, { protocol });
   const [paxos, raft, commit] = [named('paxos'), named('raft'), named('two-phase-commit')];
   const sequel = paxos.lecture?.sequel;
-  const [raftPlan = []] = preparedPlans(raft.outline);
+  const plans = {
+    phases: focused(BATTLE_PLANS[50], 'accept-everything', [
+      'majorities',
+      'promising',
+      'accepting',
+      'reporting',
+      'choosing',
+    ]),
+    march: focused(nearestPlan(paxos.outline, 50, [{ protocol: 'paxos' }]), 'memory-only', [
+      'chosen',
+      'knowing',
+      'unreliable',
+      'progress',
+    ]),
+    multi: sequel?.steps() ?? [],
+    raft: nearestPlan(raft.outline, 50, []),
+    commit: nearestPlan(commit.outline, 20, []),
+  };
+  const warmUps = Object.values(plans).flatMap((plan) => plan.flatMap((step) => ('puzzle' in step ? step.puzzle : [])));
 
-  /** The core path of these chapters, without the exam and the puzzles that the meeting itself sets. */
-  function chapters(ids: readonly ChapterId[], plan: readonly Step[] = []) {
+  /** The core path of these chapters, without the exam and the puzzles that any meeting sets. */
+  function chapters(ids: readonly ChapterId[]): WrittenTask {
     const items = CHAPTERS.filter(({ id }) => ids.includes(id)).flatMap((chapter) => chapter.items);
-    const done = plan.flatMap((step) => ('puzzle' in step ? step.puzzle : []));
-    const left = items.filter(({ id, kind, core }) => core && kind !== 'page' && !done.includes(id));
+    const left = items.filter(({ id, kind, core }) => core && kind !== 'page' && !warmUps.includes(id));
     return courseTask(
       protocols,
       left.map(({ id }) => id),
@@ -32,35 +58,35 @@ export function unitMaterial(protocols: ClassProtocols): Material {
     {
       on: paxos,
       topic: m.unit_paxos(),
-      steps: BATTLE_PLANS[50],
+      steps: plans.phases,
       title: m.unit_paxos_homework(),
       task: chapters(['choosing', 'promises']),
     },
     {
       on: paxos,
       topic: m.unit_again(),
-      steps: repeatedPlan(BATTLE_PLANS[50]) as readonly Step[],
+      steps: plans.march,
       title: m.unit_again_homework(),
       task: chapters(['knowing', 'systems', 'finale']),
     },
     {
       on: paxos,
       topic: m.unit_multi(),
-      steps: sequel?.steps() ?? [],
+      steps: plans.multi,
       title: m.unit_multi_homework(),
-      task: questionSet(conceptsOf(paxos.outline)),
+      task: { kind: 'own', questions: sequel?.homework() ?? [], sealed: false } as const,
     },
     {
       on: raft,
       topic: m.unit_raft(),
-      steps: raftPlan,
+      steps: plans.raft,
       title: m.unit_raft_homework(),
-      task: chapters(['leaders', 'logs'], raftPlan),
+      task: chapters(['leaders', 'logs']),
     },
     {
       on: commit,
       topic: m.unit_commit(),
-      steps: PLANS[20],
+      steps: plans.commit,
       title: m.unit_commit_homework(),
       task: questionSet(allConcepts(protocols)),
     },

@@ -4,8 +4,10 @@ import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model
 import { digestOf } from '../../../shared/class/plan-edits.ts';
 import { traitsAt } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
+import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import type { Lecture } from '../model/protocol-parts.ts';
 
 const USUAL_MINUTES = 50;
 
@@ -30,17 +32,28 @@ export function isLive(view: DeskView): boolean {
   return !view.otherSection && !isUnbegun(view) && !traitsAt(view.agenda).isWrapUp;
 }
 
+type Earlier = readonly Pick<MeetingSummary, 'protocol'>[];
+
 /** The protocol's prepared plans for a meeting that follows these. */
-export function plansAfter(outline: Outline, earlier: readonly MeetingSummary[]): readonly (readonly Step[])[] {
+export function plansAfter(outline: Outline, earlier: Earlier): readonly (readonly Step[])[] {
   return preparedPlans(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
 }
 
 /** The protocol's prepared plan that is closest in length. Zero minutes stand for an untimed plan. */
-export function nearestPlan(outline: Outline, minutes: number, earlier: readonly MeetingSummary[]): readonly Step[] {
+export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier): readonly Step[] {
   const plans = plansAfter(outline, earlier);
   const distance = (plan: readonly Step[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
   const [nearest = []] = plans.filter((plan) => minutesOf(plan) > 0).sort((a, b) => distance(a) - distance(b));
   return plans.find((plan) => minutesOf(plan) === minutes) ?? nearest;
+}
+
+/** The lecture as it is given in this meeting. One with the briefing introduces the protocol, whatever else it does. */
+export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meeting, settings }: DeskView): Lecture {
+  if (steps.some(({ kind }) => kind === 'brief')) return lecture;
+  const earlier = meetings.slice(0, meeting - 1).filter(({ protocol }) => protocol === protocolIdOf(settings.room));
+  const theme = lecture.themeOf?.(steps, earlier.length);
+  if (theme !== undefined) return { ...lecture, ...theme, notes: { ...lecture.notes, ...theme.notes } };
+  return earlier.length === 0 ? lecture : { ...lecture, opening: m.notes_recap };
 }
 
 export const contentOf = (step: Step): string => digestOf({ ...step, id: undefined, minutes: undefined });

@@ -2,6 +2,7 @@
 import type { Component } from 'svelte';
 import type { MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { Slide, Step, StepKind } from '../../../shared/class/model/plan.ts';
+import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Progress } from '../../../shared/engine/game/verdict.ts';
@@ -42,13 +43,21 @@ export interface SlideText {
 
 /** What the instructor says and the projector shows during a meeting. */
 export interface Lecture {
+  /** Tells the arriving students what today is about. */
+  readonly opening: Text;
   readonly slides: Readonly<Record<Slide, SlideText>>;
   /** These replace the general notes of a kind of step, if it has any. */
   readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
   /** Notes for a step whose fields call for their own. */
   readonly notesFor?: (step: Step) => Notes | undefined;
   /** A prepared meeting on a further topic. Its slides and questions are in the instructor's language. */
-  readonly sequel?: { readonly title: Text; readonly steps: () => readonly Step[] };
+  readonly sequel?: {
+    readonly title: Text;
+    readonly steps: () => readonly Step[];
+    readonly homework: () => readonly OwnQuestion[];
+  };
+  /** What is said instead if these steps go on to another topic. `earlier` meetings on the protocol come before. */
+  readonly themeOf?: (steps: readonly Step[], earlier: number) => Theme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */
@@ -57,6 +66,9 @@ export interface Lecture {
   readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };
   readonly takeaways: readonly Text[];
 }
+
+/** How a meeting opens and closes. */
+export type Theme = Pick<Lecture, 'opening' | 'notes' | 'takeaways'>;
 
 /** After this much game time without a move, a room or a player with a task may need help. */
 export const STILL_MS = 60_000;

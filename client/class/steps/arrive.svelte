@@ -11,7 +11,10 @@
     summary: () => '',
     material: () => [],
     blank: () => ({ kind: 'arrive', minutes: 3 }),
-    notes: () => ({ goal: m.notes_arrive_goal, say: m.notes_arrive_say, tip: m.notes_arrive_tip }),
+    notes({ opening }, { meeting }) {
+      const greeting = meeting === 1 ? m.notes_arrive_say : m.notes_arrive_again;
+      return { goal: m.notes_arrive_goal, say: () => greeting({ opening: opening() }), tip: m.notes_arrive_tip };
+    },
     start: m.plan_arrive,
     showsCode: true,
   };

@@ -3,6 +3,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import MeetingTotals from '../meetings/MeetingTotals.svelte';
   import NextMeeting from '../meetings/NextMeeting.svelte';
+  import { lectureFor } from '../meetings/meeting-list.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -58,7 +59,7 @@
   {#if finishing(view) > 0}
     {@render ticketProjector({ model, view, protocol, left: null })}
   {:else if protocol.lecture}
-    {@const { lecture } = protocol}
+    {@const lecture = lectureFor(protocol.lecture, view)}
     {@const last = view.played.findLast(({ meeting }) => meeting === view.meeting)}
     <!-- A meeting without battles or nights gets the key points of its last lesson. -->
     {@const hasSeries = view.agenda.steps.some((one) => ['battles', 'nights'].includes(traitsOf(one).games ?? ''))}

@@ -1,6 +1,7 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
 import { SLIDES, type Step } from '../../../shared/class/model/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { lectureFor } from '../meetings/meeting-list.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { titleOf, viewsOf } from './table.ts';
@@ -35,10 +36,10 @@ export function notesOf<Of extends Step>(step: Of, lecture: Lecture, view: DeskV
     own: step.notes,
     with: (text) => withText(step, 'notes', text, builtIn),
   });
-  if (step.kind !== 'brief')
-    return [
-      whole(lecture.notesFor?.(step) ?? lecture.notes[step.kind] ?? viewsOf(step).notes?.(lecture, view) ?? null),
-    ];
+  if (step.kind !== 'brief') {
+    const given = lectureFor(lecture, view);
+    return [whole(given.notesFor?.(step) ?? given.notes[step.kind] ?? viewsOf(step).notes?.(given, view) ?? null)];
+  }
 
   const { slideNotes = {}, ...bare } = step;
   const slides = SLIDES.map((name, slide): StepNotes<Of> => {

@@ -1,7 +1,9 @@
 <script lang="ts" module>
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import ConceptChoice from '../homework/ConceptChoice.svelte';
   import { isAnswer } from '../results/answer-rows.ts';
   import AnswersLayout from '../results/AnswersLayout.svelte';
   import MostMissed from '../results/MostMissed.svelte';
@@ -15,14 +17,18 @@
   import Diagnosis from '../results/Diagnosis.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import QuestionList from '../../learning/questions/QuestionList.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
   import { firstLine } from '../../ui/words/first-line.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { sentences } from '../../ui/words/text.ts';
 
   export const info: StepInfo<'ticket'> = {
     about: m.plan_about_ticket,
-    summary: ({ questions: { length } = [] }) =>
-      length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
+    summary({ concepts, questions: { length: count } = [] }) {
+      if (count > 0)
+        return concepts?.length === 0 ? m.plan_ticket_own({ count }) : m.own_question_ticket_summary({ count });
+      return concepts?.length ? concepts.map(conceptWords).join(m.list_comma()) : m.plan_ticket_words();
+    },
     outline: ({ questions = [] }) => questions.map(({ text }) => firstLine(text)),
     material: ({ questions = [] }) => questions,
     blank: () => ({ kind: 'ticket', minutes: 6 }),
@@ -90,8 +96,17 @@
   </table>
 {/snippet}
 
-{#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
+{#snippet editor({ view, protocol, step, checked, onchange }: EditorProps<'ticket'>)}
   {@const { fixed } = view.ticket}
+  {@const all = conceptsOf(protocol.outline)}
+  {@const { concepts = all, ...rest } = step}
+  <ConceptChoice
+    among={all}
+    bind:chosen={
+      () => [...concepts], (chosen) => onchange(chosen.length === all.length ? rest : { ...rest, concepts: chosen })
+    }
+  />
+  {#if concepts.length === 0}<p class="small" role="status">{m.plan_ticket_only_own()}</p>{/if}
   <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
   {#if view.sittings}<p class="small">{m.own_question_ticket_sections()}</p>{/if}
   <QuestionList

@@ -38,6 +38,7 @@ export const POLICY: Policy = {
   marches: true,
   rotation: rotated,
   takesPreparedMeeting: true,
+  skipsSetPuzzles: true,
   nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)),
 };
 

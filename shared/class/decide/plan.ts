@@ -25,6 +25,7 @@ import { rulesOf } from '../steps/table.ts';
 import { adoptTickets, beginCounting } from './marks.ts';
 import { growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
+import { nameFreshPuzzle } from '../steps/warm-up.ts';
 import type { Policy } from '../model/policy.ts';
 import { traitsOf } from '../steps/traits.ts';
 
@@ -132,7 +133,7 @@ export function takeStep(
   state: ClassState,
   change: StepChange,
   context: DecisionContext,
-  { countedBy }: Policy,
+  { countedBy, skipsSetPuzzles }: Policy,
 ): readonly ClassEvent[] {
   return inTurn(
     protocol,
@@ -142,6 +143,7 @@ export function takeStep(
     (now) => (countedBy === 'instructor' ? beginCounting(now) : []),
     // Starting afresh forgets the questions, on which nobody has voted.
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
+    (now) => (skipsSetPuzzles ? nameFreshPuzzle(protocol.outline, now, change.stepped.step) : []),
     change.prepare,
     (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
     (now) => (change.startsGames ? growCompanies(protocol.outline, now) : []),

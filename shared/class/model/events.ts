@@ -5,6 +5,7 @@ import type { Result } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope, Miss } from './evidence.ts';
 import type { Beginning, DraftEvent, Homework } from './homework.ts';
@@ -162,7 +163,12 @@ export type MeetingEvent =
   | ActivityCounted
   | { readonly type: 'counting-begun' }
   | { readonly type: 'tickets-graded'; readonly from: number }
-  | { readonly type: 'ticket-begun'; readonly size: number; readonly questions?: readonly KeyedOwn[] }
+  | {
+      readonly type: 'ticket-begun';
+      readonly size: number;
+      readonly concepts?: readonly Concept[];
+      readonly questions?: readonly KeyedOwn[];
+    }
   /** The next meeting begins with nobody present, and with `steps` as its plan. */
   | {
       readonly type: 'meeting-ended';

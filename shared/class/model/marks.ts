@@ -146,6 +146,8 @@ export interface Term {
   readonly ticketSizes: Readonly<Record<number, number>>;
   /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
   readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
+  /** Likewise, the concepts that the plan named. */
+  readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**
    * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release or
    * an older client began it. An activity then counts as soon as one student takes part.

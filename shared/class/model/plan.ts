@@ -1,6 +1,7 @@
 /** A meeting is a list of steps. This is the list, and the class's position in it. `steps/` has the rules of each kind of step. */
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
+import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Markup, OwnQuestion } from './questions.ts';
 import type { CLOCKS } from '../../engine/room/campaign.ts';
 
@@ -58,6 +59,8 @@ export interface VoteStep extends StepBase<'vote'> {
 }
 
 export interface TicketStep extends StepBase<'ticket'> {
+  /** What the generated questions are about. Empty: they only fill up a ticket that has too few of the instructor's. */
+  readonly concepts?: readonly Concept[];
   /** The instructor's own questions, which are asked after the generated ones. */
   readonly questions?: readonly OwnQuestion[];
 }
@@ -209,9 +212,23 @@ export const FIRST_STEPS: readonly StoredStep[] = [
 
 /**
  * The plans that are prepared for this protocol, shortest first, and then any that has no time limits. `earlier` is the
- * number of meetings on it that come before.
+ * number of meetings on it that come before. Only the first has the briefing.
  */
 export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly Step[])[] {
+  const plans = briefedPlans(outline, earlier);
+  return earlier === 0 ? plans : plans.map(withoutBriefing);
+}
+
+/** The briefing's time goes to the first nights, or else to the last puzzle. */
+function withoutBriefing(plan: readonly Step[]): readonly Step[] {
+  const rest = plan.filter(({ kind }) => kind !== 'brief');
+  const main = rest.find(({ kind }) => kind === 'missions') ?? rest.findLast(({ kind }) => kind === 'warm-up');
+  const freed = minutesOf(plan) - minutesOf(rest);
+  if (freed === 0) return plan;
+  return rest.map((step) => (step === main ? { ...step, minutes: minutesOf([step]) + freed } : step));
+}
+
+function briefedPlans(outline: Outline, earlier: number): readonly (readonly Step[])[] {
   const { classLengths = [], keyPuzzles } = outline;
   if (keyPuzzles === undefined) {
     const plans: Record<keyof typeof PLANS, readonly Step[]> =
@@ -227,14 +244,13 @@ export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly
 }
 
 /**
- * For a protocol that is taught through puzzles, replaces a plan's puzzles with those that come next: the key puzzles
- * are first, and the others follow in order. A step keeps its puzzle if the instructor wrote a title or notes for it.
+ * Replaces the puzzles that a plan names with those that come next: any key puzzles are first, and the others follow in
+ * order. A step keeps its puzzle if the instructor wrote a title or notes for it.
  */
 export function withNextPuzzles<One extends StoredStep>(
-  { keyPuzzles, classPuzzles = [] }: Outline,
+  { keyPuzzles = [], classPuzzles = [] }: Outline,
   steps: readonly One[],
 ): readonly One[] {
-  if (keyPuzzles === undefined) return steps;
   const order = [...new Set([...keyPuzzles, ...classPuzzles])];
   const named = steps.map((_, at) => namedPuzzle({ steps, at }));
   const replaced = steps.map(({ title, notes }, at) => ((title ?? notes) === undefined ? named[at] : undefined));

@@ -17,6 +17,8 @@ export interface Policy {
   readonly rotation: Rotation;
   /** Whether a new meeting is the first of those that the instructor has prepared. */
   readonly takesPreparedMeeting: boolean;
+  /** Whether a warm-up that names no puzzle passes over those that the class has been set elsewhere. */
+  readonly skipsSetPuzzles: boolean;
   /** The plan of a new meeting that wasn't prepared, given the last one's. */
   readonly nextPlan: (outline: Outline, last: readonly StoredStep[]) => readonly StoredStep[];
 }

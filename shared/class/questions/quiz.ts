@@ -25,7 +25,7 @@ import {
 } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
-import { blueprint, nextConcept } from './blueprint.ts';
+import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 import { sittingOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
@@ -47,6 +47,8 @@ export interface Quiz {
   readonly student: Student | null;
   readonly concepts: readonly Concept[];
   readonly size: number;
+  /** A ticket's plan has named the concepts. */
+  readonly isFocused?: boolean;
   /**
    * The instructor's questions, which `size` includes. They come last, so the ticket is fixed before anybody is shown one,
    * and no edit of the plan can change a question that is on a screen.
@@ -174,9 +176,12 @@ export function decideQuiz(
   return { ok: true, events: [...events, ...fixing(state, quiz)] };
 }
 
-function fixing({ term, meeting }: ClassState, { purpose, size, own }: Quiz): readonly ClassEvent[] {
+function fixing(
+  { term, meeting }: ClassState,
+  { purpose, size, own, concepts, isFocused }: Quiz,
+): readonly ClassEvent[] {
   if (purpose !== 'ticket' || term.ticketSizes[meeting] !== undefined) return [];
-  return [{ type: 'ticket-begun', size, ...(own.length > 0 && { questions: own }) }];
+  return [{ type: 'ticket-begun', size, ...(isFocused && { concepts }), ...(own.length > 0 && { questions: own }) }];
 }
 
 /** Null if the question has no such option. */
@@ -269,17 +274,20 @@ function countTickets(outline: Outline, state: ClassState): TicketView {
 
 export function ticketOf(outline: Outline, state: ClassState, student: Student): Quiz {
   const { meeting } = state;
-  const [concepts, { size, own }] = [conceptsOf(outline), ticketContents(outline, state)];
+  const { size, own, concepts: named } = ticketContents(outline, state);
+  const isFocused = named.length > 0;
+  const [concepts, spread] = isFocused ? [named, coveringBlueprint] : [conceptsOf(outline), blueprint];
   return {
     purpose: 'ticket',
     scope: { meeting },
     who: student,
     student,
     concepts,
+    isFocused,
     size,
     own,
     blueprint: isGradedByTicket(state, meeting)
-      ? (protocols) => blueprint(protocols, concepts, size - own.length, sittingOf(state).meeting - 1)
+      ? (protocols) => spread(protocols, concepts, size - own.length, sittingOf(state).meeting - 1)
       : null,
   };
 }

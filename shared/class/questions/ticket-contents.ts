@@ -1,5 +1,6 @@
 /** What a meeting's exit ticket asks. It follows the plan until the first answer, and is then fixed for every section. */
 import type { Outline } from '../../engine/game/outline.ts';
+import { conceptsOf, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';
@@ -14,6 +15,8 @@ const GENERATED = { least: 5, most: 8 };
 interface TicketContents {
   /** The number of all its questions. */
   readonly size: number;
+  /** Those that the plan names for the generated questions. Without any, the meetings share out the protocol's. */
+  readonly concepts: readonly Concept[];
   readonly own: readonly KeyedOwn[];
   readonly fixed: boolean;
 }
@@ -30,7 +33,7 @@ export function ticketContents(outline: Outline, state: ClassState): TicketConte
     const [first = meeting] = ticketSittings(state, sittingOf(state).meeting);
     const size = term.ticketSizes[first];
     if (size === undefined) return plannedTicket(outline, steps);
-    return { size, own: term.ticketQuestions[first] ?? [], fixed: true };
+    return { size, concepts: term.ticketConcepts?.[first] ?? [], own: term.ticketQuestions[first] ?? [], fixed: true };
   });
 }
 
@@ -60,6 +63,12 @@ function plannedTicket(outline: Outline, steps: readonly StoredStep[]): TicketCo
   const written = tickets.flatMap((step) => ('questions' in step ? step.questions : []));
   const all = written.map((question) => keyedOwn(outline, question));
   const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
-  const generated = Math.min(GENERATED.most, Math.max(GENERATED.least, (tickets[0]?.minutes ?? Infinity) + 2));
-  return { size: generated + own.length, own, fixed: false };
+  const [first] = tickets;
+  const named = first && 'concepts' in first ? first.concepts : undefined;
+  const generated =
+    named?.length === 0
+      ? Math.max(0, GENERATED.least - own.length)
+      : Math.min(GENERATED.most, Math.max(GENERATED.least, (first?.minutes ?? Infinity) + 2));
+  const concepts = conceptsOf(outline).filter((concept) => named?.includes(concept));
+  return { size: generated + own.length, concepts, own, fixed: false };
 }

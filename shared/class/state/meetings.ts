@@ -46,10 +46,11 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return { ...state, portfolio, marking, term: { ...term, counted } };
     }
     case 'ticket-begun': {
-      const { size, questions } = event;
+      const { size, concepts, questions } = event;
       const ticketSizes = { ...term.ticketSizes, [state.meeting]: size };
       const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [state.meeting]: questions }) };
-      return { ...state, term: { ...term, ticketSizes, ticketQuestions } };
+      const focus = concepts && { ticketConcepts: { ...term.ticketConcepts, [state.meeting]: concepts } };
+      return { ...state, term: { ...term, ticketSizes, ticketQuestions, ...focus } };
     }
     case 'meeting-ended': {
       const round = state.round + 1;

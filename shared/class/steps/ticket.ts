@@ -1,5 +1,6 @@
 /** The exit ticket, and the wrap-up that it runs on into. `questions/quiz.ts` poses and marks its questions, as it does for homework. */
 import * as v from 'valibot';
+import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';
 import { QUESTION_LIMITS } from '../model/questions.ts';
 import { closeTicket } from '../questions/quiz.ts';
@@ -17,11 +18,14 @@ const answering: ActivityRules = {
 export const ticket: StepRules<TicketStep> = {
   schema: (protocols) =>
     stepSchema('ticket', {
+      concepts: v.exactOptional(
+        v.pipe(v.array(v.picklist(allConcepts(protocols))), v.maxLength(allConcepts(protocols).length)),
+      ),
       questions: v.exactOptional(v.pipe(v.array(ownQuestion(protocols)), v.maxLength(QUESTION_LIMITS.inTicket))),
     }),
   activity: answering,
-  // The students have seen the answers.
-  repeat: ({ questions: _asked, ...step }) => step,
+  // The students have seen the answers, and the concepts were that meeting's.
+  repeat: ({ questions: _asked, concepts: _covered, ...step }) => step,
 };
 
 export const end: StepRules<StepBase<'end'>> = {

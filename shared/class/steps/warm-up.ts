@@ -1,19 +1,22 @@
 /** The warm-up: every student solves a puzzle alone, and the instructor projects attempts or a model solution. */
 import * as v from 'valibot';
 import type { Outline } from '../../engine/game/outline.ts';
-import { allClassPuzzles, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { closing, type OpenActivity } from '../marks/counting.ts';
 import type { ShowAttempt, ShowSolution, Solve, Try } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { workIn, type Activity } from '../model/evidence.ts';
+import { contentsOf } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
-import { namedPuzzle, stepId, type Plan, type WarmUpStep } from '../model/plan.ts';
+import { namedPuzzle, stepId, type Plan, type StoredStep, type WarmUpStep } from '../model/plan.ts';
 import type { ShownAttempt } from '../model/puzzle-attempts.ts';
 import { currentWarmUp, type ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { defaultPuzzle, puzzleIn } from '../state/puzzle-work.ts';
+import { meetingsIn } from '../state/meeting-list.ts';
+import { sittingOf, sittingsOf } from '../state/sittings.ts';
 import { traitsAt } from './traits.ts';
 
 export const warmUp: StepRules<WarmUpStep> = {
@@ -31,6 +34,43 @@ export const warmUp: StepRules<WarmUpStep> = {
     },
   },
 };
+
+/**
+ * If the step at this index is a warm-up whose default puzzle the class has been set elsewhere, names one that it hasn't.
+ * Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
+ */
+export function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
+  const { plan } = state;
+  const unnamed = [...plan.steps.keys()].filter((index) => takesDefault(plan.steps[index]));
+  if (!unnamed.includes(at)) return [];
+  const isSeen =
+    sittingsOf(state, sittingOf(state).meeting).length > 1 ||
+    unnamed.some((index) => index === plan.at || plan.finished.includes(stepId(plan, index))) ||
+    [...workIn(state.portfolio, { meeting: state.meeting }).values()].some(({ activities }) => 'warm-up' in activities);
+  const set = puzzlesSet(outline, state);
+  const puzzle = classPuzzlesOf(outline).find((one) => !set.includes(one));
+  if (isSeen || puzzle === undefined || !set.includes(puzzleOf(outline, state, at))) return [];
+  return [{ type: 'planned', steps: plan.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
+}
+
+const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
+
+/** Those of homework and its drafts, those that any plan names, and the defaults of the other meetings that were held. */
+function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
+  const homework = [
+    ...state.assignments.filter(({ gone }) => !gone),
+    ...(state.drafts ?? []).map((one) => one.homework),
+  ];
+  return [
+    ...homework.flatMap((one) => ('task' in one && one.task.kind !== 'own' ? contentsOf(one.task).items : [])),
+    ...meetingsIn(state).flatMap(({ number, protocol, steps }) => {
+      const [sitting = state.meeting] = number === null ? [] : sittingsOf(state, number);
+      const hadDefault = sitting < state.meeting && protocol === outline.id && steps.some(takesDefault);
+      const named = steps.flatMap((_, at) => namedPuzzle({ steps, at }) ?? []);
+      return named.concat((hadDefault ? defaultPuzzle(outline, state, sitting) : undefined) ?? []);
+    }),
+  ];
+}
 
 export function warmUpActivity(plan: Plan): Activity {
   const puzzle = namedPuzzle(plan);

@@ -13,6 +13,7 @@ import {
   COUNTING_SINCE,
   MARCH_SINCE,
   MEETING_LIST_SINCE,
+  NEXT_PUZZLES_SINCE,
   OLDEST_WIRE_VERSION,
   ONE_ROTATION_SINCE,
   RECORDS_SINCE,
@@ -32,6 +33,10 @@ function policyOf(version: number): Policy {
   return {
     ...POLICY,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
+    ...(version < NEXT_PUZZLES_SINCE && {
+      skipsSetPuzzles: false,
+      nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedPlan(last)),
+    }),
     // Such a client expects the suggested plan and may well overwrite it, so it leaves the prepared meetings waiting.
     ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedPlan(last) }),
     ...(version < MARCH_SINCE && { marches: false }),

@@ -220,3 +220,44 @@ describe('a graded set', () => {
     },
   );
 });
+
+describe('a ticket that names its concepts', () => {
+  const planWith = (fields) => STEPS.map((step) => (step.kind === 'ticket' ? { ...step, ...fields } : step));
+  const own = (count: number) =>
+    Array.from({ length: count }, (_, i) => ({ text: `Question ${i}`, options: ['yes', 'no'], answer: 0 }));
+
+  function courseWith(fields): Course {
+    const course = new Course();
+    course.teach({ type: 'set-steps', steps: planWith(fields) });
+    course.step('ticket');
+    return course;
+  }
+
+  test('asks about each of them and no other, even if the plan changes after the first answer', () => {
+    const concepts = ['majorities', 'promising', 'accepting', 'reporting', 'choosing'];
+    const course = courseWith({ concepts });
+    const first = conceptsIn(course.answer('s1', 'rrrrrrrr'));
+    expect(new Set(first)).toEqual(new Set(concepts));
+    course.teach({ type: 'set-steps', steps: planWith({ concepts: [] }) });
+    expect(conceptsIn(course.answer('s2', 'rrrrrrrr'))).toEqual(first);
+  });
+
+  test.each([
+    [{ concepts: [], questions: own(6) }, 6],
+    [{ concepts: [], questions: own(2) }, 5],
+    [{ concepts: [] }, 5],
+    [{ concepts: COMMIT }, 8],
+  ])('%j has %i questions', (fields, size) => {
+    expect(quizAtStep(paxos.outline, courseWith(fields).state, 's1', 0)).toMatchObject({ size, concepts: PAXOS });
+  });
+
+  test('can be marked on the instructor’s questions alone', () => {
+    const course = courseWith({ concepts: [], questions: own(6) });
+    const send = (command) => course.log(...decideAnyStudent(PROTOCOLS, course.state, command, 's1', 0).events);
+    for (let i = 1; i <= 6; i += 1) {
+      send({ type: 'pose' });
+      send({ type: 'pick', question: `ticket-1-s1-${i}`, option: 'a' });
+    }
+    expect(course.meeting?.marks['s1']).toMatchObject({ understanding: 100 });
+  });
+});

@@ -1,15 +1,37 @@
 /** The slides, teaching notes and projector texts of a meeting on Paxos. */
+import type { Step } from '../../../../shared/class/model/plan.ts';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Lecture } from '../../../class/model/protocol-parts.ts';
+import type { Lecture, Theme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { longLetterNotes, multiPaxosSteps } from './multi-paxos.ts';
+import {
+  beginsAtLongLetter,
+  longLetterNotes,
+  MULTI_PAXOS,
+  multiPaxosHomework,
+  multiPaxosSteps,
+} from './multi-paxos.ts';
 
 /** One game runs through three slides. Officer 1 never reaches general 3, and officer 2 never reaches general 1. */
 const PREPARE = ['s10', 'd11', 'd12'];
 const ACCEPT = ['d11', 'd12'];
 const ADOPT = ['s20', 'd23', 'd22'];
 
+const MARCH: Theme = {
+  opening: m.notes_march_opening,
+  notes: {
+    'warm-up': { goal: m.notes_warm_up_goal, say: m.notes_march_warm_up_say, tip: m.notes_warm_up_tip },
+    end: { goal: m.notes_march_end_goal, say: m.notes_march_end_say, tip: m.notes_end_tip },
+  },
+  takeaways: [m.wall_remember_silence, m.wall_remember_notebook, m.wall_remember_rivals],
+};
+
+function themeOf(steps: readonly Step[], earlier: number): Theme | undefined {
+  if (steps.some(beginsAtLongLetter)) return MULTI_PAXOS;
+  return earlier === 1 && steps.some(({ kind }) => kind === 'missions') ? MARCH : undefined;
+}
+
 export const lecture: Lecture = {
+  opening: m.notes_opening,
   slides: {
     problem: {
       title: m.slide_problem_title,
@@ -55,7 +77,8 @@ export const lecture: Lecture = {
     play: { goal: m.notes_play_goal, say: m.notes_play_say, tip: m.notes_play_tip },
   },
   notesFor: longLetterNotes,
-  sequel: { title: m.plan_multi, steps: multiPaxosSteps },
+  sequel: { title: m.plan_multi, steps: multiPaxosSteps, homework: multiPaxosHomework },
+  themeOf,
   task: (armies) => [m.wall_task(), m.wall_task_quorum({ quorum: quorumOf(armies), armies }), m.wall_task_roles()],
   missions: { wait: m.now_missions_wait, may: m.now_missions_may },
   terms: {

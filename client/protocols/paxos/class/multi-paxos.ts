@@ -1,11 +1,21 @@
 /** A meeting on Multi-Paxos, for a class that knows Paxos. It follows section 3 of Paxos Made Simple. */
 import type { Step } from '../../../../shared/class/model/plan.ts';
-import type { Notes } from '../../../class/model/protocol-parts.ts';
+import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
+import type { Concept } from '../../../../shared/protocols/paxos/questions/concepts.ts';
+import type { Notes, Theme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { LONG_LETTER } from '../march/cast.ts';
 
+export const MULTI_PAXOS: Theme = {
+  opening: m.multi_opening,
+  notes: { end: { goal: m.multi_end_goal, say: m.multi_end_say, tip: m.notes_end_tip } },
+  takeaways: [m.multi_remember_log, m.multi_remember_prepare, m.multi_remember_leader],
+};
+
+export const beginsAtLongLetter = (step: Step): boolean => 'firstNight' in step && step.firstNight === LONG_LETTER;
+
 export function longLetterNotes(step: Step): Notes | undefined {
-  if (!('firstNight' in step) || step.firstNight !== LONG_LETTER) return undefined;
+  if (!beginsAtLongLetter(step)) return undefined;
   return { goal: m.notes_long_goal, say: m.notes_long_say, tip: m.notes_long_tip };
 }
 
@@ -53,7 +63,49 @@ export function multiPaxosSteps(): readonly Step[] {
       notes: m.multi_leader_notes(),
       slides: [m.multi_leader_slide(), m.multi_leader_real()],
     },
-    { kind: 'ticket', minutes: 6 },
+    { kind: 'ticket', minutes: 6, concepts: [], questions: ticketQuestions() },
     { kind: 'end', minutes: 3 },
+  ];
+}
+
+/** `options` has one to a line. */
+function question(text: string, options: string, answer: number, explanation: string, concept?: Concept): OwnQuestion {
+  return { text, options: options.split('\n'), answer, explanation, ...(concept && { concept }) };
+}
+
+function ticketQuestions(): readonly OwnQuestion[] {
+  return [
+    question(m.multi_ticket_order(), m.multi_ticket_order_options(), 1, m.multi_ticket_order_why()),
+    question(m.multi_ticket_ahead(), m.multi_ticket_ahead_options(), 3, m.multi_ticket_ahead_why(), 'promising'),
+    question(m.multi_ticket_trips(), m.multi_ticket_trips_options(), 0, m.multi_ticket_trips_why()),
+    question(m.multi_ticket_stale(), m.multi_ticket_stale_options(), 2, m.multi_ticket_stale_why(), 'accepting'),
+    question(m.multi_ticket_gap(), m.multi_ticket_gap_options(), 1, m.multi_ticket_gap_why(), 'choosing'),
+    question(m.multi_ticket_rivals(), m.multi_ticket_rivals_options(), 3, m.multi_ticket_rivals_why(), 'progress'),
+  ];
+}
+
+/** One change of leader, step by step. Each question can be read on its own. */
+export function multiPaxosHomework(): readonly OwnQuestion[] {
+  return [
+    question(m.multi_homework_cause(), m.multi_homework_cause_options(), 2, m.multi_homework_cause_why()),
+    question(m.multi_homework_range(), m.multi_homework_range_options(), 3, m.multi_homework_range_why(), 'promising'),
+    question(
+      m.multi_homework_report(),
+      m.multi_homework_report_options(),
+      0,
+      m.multi_homework_report_why(),
+      'reporting',
+    ),
+    question(m.multi_homework_adopt(), m.multi_homework_adopt_options(), 1, m.multi_homework_adopt_why(), 'choosing'),
+    question(m.multi_homework_free(), m.multi_homework_free_options(), 2, m.multi_homework_free_why(), 'majorities'),
+    question(m.multi_homework_late(), m.multi_homework_late_options(), 0, m.multi_homework_late_why(), 'choosing'),
+    question(m.multi_homework_next(), m.multi_homework_next_options(), 3, m.multi_homework_next_why()),
+    question(
+      m.multi_homework_outbid(),
+      m.multi_homework_outbid_options(),
+      1,
+      m.multi_homework_outbid_why(),
+      'progress',
+    ),
   ];
 }

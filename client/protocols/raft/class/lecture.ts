@@ -17,6 +17,7 @@ const WORDS = [
 ] as const;
 
 export const lecture: Lecture = {
+  opening: m.raft_notes_opening,
   slides: {
     problem: {
       title: m.raft_slide_problem,

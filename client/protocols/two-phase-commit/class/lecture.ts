@@ -6,6 +6,7 @@ const TO_ALL = ['d1', 'd2', 'd3'];
 const VOTES = ['v1', 'v2', 'v3'];
 
 export const lecture: Lecture = {
+  opening: m.tpc_notes_opening,
   slides: {
     problem: {
       title: m.tpc_slide_problem,

@@ -1,0 +1,83 @@
+/** A warm-up is a puzzle that the class hasn't been set before. */
+import { expect, test } from 'vitest';
+import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { openPuzzle } from '../../../shared/class/steps/warm-up.ts';
+import { outline } from '../../../shared/protocols/paxos/outline.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
+import { decideAnyClass, decideAnyClassInternal } from '../../support/class-decisions.ts';
+import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+
+const planWith = (fields = {}) => [
+  { kind: 'arrive', minutes: 3 },
+  { kind: 'warm-up', minutes: 5, ...fields },
+  { kind: 'end', minutes: 3 },
+];
+const homework = (...puzzles) => ({ title: null, until: null, task: { kind: 'puzzles', puzzles } });
+
+function classOf(plan, version = WIRE_VERSION) {
+  const opening = { type: 'open', code: 'K7Q4MX', link: 'link', passphrase: '', settings: CLASS_DEFAULTS, plan };
+  let state = decideAnyClassInternal(PROTOCOLS, NO_CLASS, opening, 9).events.reduce(withEvent, NO_CLASS);
+  state = withEvent(state, { type: 'arrived', student: 's1', token: 's1' });
+  function teach(command): void {
+    const decision = decideAnyClass(
+      PROTOCOLS,
+      state,
+      { ...command, version },
+      { fresh: [], playing: new Set(), now: 0 },
+    );
+    expect(decision).toMatchObject({ ok: true });
+    state = decision.events.reduce(withEvent, state);
+  }
+  /** Returns the puzzle of that step. */
+  function go(to = 1) {
+    teach({ type: 'go', from: state.plan.at, to });
+    return openPuzzle(outline, state);
+  }
+  return { teach, go };
+}
+
+test.each([
+  ['assigned', { type: 'assign', ...homework('accept-everything', 'first-order-wins') }, 'no-report'],
+  ['in a draft', { type: 'save-draft', homework: homework('accept-everything') }, 'first-order-wins'],
+  [
+    'named by a prepared meeting',
+    { type: 'add-meeting', id: 'a', topic: null, protocol: 'paxos', steps: planWith({ puzzle: 'accept-everything' }) },
+    'first-order-wins',
+  ],
+])('a puzzle that is %s is passed over, except for an older client', (_, command, expected) => {
+  const [today, older] = [classOf(planWith()), classOf(planWith(), 8)];
+  for (const { teach } of [today, older]) teach(command);
+  expect([today.go(), older.go()]).toEqual([expected, 'accept-everything']);
+});
+
+test('earlier meetings’ puzzles are passed over too', () => {
+  const { teach, go } = classOf(planWith());
+  expect(go()).toBe('accept-everything');
+  teach({ type: 'assign', ...homework('first-order-wins') });
+  teach({ type: 'next-meeting', from: 1 });
+  expect(go()).toBe('no-report');
+  teach({ type: 'next-meeting', from: 2 });
+  teach({ type: 'set-steps', steps: planWith() });
+  expect(go()).toBe('one-reply');
+});
+
+test('a meeting keeps its puzzle on the way back, and when it is held again', () => {
+  const { teach, go } = classOf(planWith());
+  go();
+  go(2);
+  teach({ type: 'assign', ...homework('accept-everything') });
+  expect(go()).toBe('accept-everything');
+  teach({ type: 'hold-meeting', from: 1, meeting: 1, section: null });
+  expect(go()).toBe('accept-everything');
+});
+
+test.each([
+  [WIRE_VERSION, 'first-report'],
+  [8, 'no-promise'],
+])('in version %i, the meeting after one that names its puzzle has %s', (version, expected) => {
+  const { teach, go } = classOf(planWith({ puzzle: 'no-promise' }), version);
+  go();
+  teach({ type: 'next-meeting', from: 1 });
+  expect(go()).toBe(expected);
+});
