@@ -23,6 +23,7 @@ export const LAYERS = {
 export const ENTRY_POINTS = [
   ...['client/main.ts', 'client/pages/first-screen.ts', 'client/pages/pages.ts'],
   ...['server/main.ts', 'server/commands/judge.ts', 'server/commands/site.ts', 'server/judge/judge-thread.ts'],
+  'server/commands/recover.ts',
   // Workers bundle only the parts that they need.
   ...['client/platform/net/alone/alone-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
   // These show pages and terms that only one protocol has.

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
+  import { codeFrom } from '../../shared/wire/altered-links.ts';
   import {
-    codeFrom,
     formatCode,
     forgetPlace,
     recallPlace,

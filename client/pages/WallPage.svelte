@@ -1,6 +1,7 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom, formatCode, type Credential } from '../platform/net/credentials.ts';
+  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';

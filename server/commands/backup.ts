@@ -1,7 +1,7 @@
 /** The `backup` and `restore` commands. */
 import path from 'node:path';
 import * as store from '../store/backup.ts';
-import { CommandError, UsageError, type Command, type Invocation } from './command.ts';
+import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';
 
 const options = { data: { type: 'string' } } as const;
 const usage = 'FILE [--data FOLDER]';
@@ -15,17 +15,12 @@ function fileOf([file, ...more]: readonly string[], { cwd }: Invocation): string
   return path.resolve(cwd, file);
 }
 
-/** The folder that a server would use. PostgreSQL has better tools of its own, so `advice` names the one to run. */
-function folderOf(option: string | undefined, { cwd, defaultData }: Invocation, advice: string): string {
+/** PostgreSQL has better tools of its own, so `advice` names the one to run. */
+function folderOf(option: string | undefined, invocation: Invocation, advice: string): string {
   if (option === undefined && process.env['DATABASE_URL']) {
     throw new CommandError(`DATABASE_URL is set, so the games are in PostgreSQL. ${advice}`);
   }
-  const folder = option ?? process.env['DATA'] ?? defaultData;
-  const source = option === undefined ? 'DATA' : '--data';
-  if (folder.trim() === '') throw new CommandError(`${source} is empty. Name the folder that stores the games.`);
-  if (folder === ':memory:') throw new CommandError(`${source} is ":memory:", which stores nothing. Name a folder.`);
-  // A relative DATA starts from the process's own folder, as it does for the server.
-  return option === undefined ? path.resolve(folder) : path.resolve(cwd, folder);
+  return dataFolder(option, invocation);
 }
 
 /** A damaged game must not keep everything else from being backed up or restored, so this only warns. */

@@ -20,6 +20,7 @@ const COMMANDS = new Map<string, () => Promise<Command>>([
   ['play', async () => (await import('./play.ts')).play],
   ['backup', async () => (await import('./backup.ts')).backup],
   ['restore', async () => (await import('./backup.ts')).restore],
+  ['recover', async () => (await import('./recover.ts')).recover],
   ['site', async () => (await import('./site.ts')).site],
   ['starter', async () => (await import('./starter.ts')).starter],
 ]);

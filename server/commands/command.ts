@@ -1,4 +1,5 @@
 /** What all commands share: argument parsing, --help, and how an error is reported. */
+import path from 'node:path';
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { ProgramError } from '../programs/program.ts';
 
@@ -37,6 +38,16 @@ export function positiveNumber(option: string, text: string | undefined): number
   if (text === undefined) return undefined;
   if (/^\d{1,6}(\.\d+)?$/.test(text) && Number(text) > 0) return Number(text);
   throw new UsageError(`${option} needs a number above 0 and below a million, not "${text}".`);
+}
+
+/** The folder that a server would use, unless `--data` names another. */
+export function dataFolder(option: string | undefined, { cwd, defaultData }: Invocation): string {
+  const folder = option ?? process.env['DATA'] ?? defaultData;
+  const source = option === undefined ? 'DATA' : '--data';
+  if (folder.trim() === '') throw new CommandError(`${source} is empty. Name the folder that stores the games.`);
+  if (folder === ':memory:') throw new CommandError(`${source} is ":memory:", which stores nothing. Name a folder.`);
+  // A relative DATA starts from the process's own folder, as it does for the server.
+  return option === undefined ? path.resolve(folder) : path.resolve(cwd, folder);
 }
 
 /** Quotes a word for the user's shell, if it needs that. */

@@ -30,6 +30,7 @@ Other commands, each with its own --help:
   three-armies play ADDRESS ... Seat your own program in a live room
   three-armies backup FILE      Back up all games and classes
   three-armies restore FILE     Restore a backup
+  three-armies recover CODE     Print a new instructor link for a class
   three-armies site [FOLDER]    Write the static site, which needs no server
 
 Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'reference', 'configuration.md')}`,
@@ -37,7 +38,7 @@ Other settings are environment variables. See ${path.join(packageRoot(), 'docs',
   async run({ version, ...settings }, [operand], { defaultData }) {
     if (operand !== undefined) {
       throw new UsageError(
-        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site, or starter, check, grade or play.`,
+        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore, recover or site, or starter, check, grade or play.`,
       );
     }
     if (version) {

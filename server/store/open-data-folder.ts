@@ -42,13 +42,15 @@ To start without your games instead, move ${fileIn(folder)} and any -wal file be
   return `Cannot store games in ${folder}: ${why}.\n${next}`;
 }
 
-export async function openFolder(folder: string, log: Pick<Log, 'warn'>): Promise<Store | string> {
+/** `ifInUse` is the advice for when a server has the folder. */
+export async function openFolder(folder: string, log: Pick<Log, 'warn'>, ifInUse?: string): Promise<Store | string> {
   const failure = driverFailure();
   if (failure !== null) return failure;
   try {
     const lock = lockFolder(folder);
     if (!lock.ok) {
-      return `Another Three Armies server is using ${folder}: ${lock.holder}.\nStop that server, or ${ELSEWHERE}`;
+      const use = `Three Armies server is using ${folder}: ${lock.holder}.`;
+      return ifInUse === undefined ? `Another ${use}\nStop that server, or ${ELSEWHERE}` : `A ${use}\n${ifInUse}`;
     }
     const onRepair = ({ original, incomplete }: Repair): void => {
       log.warn(

@@ -67,11 +67,11 @@ export function nameOf(address: string): string {
 }
 
 /** Builds the error message for the operator. Advice is an inference, so the original error follows it. */
-function openFailureMessage(address: string, error: unknown): string {
+function openFailureMessage(address: string, error: unknown, mustExist: boolean): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   const known = ADVICE.find(([signs]) => signs.test(`${code} ${message}`));
   const why = known === undefined ? message : `${known[1]}\nThe error was: ${message || code}`;
-  return `Cannot store games in ${nameOf(address)}.\n${why}`;
+  return `Cannot ${mustExist ? 'open' : 'store games in'} ${nameOf(address)}.\n${why}`;
 }
 
 export interface DatabaseOptions {
@@ -79,12 +79,14 @@ export interface DatabaseOptions {
   readonly version?: number;
   /** See `databaseMs` in the limits. A dead connection is silent, so the caller times out and tries another one. */
   readonly databaseMs: number;
+  /** Refuses a database without our tables, instead of creating them. */
+  readonly mustExist?: boolean;
 }
 
 export async function openDatabase(
   address: string,
   log: Pick<Log, 'warn'>,
-  { version = LOG_VERSION, databaseMs }: DatabaseOptions,
+  { version = LOG_VERSION, databaseMs, mustExist = false }: DatabaseOptions,
 ): Promise<Store | string> {
   const poolOf = (max: number, query_timeout: number): Pool => {
     const pool = new Pool({
@@ -110,13 +112,13 @@ export async function openDatabase(
     // Uses the read pool: a migration may take longer than a commit, and waits for other servers' migrations.
     const client = await reading.connect();
     try {
-      await prepareTables(client);
+      await prepareTables(client, mustExist);
     } finally {
       client.release(true);
     }
     return postgresStore({ writing, reading }, version, damageLogger(log));
   } catch (error) {
     await Promise.all([writing.end(), reading.end()]);
-    return openFailureMessage(address, error);
+    return openFailureMessage(address, error, mustExist);
   }
 }

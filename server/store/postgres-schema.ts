@@ -72,7 +72,7 @@ interface Found {
 }
 
 /** Creates or migrates the tables. Throws an error for the operator if this server cannot use them. */
-export async function prepareTables(client: ClientBase): Promise<void> {
+export async function prepareTables(client: ClientBase, mustExist = false): Promise<void> {
   await client.query('BEGIN');
   await client.query(`SELECT pg_advisory_xact_lock(${LOCK})`);
   const { rows } = await client.query<Found>(`
@@ -80,6 +80,7 @@ export async function prepareTables(client: ClientBase): Promise<void> {
       to_regnamespace('three_armies') IS NOT NULL AS schema,
       to_regclass('three_armies.version') IS NOT NULL AS version`);
   const [found] = rows;
+  if (mustExist && !found?.version) throw new Error('No Three Armies server has used it. Check DATABASE_URL.');
   if (found?.encoding !== 'UTF8') {
     throw new Error(
       `The database encoding is ${found?.encoding}, but UTF8 is required.\nCreate a new database: createdb --encoding=UTF8 --template=template0 NAME`,

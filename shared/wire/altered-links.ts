@@ -1,4 +1,5 @@
 /** Undoes what mail and chat programs do to links: they percent-encode them, and take in the punctuation that follows. */
+import { CODE, plainCode, plainText } from '../engine/room/typed-text.ts';
 import { PAGE_ADDRESSES } from './page-addresses.ts';
 
 /** Decodes percent-encoding, also where it was applied several times. Full-width signs become plain ones. */
@@ -64,4 +65,18 @@ export function repairAddress(address: string, base = ''): string | null {
   const search = queryInPath === '' ? fields : encodeURI(queryInPath) + fields.replace('?', '&');
   const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
   return encodeURI(page) + withoutPunctuation(search.replaceAll('&amp;', '&')) + (FRAGMENT.exec(hash)?.[0] ?? fragment);
+}
+
+/** The greedy start picks the last match, because the site's base path may look like a link too. */
+const IN_LINK = /.*\/(?:room|class|desk)\/([a-z\d]{6,10})(?![a-z\d])/is;
+/** Among other words, a code must stand out: in capitals, or in one piece with both letters and digits. */
+const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}\b/gi];
+
+/** Finds the code in typed or pasted text: on its own, in a link or in a sentence. Null if there isn't exactly one. */
+export function codeFrom(typed: string): string | null {
+  const text = plainText(decodeLink(typed));
+  if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
+  const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(plainCode));
+  const [code = plainCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
+  return found.size <= 1 && CODE.test(code) ? code : null;
 }

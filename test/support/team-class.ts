@@ -1,12 +1,13 @@
 /** A class with two sections in mid-term, for tests about its teaching team. */
 import { onTestFinished } from 'vitest';
 import { newToken } from '../../server/system/random-ids.ts';
+import type { Store } from '../../shared/host/base/store.ts';
 import { LiveInstructor } from './live-class.ts';
 import { accepted, entry, TermClass } from './term-class.ts';
 
 /** Ada (`r1`, `s1`, `p1`) is in Mon, and Zebulon (`r2`, `s2`, `p2`) in Tue. Both have played in Mon's meeting. */
-export async function teamClass() {
-  const term = await TermClass.open();
+export async function teamClass(store?: Store) {
+  const term = await TermClass.open(store);
   onTestFinished(() => term.close());
   const owner = term.instructor;
   await term.upload([

@@ -171,6 +171,7 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
 
     expect(run('backup', 'games.backup')).toMatchObject({ status: 0, stderr: '' });
     expect(run('restore', 'games.backup', '--data', 'restored')).toMatchObject({ status: 0, stderr: '' });
+    expect(run('recover', '--list', '--data', 'restored')).toMatchObject({ status: 0, stderr: '' });
     const back = await secondTab(await serve('--data', 'restored'), host, 'host');
     expect(await back.request('record', {})).toMatchObject({ text });
     back.close();
@@ -268,7 +269,11 @@ test.each([
   [['--data'], 2, /^--data needs a value\.\n/],
   [['--data', '--port', '80'], 2, /^--data needs a value\.\n/],
   [['--prot', '80'], 2, /^Unknown option "--prot"\.\n/],
-  [['bakcup'], 2, /^Unexpected argument "bakcup"\. The command comes first: serve, judge, backup, restore or site/],
+  [
+    ['bakcup'],
+    2,
+    /^Unexpected argument "bakcup"\. The command comes first: serve, judge, backup, restore, recover or site/,
+  ],
   [['--data', 'a', 'backup', 'b'], 2, /^Unexpected argument "backup"\. The command comes first/],
   [['serve', '--version'], 0, /^\d+\.\d+\.\d+\n$/],
   [['help'], 0, /^usage: three-armies \[--port/],

@@ -2,7 +2,8 @@
   import { tick, type Snippet } from 'svelte';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { codeFrom, formatCode, type Credential } from '../../platform/net/credentials.ts';
+  import { codeFrom } from '../../../shared/wire/altered-links.ts';
+  import { formatCode, type Credential } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import Page from '../../ui/parts/Page.svelte';
@@ -76,6 +77,7 @@
       />
       <button class="button primary" aria-disabled={recovering}>{m.desk_recover()}</button>
       <p class="quiet small">{m.desk_recover_words()}</p>
+      <p class="quiet small">{m.desk_recover_operator()}</p>
     </form>
     <p><a class="button" href={withBase('/')}>{m.lost_home()}</a></p>
   </section>

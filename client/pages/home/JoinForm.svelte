@@ -3,7 +3,8 @@
   import { plainText } from '../../../shared/engine/room/typed-text.ts';
   import { decodeLink } from '../../../shared/wire/altered-links.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { codeFrom, rememberName } from '../../platform/net/credentials.ts';
+  import { codeFrom } from '../../../shared/wire/altered-links.ts';
+  import { rememberName } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';

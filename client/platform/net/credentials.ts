@@ -1,25 +1,9 @@
 /** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
-import { CODE, plainCode, plainText } from '../../../shared/engine/room/typed-text.ts';
-import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
 
 export interface Credential {
   readonly code: string;
   readonly token: string;
-}
-
-/** The greedy start picks the last match, because the site's base path may look like a link too. */
-const IN_LINK = /.*\/(?:room|class|desk)\/([a-z\d]{6,10})(?![a-z\d])/is;
-/** Among other words, a code must stand out: in capitals, or in one piece with both letters and digits. */
-const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}\b/gi];
-
-/** Finds the code in typed or pasted text: on its own, in a link or in a sentence. Null if there isn't exactly one. */
-export function codeFrom(typed: string): string | null {
-  const text = plainText(decodeLink(typed));
-  if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
-  const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(plainCode));
-  const [code = plainCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
-  return found.size <= 1 && CODE.test(code) ? code : null;
 }
 
 /** In two halves, to be read aloud: K7Q 4MX. */

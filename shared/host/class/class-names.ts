@@ -258,6 +258,6 @@ export class ClassNames {
   }
 }
 
-function pseudonymsIn(state: ClassState): readonly string[] {
+export function pseudonymsIn(state: ClassState): readonly string[] {
   return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...peopleIn(state)];
 }

@@ -2,7 +2,8 @@
   import { goHome } from '../../../platform/browser/navigation.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { codeFrom, formatCode } from '../../../platform/net/credentials.ts';
+  import { codeFrom } from '../../../../shared/wire/altered-links.ts';
+  import { formatCode } from '../../../platform/net/credentials.ts';
   import { forgetOwnClass } from '../../../platform/net/instructor-credentials.ts';
   import TextField from '../../../ui/parts/TextField.svelte';
 

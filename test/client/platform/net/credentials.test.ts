@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { codeFrom } from '../../../../shared/wire/altered-links.ts';
 import {
   type Credential,
-  codeFrom,
   credentialsIn,
   forgetPlace,
   recallPlace,

@@ -9,7 +9,7 @@ import JoinForm from '../../../../client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../../../client/learning/lessons/form/PlainField.svelte';
 import { timeIn } from '../../../../client/protocols/paxos/words/typed-time.ts';
-import { codeFrom } from '../../../../client/platform/net/credentials.ts';
+import { codeFrom } from '../../../../shared/wire/altered-links.ts';
 import { shortcutOf } from '../../../../client/replay/viewer/keys.ts';
 import { readScript } from '../../../../client/game/room/settings/script-text.ts';
 import WishFields from '../../../../client/protocols/paxos/WishFields.svelte';

@@ -1,0 +1,151 @@
+/** The `recover` command. */
+import { existsSync } from 'node:fs';
+import { MIXED_HOST } from '../../shared/compat/host.ts';
+import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
+import {
+  listClasses,
+  readRoom,
+  recoverClass,
+  summariseClass,
+  type StoredClassSummary,
+} from '../../shared/host/class/recovery.ts';
+import type { ReadingDeps } from '../../shared/host/class/snapshots.ts';
+import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
+import { codeFrom } from '../../shared/wire/altered-links.ts';
+import { configFrom, type Config } from '../config.ts';
+import { fileIn, openFolder } from '../store/open-data-folder.ts';
+import { nameOf, openDatabase } from '../store/open-postgres.ts';
+import { newLog } from '../system/log.ts';
+import { packageRoot } from '../system/package-root.ts';
+import { hashOf, newToken } from '../system/random-ids.ts';
+import { systemClock } from '../system/system-clock.ts';
+import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';
+
+const options = { list: { type: 'boolean' }, url: { type: 'string' }, data: { type: 'string' } } as const;
+
+export const recover: Command<typeof options> = {
+  usage: '(CODE [--url ADDRESS] | --list) [--data FOLDER]',
+  help: ({ defaultData }) => `Prints a new instructor link for a class. The old link and the passphrase stop working.
+Marks, students' links and colleagues' links stay as they are.
+
+Run it with the server's settings. With SQLite, stop the server first. With PostgreSQL
+(DATABASE_URL), the servers can keep running.
+
+Options:
+  --list           List the classes, to find a code
+  --url ADDRESS    The site's public address, such as https://example.edu/paxos
+                   (default: http://localhost, with PORT and BASE)
+  --data FOLDER    Folder that stores the games (default: DATA if set, otherwise ${defaultData})
+  -h, --help       Show this help`,
+  options,
+  async run({ list, url, data }, operands, invocation) {
+    const code = codeIn(operands, list === true);
+    const config = readConfig();
+    const site = siteAt(url, config);
+    const { store, place } = await openExisting(data, config, invocation);
+    const deps = { store, reader: MIXED_HOST.reader, protocols: ALL_PROTOCOLS, clock: systemClock };
+    try {
+      if (code === null) return console.log(table(await listClasses(deps), place));
+      const { details } = await findClass(deps, code, place, invocation);
+      const token = newToken();
+      if (!(await recoverClass(deps, code, hashOf(token)))) throw new CommandError(`Class ${code} has been deleted.`);
+      const notes = [
+        url === undefined && `Replace ${site} with your site's public address, if it has one.`,
+        'The link gives full control of the class, so send it only to its instructor.',
+        "The old link and the passphrase no longer work, and the instructor's devices are signed out.",
+        `Marks and students' links are unchanged. Colleagues keep their own links (this class has ${details?.colleagues || 'none'}).`,
+        'On the Settings tab, the instructor can set a new passphrase and review the teaching team.',
+      ];
+      const named = details?.name ? `${code} (${printable(details.name)})` : code;
+      console.log(`New instructor link for class ${named}:\n\n  ${site}/desk/${code}#${token}\n`);
+      console.log(notes.filter(Boolean).join('\n'));
+    } finally {
+      await store.close();
+    }
+  },
+};
+
+/** Null for a list. A code that is typed in two halves arrives as two arguments. */
+function codeIn(operands: readonly string[], isList: boolean): string | null {
+  const typed = operands.join(' ');
+  if (isList && typed !== '') throw new UsageError('Give either a class code or --list, not both.');
+  if (isList) return null;
+  if (typed === '') throw new UsageError("Give the class's code. To find it, use --list.");
+  const code = codeFrom(typed);
+  if (code === null) throw new UsageError(`"${typed}" is not a class code, such as K7Q4MX. To find it, use --list.`);
+  return code;
+}
+
+function readConfig(): Config {
+  try {
+    return configFrom(process.env, packageRoot());
+  } catch (error) {
+    throw new CommandError((error as Error).message);
+  }
+}
+
+/** The address of the home page, without a final slash. */
+function siteAt(url: string | undefined, { port, base }: Config): string {
+  if (url === undefined) return `http://localhost:${port}${base}`;
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
+    throw new UsageError(`--url needs an address such as https://example.edu/paxos, not "${url}".`);
+  const { origin, pathname } = new URL(url);
+  return origin + (pathname.replace(/\/+$/, '') || base);
+}
+
+/** Unlike a server, this creates no database, so that a wrong folder or URL is reported as such. */
+async function openExisting(
+  data: string | undefined,
+  { database, limits }: Config,
+  invocation: Invocation,
+): Promise<{ readonly store: Store; readonly place: string }> {
+  const log = newLog('warn', process.stderr);
+  const opened = (store: Store | string, place: string) => {
+    if (typeof store === 'string') throw new CommandError(store);
+    return { store, place };
+  };
+  if (database !== null && data === undefined)
+    return opened(await openDatabase(database, log, { ...limits, mustExist: true }), nameOf(database));
+  const folder = dataFolder(data, invocation);
+  if (!existsSync(fileIn(folder))) {
+    throw new CommandError(
+      `There is no database in ${folder}. Name the server's folder with --data, or set its DATABASE_URL.`,
+    );
+  }
+  return opened(await openFolder(folder, log, 'Stop it, run this command again, and then start it.'), folder);
+}
+
+async function findClass(
+  deps: ReadingDeps,
+  code: string,
+  place: string,
+  { name }: Invocation,
+): Promise<StoredClassSummary> {
+  const summary = await summariseClass(deps, code).catch((error: unknown) => {
+    const advice = error instanceof DamagedStream ? '\nRestore a backup, and try again.' : '';
+    throw new CommandError(`Class ${code} can't be read: ${(error as Error).message}${advice}`);
+  });
+  if (summary !== null) return summary;
+  const room = await readRoom(deps, code).catch(() => null);
+  if (room?.state.class)
+    throw new CommandError(`${code} is a room of class ${room.state.class}. Give that code instead.`);
+  const fault =
+    room === null ? `There is no class ${code} in ${place}.` : `${code} is the code of a room, not of a class.`;
+  throw new CommandError(`${fault} To see the classes, run: ${name} --list`);
+}
+
+/** An instructor's text must not control the operator's terminal. */
+const printable = (text: string): string => text.replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
+
+function table(classes: readonly StoredClassSummary[], place: string): string {
+  if (classes.length === 0) return `There are no classes in ${place}.`;
+  const rows = classes.map(({ code, lastUsed, details }) => [
+    code,
+    lastUsed === null ? '?' : new Date(lastUsed).toISOString().slice(0, 16).replace('T', ' '),
+    String(details?.students ?? '?'),
+    details === null ? "(can't be read)" : printable(details.name ?? '(no name)'),
+  ]);
+  return [['Code', 'Last used (UTC)', 'Students', 'Name'], ...rows]
+    .map(([code = '', used = '', size = '', name]) => `${code.padEnd(8)}${used.padEnd(18)}${size.padStart(8)}  ${name}`)
+    .join('\n');
+}
