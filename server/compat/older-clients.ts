@@ -1,5 +1,6 @@
 /** Wraps today's handlers where an older client must be served differently. */
 import { assignmentIn } from '../../shared/class/state/assignments.ts';
+import { isMeetingOn } from '../../shared/class/state/sittings.ts';
 import { isStudent } from '../../shared/class/state/students.ts';
 import { recordsIn } from '../../shared/class/students/records.ts';
 import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
@@ -12,7 +13,7 @@ import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import { sameName, tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
-import { GROUPS_SINCE, RECORDS_SINCE, SCENES_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { GROUPS_SINCE, OWN_MEETING_SINCE, RECORDS_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
 import type { Handlers, Session } from '../socket/session.ts';
 import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
 import { CLASS } from '../socket/handlers/class.ts';
@@ -84,10 +85,15 @@ export const OLDER_CLIENTS = {
   /** A version-1 client is shown the built-in lessons that it knows. */
   assignment: async (session, request) => {
     const answer = await ASSIGNMENT.assignment(session, request);
-    if (!answer.ok || session.version >= SCENES_SINCE) return answer;
+    if (!answer.ok || session.version >= OWN_MEETING_SINCE) return answer;
     const classroom = await session.deps.classes.find(request.code);
-    const script = classroom && scriptAt(session.version, assignmentIn(classroom.state, request.assignment));
-    return script ? { ...answer, assignment: { ...answer.assignment, ...lessonCard(script) } } : answer;
+    if (classroom === null) return answer;
+    const script = scriptAt(session.version, assignmentIn(classroom.state, request.assignment));
+    const isAnnounced = answer.assignment.name === undefined && isMeetingOn(classroom.state, classroom.now());
+    return {
+      ...answer,
+      assignment: { ...answer.assignment, ...(isAnnounced && { meetingOn: true }), ...(script && lessonCard(script)) },
+    };
   },
 
   study: (session, request) => {

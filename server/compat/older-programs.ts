@@ -1,16 +1,22 @@
-/** Wraps a room's handlers for programs that play only Paxos. If the room plays something else, both sides are told. */
+/**
+ * Wraps a room's handlers for programs that play only Paxos, or only the march's first edition. If the room plays
+ * something else, they are told.
+ */
+import { secondEditionIn, UNCHECKED } from '../../shared/compat/march/protocol.ts';
 import { ROOM } from '../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import { sameName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { BATTLES_SINCE } from '../../shared/wire/wire.ts';
+import { BATTLES_SINCE, LONG_LETTERS_SINCE } from '../../shared/wire/wire.ts';
 import { newToken } from '../system/random-ids.ts';
 import type { Handlers, Session } from '../socket/session.ts';
 import { JOIN } from '../socket/handlers/join.ts';
 
 /** An older bot has no words for the refusal, but prints its parameters. */
 const ADVICE = 'This program cannot play what the room is set to. Ask the host to choose One battle, with Paxos.';
+const NIGHT_ADVICE =
+  'This night began with newer rules for the turncoat. Take a seat once it is over, and the next will have the rules that this program knows.';
 
 export const OLDER_PROGRAMS = {
   look: async (session, request) => {
@@ -60,12 +66,30 @@ export const OLDER_PROGRAMS = {
     const room = session.places.in(request.room)?.room;
     if (command.type === 'leave' && room?.state.class === null && !room.playing && session.givesUpIn(room))
       room.turnedAway.add(session);
+    if (command.type === 'sit' && newerNightIn(room, session)?.night === 'turncoat')
+      return refused('old-version', { advice: NIGHT_ADVICE });
     // An older bot expects to keep the seat that it names from one single game to the next, as a program does in a battle.
     const namesSeat = command.type === 'sit' && command.seat !== 'any' && command.seat !== 'needed';
     const stays = namesSeat && session.version < BATTLES_SINCE && room?.state.settings.battle;
     return ROOM.arrange(session, stays ? { ...request, command: { ...command, program: true } } : request);
   },
+
+  act: (session, request) => {
+    const night = newerNightIn(session.places.in(request.room)?.room, session);
+    const { type } = request.command as { readonly type: string };
+    // A program can still be at such a seat, with the token of a page that took it.
+    if (night?.night === 'turncoat' && (type === 'accuse' || type === 'ambush'))
+      return refused('old-version', { advice: NIGHT_ADVICE });
+    if (type !== 'attack' || night === null || night.night === 'turncoat') return ROOM.act(session, request);
+    const command = { ...request.command, [UNCHECKED]: true };
+    return ROOM.act(session, { ...request, command });
+  },
 } satisfies Partial<Handlers>;
+
+/** The running night, if it was dealt before this client came and has rules that it doesn't know. */
+function newerNightIn(room: Room | undefined, { version }: Session): ReturnType<typeof secondEditionIn> {
+  return version < LONG_LETTERS_SINCE && room?.playing ? secondEditionIn(room.game?.header) : null;
+}
 
 function turnAway(session: Session, room: Room): Refused {
   room.turnedAway.add(session);

@@ -71,6 +71,8 @@ export const COUNTING_SINCE = 8;
 export const MEETING_LIST_SINCE = 8;
 /** A room with an older client plays the march's first edition. */
 export const LONG_LETTERS_SINCE = 8;
+/** Before this version, homework announced every section's meeting to a reader who didn't say who they were. */
+export const OWN_MEETING_SINCE = 8;
 /** The first version whose classes have a step of battles, and steps that are optional. */
 export const CLASS_BATTLES_SINCE = 9;
 /** Before this version, a warm-up could repeat a puzzle that homework or another meeting had named. */

@@ -18,7 +18,11 @@ export const decideAnyStudent = (protocols, state, command, ...rest) =>
     ? decideRetiredStudent(state, command, ...rest)
     : decideStudent(protocols, state, command, ...rest);
 
-const NOBODY_CONNECTED = { versionOf: () => undefined, teachersVersion: () => WIRE_VERSION };
+const NOBODY_CONNECTED = {
+  versionOf: () => undefined,
+  teachersVersion: () => WIRE_VERSION,
+  playsSecondEdition: () => false,
+};
 
 export const decideAnyClassInternal = (protocols, state, command, mostStudents, versions = NOBODY_CONNECTED) =>
   decideMixedInternal(protocols, state, command, mostStudents, versions);

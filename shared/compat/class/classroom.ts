@@ -64,17 +64,17 @@ export class MixedClassroom extends Classroom {
   }
 
   protected override decideInternal(command: InternalClassCommand): Decision {
-    return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.presence);
+    return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.older.versions);
   }
 
   protected override instructionFor(command: AnyClassCommand, version: number): Instruction {
-    const { protocols, presence } = this;
+    const { protocols, older } = this;
     const instruction = anyInstruction(protocols, command, version, () => polledGames(this.#running()));
     return {
       ...instruction,
       decide(state, context) {
-        const clients = { playing: context.playing, versionOf: presence.versionOf };
-        return forHost(withOlderClients(protocols, state, command.type, instruction.decide(state, context), clients));
+        const decision = instruction.decide(state, context);
+        return forHost(withOlderClients(protocols, state, command.type, decision, context.playing, older.versions));
       },
     };
   }

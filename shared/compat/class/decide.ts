@@ -32,7 +32,9 @@ export function decideMixedInternal(
   const version = command.type === 'arrive' ? command.version : versions.versionOf(command.student);
   // A student who arrives during a poll doesn't take a bot's seat, and an older client doesn't join a march.
   const mayJoin = (room: string): boolean =>
-    isMarching(protocols, state) ? canPlayIn(state, room, version) : !askThatIsOn(state) || isOnMissions(state);
+    isMarching(protocols, state)
+      ? canPlayIn(state, room, version, versions)
+      : !askThatIsOn(state) || isOnMissions(state);
   const events = decision.events.filter(
     (event) => event.type !== 'placed' || !event.place || mayJoin(event.place.room),
   );

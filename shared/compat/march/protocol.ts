@@ -29,6 +29,9 @@ import { leftoversOn } from './nights.ts';
 
 export const isFirstEdition = ({ march }: Pick<Table, 'march'>): boolean => march.edition === undefined;
 
+/** Marks an older client's `attack`, which the armies obey in either edition. No client can send a symbol. */
+export const UNCHECKED = Symbol('unchecked');
+
 /** The turncoat earns an ambush this often, and can save up two. */
 const AMBUSH_MS = 15_000;
 const FLOOD_LOSS = 0.5;
@@ -60,6 +63,12 @@ export interface Types extends Pick<Today, 'recordHeader' | 'header' | 'playerHe
   readonly referee: MarchReferee & Pick<Table, 'march'>;
   /** `onFoot`: the messengers under way who are slow enough to be ambushed, by `messengerKey`. */
   readonly state: MarchState & { readonly treason: Treason; readonly onFoot: Set<string> };
+}
+
+/** Null unless this game is a night of the march with rules that a client of version 7 doesn't know. */
+export function secondEditionIn(header: { readonly protocol?: string } | undefined): Table['march'] | null {
+  const night = header?.protocol === 'march' ? (header as Table) : null;
+  return night === null || isFirstEdition(night) ? null : night.march;
 }
 
 const newTreason = (): Treason => ({ readyAt: -AMBUSH_MS, ambushes: [], sightings: [] });
@@ -110,7 +119,8 @@ export const protocol = defineProtocol<Types>({
   },
   decide(state, move, by, at) {
     const notYours = { code: 'not-your-act', params: { act: move.type } } as const;
-    if (!isFirstEdition(state.header)) return move.type === 'ambush' ? notYours : today.decide(state, move, by, at);
+    if (!isFirstEdition(state.header) && !(UNCHECKED in move))
+      return move.type === 'ambush' ? notYours : today.decide(state, move, by, at);
     const [view, { forts }] = [viewAt(state, by), state.header.march];
     if ('fort' in move && move.fort > forts) return { code: 'unknown-fort', params: { forts } };
     if (move.type !== 'signal' && view.isTurncoat !== (move.type === 'ambush')) return notYours;

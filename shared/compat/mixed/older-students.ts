@@ -9,8 +9,9 @@ import type { ClassPresence } from '../../host/class/class-presence.ts';
 import type { ClassRooms } from '../../host/class/class-rooms.ts';
 import type { ClassDeps } from '../../host/class/deps.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { ABSENCE_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
-import { canPlayIn, decideSeatOlder, isMarching, knownPlace } from './seating.ts';
+import { ABSENCE_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
+import { secondEditionIn } from '../march/protocol.ts';
+import { canPlayIn, decideSeatOlder, isMarching, knownPlace, type Versions } from './seating.ts';
 
 interface Parts {
   readonly log: ClassLog;
@@ -20,6 +21,7 @@ interface Parts {
 }
 
 export class OlderStudents {
+  readonly versions: Versions;
   readonly #class: Parts;
   readonly #deps: ClassDeps;
   /** Those who were made present only because they stayed connected. */
@@ -29,6 +31,14 @@ export class OlderStudents {
   constructor(parts: Parts, deps: ClassDeps) {
     this.#class = parts;
     this.#deps = deps;
+    this.versions = {
+      versionOf: parts.presence.versionOf,
+      teachersVersion: parts.presence.teachersVersion,
+      playsSecondEdition(code) {
+        const room = deps.rooms.running(code);
+        return room?.playing === true && secondEditionIn(room.game?.header) !== null;
+      },
+    };
   }
 
   /** A client that is never told of its absence attends by being connected, unless another section is meeting. */
@@ -48,7 +58,7 @@ export class OlderStudents {
   }
 
   /** Seats those who wait during the march, or who have come back to it with an older client. */
-  async seat(students = this.#class.presence.connectedBefore(MARCH_SINCE)): Promise<void> {
+  async seat(students = this.#class.presence.connectedBefore(LONG_LETTERS_SINCE)): Promise<void> {
     try {
       for (const student of students) await this.#inTurn(() => this.#seat(student));
     } catch (error) {
@@ -68,18 +78,23 @@ export class OlderStudents {
   async #seat(student: Student): Promise<void> {
     const { log, rooms, presence } = this.#class;
     const { protocols } = this.#deps;
-    const version = presence.versionOf(student) ?? MARCH_SINCE;
+    const { versions } = this;
+    const version = presence.versionOf(student) ?? LONG_LETTERS_SINCE;
+    if (version >= LONG_LETTERS_SINCE || !isMarching(protocols, log.decided)) return;
+    // Only a room that is loaded can say which edition it plays.
+    const hasNewerNights = (await rooms.all()).some(({ code }) => versions.playsSecondEdition(code));
     const place = log.decided.students.get(student)?.place;
-    if (version >= MARCH_SINCE || place === undefined || !isMarching(protocols, log.decided)) return;
+    if (place === undefined || (version >= MARCH_SINCE && !hasNewerNights)) return;
     if (place !== null) {
       // Between nights, the room changes its missions instead.
       const room = await rooms.find(place.room);
-      if (room?.playing !== true || canPlayIn(log.decided, place.room, version)) return;
+      if (room?.playing !== true || canPlayIn(log.decided, place.room, version, versions)) return;
     }
     const { decided } = log;
     // Coming and going must not open rooms without end.
-    const opens = knownPlace(protocols, decided, version) === null && decided.rooms.length <= decided.students.size;
+    const opens =
+      knownPlace(protocols, decided, version, versions) === null && decided.rooms.length <= decided.students.size;
     const fresh = opens ? (await rooms.open()).code : null;
-    log.append({ who: 'seat-older' }, () => decideSeatOlder(protocols, log.decided, student, fresh, presence));
+    log.append({ who: 'seat-older' }, () => decideSeatOlder(protocols, log.decided, student, fresh, versions));
   }
 }

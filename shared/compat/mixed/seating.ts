@@ -12,7 +12,7 @@ import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { afterEvents } from '../../class/state/evolve.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { decideNextMission, latecomerPlace, outlineInPlay } from '../../class/steps/missions.ts';
-import { CAMPAIGNS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
+import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
 import { done, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 
 /** The wire versions of a class's clients. */
@@ -21,6 +21,8 @@ export interface Versions {
   readonly versionOf: (student: Student) => number | undefined;
   /** The oldest among the teachers who are connected. */
   readonly teachersVersion: () => number;
+  /** Whether this room is in the middle of a night of the march's second edition. */
+  readonly playsSecondEdition: (room: string) => boolean;
 }
 
 export function isMarching(protocols: ClassProtocols, state: ClassState): boolean {
@@ -35,8 +37,9 @@ function neededIn({ missions }: ClassState, room: string): number | undefined {
   return last.campaign ? CAMPAIGNS_SINCE : OLDEST_WIRE_VERSION;
 }
 
-export function canPlayIn(state: ClassState, room: string, version = MARCH_SINCE): boolean {
-  return version >= (neededIn(state, room) ?? version);
+export function canPlayIn(state: ClassState, room: string, version: number | undefined, versions: Versions): boolean {
+  if (version === undefined || version >= LONG_LETTERS_SINCE) return true;
+  return version >= (neededIn(state, room) ?? version) && !versions.playsSecondEdition(room);
 }
 
 export function decideKnownMission(
@@ -68,15 +71,17 @@ export function withOlderClients(
   state: ClassState,
   type: string,
   decision: StoredDecision,
-  { playing, versionOf }: Pick<Versions, 'versionOf'> & { readonly playing: ReadonlySet<string> },
+  playing: ReadonlySet<string>,
+  versions: Versions,
 ): StoredDecision {
+  const { versionOf } = versions;
   if (!decision.ok || !decision.events.some(isPlacement)) return decision;
   const after = decision.events.reduce((now, event) => evolveStored(protocols, now, event), state);
   if (!isMarching(protocols, after)) return decision;
   const isBarred = (event: StoredEvent): boolean =>
     isPlacement(event) &&
     playing.has(event.place.room) &&
-    !canPlayIn(state, event.place.room, versionOf(event.student));
+    !canPlayIn(state, event.place.room, versionOf(event.student), versions);
   if (type === 'move' || type === 'swap') return decision.events.some(isBarred) ? refuse('older-client') : decision;
   const fresh = after.rooms.filter((room) => !state.rooms.includes(room));
   return done(...gathered(decision.events, fresh, versionOf).filter((event) => !isBarred(event)));
@@ -101,9 +106,14 @@ function gathered(
 }
 
 /** A latecomer's place in a room whose missions this version knows. Null if there is none. */
-export function knownPlace(protocols: ClassProtocols, state: ClassState, version?: number): SeatPlace | null {
+export function knownPlace(
+  protocols: ClassProtocols,
+  state: ClassState,
+  version: number | undefined,
+  versions: Versions,
+): SeatPlace | null {
   const { outline } = meetingProtocol(protocols, state);
-  const rooms = state.rooms.filter((room) => canPlayIn(state, room, version));
+  const rooms = state.rooms.filter((room) => canPlayIn(state, room, version, versions));
   return latecomerPlace(outline, { ...state, rooms });
 }
 
@@ -113,12 +123,12 @@ export function decideSeatOlder(
   state: ClassState,
   student: Student,
   fresh: string | null,
-  { versionOf }: Versions,
+  versions: Versions,
 ): readonly ClassEvent[] {
   if (!isMarching(protocols, state) || !state.students.has(student)) return [];
   const protocol = meetingProtocol(protocols, state);
   const roomed: readonly ClassEvent[] = fresh === null ? [] : [{ type: 'roomed', room: fresh }];
   const grown = afterEvents(protocol, state, roomed);
-  const place = knownPlace(protocols, grown, versionOf(student));
+  const place = knownPlace(protocols, grown, versions.versionOf(student), versions);
   return [...roomed, ...eventsOf(move(protocol.outline, grown, student, place))];
 }

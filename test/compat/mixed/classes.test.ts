@@ -120,6 +120,21 @@ describe('on the march', () => {
     for (const student of late) expect(student).toMatchObject({ room: { phase: 'playing' }, refusals: [] });
   });
 
+  test.each([
+    [7, [2, undefined]],
+    [8, [2]],
+  ])('a latecomer of version %i plays a night whose rules it knows', async (version, editions) => {
+    const one = await marching();
+    const late = await one.addOlder('Ada', version);
+    one.students.pop();
+    await one.pass(3);
+    const { rooms } = await one.desk();
+    expect(rooms.map((room) => one.server.host.rooms.running(room)?.game?.header.march.edition)).toEqual(editions);
+    expect(late.view?.place).toMatchObject({ room: rooms.at(-1), role: 'player' });
+    const swapped = await one.teacher.command('teach', { type: 'swap', students: ['s1', 's6'] });
+    expect(swapped.code === 'older-client').toBe(version === 7);
+  });
+
   test('regrouping keeps older students together', async () => {
     const one = await marching();
     const older = [await one.addOlder('Ada', 4), await one.addOlder('Bo', 4)];

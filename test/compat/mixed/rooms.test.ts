@@ -25,7 +25,7 @@ async function openRoom(settings: object) {
     expect(await host.command('arrange', command)).toEqual({ ok: true });
     await server.settle();
   }
-  return { server, host, code: opened.code, arrange };
+  return { server, host, code: opened.code, token: opened.token, arrange };
 }
 
 describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isPlay: true }])(
@@ -132,3 +132,51 @@ test.each([
     expect([...host.refusals, ...general.refusals]).toEqual([]);
   },
 );
+
+describe('a program that comes during a night of the second edition', () => {
+  async function arriveAt(night: number, wire: number) {
+    const room = await openRoom(campaignSettings(march, 3, night));
+    const { server, host, code, arrange } = room;
+    const program = new Client(server, wire, { home: code });
+    await program.ask('join', { code, name: 'Marcher', token: program.token });
+    await program.enter(code);
+    await arrange({ type: 'sit', seat: 'A1' });
+    await arrange({ type: 'start' });
+    expect(host.room?.game?.header).toMatchObject({ march: { edition: 2 } });
+    return { ...room, program, sit: () => program.command('arrange', { type: 'sit', seat: 'P1' }) };
+  }
+  const TOLD = { code: 'old-version', params: { advice: expect.stringContaining('turncoat') as unknown } };
+
+  test('of version 7 is told to wait out the turncoat’s night, and then gets its own rules', async () => {
+    const { server, host, code, token, program, sit, arrange } = await arriveAt(5, 7);
+    expect(await sit()).toMatchObject(TOLD);
+    const inHostsSeat = new Client(server, 7, { home: code });
+    await inHostsSeat.enter(code, token);
+    expect(await inHostsSeat.command('act', { type: 'accuse', seat: 'P2' })).toMatchObject(TOLD);
+    expect(await inHostsSeat.command('act', { type: 'ambush', fort: 1 })).toMatchObject(TOLD);
+    inHostsSeat.line.close();
+    await host.enter(code, token);
+    await host.command('act', { type: 'end' });
+    await server.settle();
+    expect(await sit()).toEqual({ ok: true });
+    await arrange({ type: 'start' });
+    expect(program.room?.game?.header.march).not.toHaveProperty('edition');
+  });
+
+  test('of version 8 takes a seat on the turncoat’s night', async () => {
+    expect(await (await arriveAt(5, 8)).sit()).toEqual({ ok: true });
+  });
+
+  test.each([
+    [7, true],
+    [8, false],
+  ])('of version %i has an order without proof obeyed on another night: %s', async (wire, isObeyed) => {
+    const { server, host, code, token, program, sit } = await arriveAt(2, wire);
+    await sit();
+    const { log } = await program.command('act', { type: 'attack', fort: 1, value: '06:00', n: 1, evidence: [] });
+    expect(log.events.some(({ type }) => type === 'ordered')).toBe(isObeyed);
+    await host.command('act', { type: 'end' });
+    await server.settle();
+    expect(await host.enter(code, token)).toMatchObject({ verdict: { forts: expect.any(Array) } });
+  });
+});

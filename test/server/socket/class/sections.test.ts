@@ -1,5 +1,6 @@
 /** Sections: where they come from, meetings that are held once for each, and their own deadlines. */
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { LivePlayer } from '../../../support/live-player.ts';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { meetingDue } from '../../../../client/class/meetings/sections.ts';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
@@ -312,6 +313,18 @@ test('homework announces a meeting only to the section that is meeting', async (
     false,
     false,
   ]);
+});
+
+test('homework announces any section’s meeting to a version-7 program that gives no personal link', async () => {
+  await term.assign();
+  const program = new LivePlayer(term.origin, 'program', { version: 7 });
+  onTestFinished(() => program.close());
+  const isOn = async (as?: string) =>
+    accepted(await program.request('assignment', { code: term.code, assignment: 1, as })).assignment.meetingOn;
+  await term.hold(1, 'A');
+  expect(await isOn()).toBeUndefined();
+  await go(1);
+  expect(await Promise.all([undefined, links.Ann, links.Bo].map(isOn))).toEqual([true, true, undefined]);
 });
 
 test('the wrap-up reports the failed and unfinished tickets of its own section', async () => {
