@@ -248,10 +248,10 @@ function briefedPlans(outline: Outline, earlier: number): readonly (readonly Ste
  * order. A step keeps its puzzle if the instructor wrote a title or notes for it.
  */
 export function withNextPuzzles<One extends StoredStep>(
-  { keyPuzzles = [], classPuzzles = [] }: Outline,
+  { keyPuzzles, classPuzzles = [] }: Outline,
   steps: readonly One[],
 ): readonly One[] {
-  const order = [...new Set([...keyPuzzles, ...classPuzzles])];
+  const order = [...new Set([...(keyPuzzles ?? []), ...classPuzzles])];
   const named = steps.map((_, at) => namedPuzzle({ steps, at }));
   const replaced = steps.map(({ title, notes }, at) => ((title ?? notes) === undefined ? named[at] : undefined));
   const from = order.indexOf(replaced.findLast(Boolean) ?? '') + 1;

@@ -173,7 +173,8 @@ describe('a program that comes during a night of the second edition', () => {
   ])('of version %i has an order without proof obeyed on another night: %s', async (wire, isObeyed) => {
     const { server, host, code, token, program, sit } = await arriveAt(2, wire);
     await sit();
-    const { log } = await program.command('act', { type: 'attack', fort: 1, value: '06:00', n: 1, evidence: [] });
+    await program.command('act', { type: 'attack', fort: 1, value: '06:00', n: 1, evidence: [] });
+    const { log } = await program.enter(code);
     expect(log.events.some(({ type }) => type === 'ordered')).toBe(isObeyed);
     await host.command('act', { type: 'end' });
     await server.settle();
