@@ -178,6 +178,6 @@ describe('a program that comes during a night of the second edition', () => {
     expect(log.events.some(({ type }) => type === 'ordered')).toBe(isObeyed);
     await host.command('act', { type: 'end' });
     await server.settle();
-    expect(await host.enter(code, token)).toMatchObject({ verdict: { forts: expect.any(Array) } });
+    expect(await host.enter(code, token)).toMatchObject({ verdict: { verdict: { taken: 0 } } });
   });
 });
