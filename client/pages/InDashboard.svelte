@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
+  import { homeworkColumn } from '../../shared/class/marks/gradebook.ts';
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
@@ -242,7 +243,8 @@
             opened={address.meeting}
             onopen={(key) => address.openMeeting(key)}
             onlead={leadClass}
-            onstarted={() => address.showStep()}
+            onteach={() => address.showStep()}
+            onresults={(assignment: number) => (address.column = homeworkColumn(assignment))}
           />
         {:else if tab === 'students'}<StudentsTab {model} {view} bind:filter />
         {:else if tab === 'marks'}<MarksTab {model} {view} bind:column={address.column} />

@@ -13,7 +13,7 @@ import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import { sameName, tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
-import { GROUPS_SINCE, OWN_MEETING_SINCE, RECORDS_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { DATES_SINCE, GROUPS_SINCE, OWN_MEETING_SINCE, RECORDS_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
 import type { Handlers, Session } from '../socket/session.ts';
 import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
 import { CLASS } from '../socket/handlers/class.ts';
@@ -63,12 +63,14 @@ export const OLDER_CLIENTS = {
 
   material: (session, request) => {
     const answer = INSTRUCTOR_ONLY.material(session, request);
-    if (!answer.ok) return answer;
-    const meetings = answer.material.meetings.map((one) => ({
-      ...one,
-      steps: stepsForVersion(one.steps, session.version),
+    if (!answer.ok || session.version >= DATES_SINCE) return answer;
+    // An older client would copy the dates without moving them, and write a file that its own release can't read.
+    const meetings = answer.material.meetings.map(({ topic, protocol, steps }) => ({
+      ...{ topic, protocol },
+      steps: stepsForVersion(steps, session.version),
     }));
-    return { ...answer, material: { ...answer.material, meetings } };
+    const homework = answer.material.homework.map(({ meeting: _, ...draft }) => draft);
+    return { ...answer, material: { ...answer.material, meetings, homework } };
   },
 
   roster: (session, request) => {

@@ -9,6 +9,7 @@ import { allClassPuzzles } from '../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../learning/questions/concepts.ts';
 import { solvableItems } from './course-work.ts';
 import { MOST_SET_QUESTIONS, type Draft } from './model/homework.ts';
+import type { MeetingKey } from './model/meetings.ts';
 import { QUESTION_LIMITS } from './model/questions.ts';
 import { ownQuestion } from './steps/step-rules.ts';
 import { tidyLine } from './tidy-line.ts';
@@ -24,8 +25,12 @@ const subsetOf = <Item extends string>(items: readonly Item[]) =>
 
 const choiceOf = <Item extends string>(items: readonly Item[]) => v.pipe(subsetOf(items), v.minLength(1));
 
-/** `time` validates a deadline. */
-export function homeworkSchemas<Time>(protocols: BaseProtocols, time: v.GenericSchema<unknown, Time>) {
+/** `time` validates a deadline, and `meeting` the meeting that a draft follows. */
+export function homeworkSchemas<Time>(
+  protocols: BaseProtocols,
+  time: v.GenericSchema<unknown, Time>,
+  meeting: v.GenericSchema<unknown, MeetingKey>,
+) {
   /** Stops at a lesson's first fault. The page lists all faults before it sends the lesson. */
   const soundLesson = v.custom<Lesson>((value) => customLessonIn(protocols.filter(isPlayable), value) !== null);
 
@@ -51,7 +56,12 @@ export function homeworkSchemas<Time>(protocols: BaseProtocols, time: v.GenericS
     ),
   ]);
 
-  const terms = { title: v.nullable(homeworkTitle), until: v.nullable(time), leftOut: v.exactOptional(v.boolean()) };
+  const terms = {
+    title: v.nullable(homeworkTitle),
+    until: v.nullable(time),
+    leftOut: v.exactOptional(v.boolean()),
+    meeting: v.exactOptional(v.nullable(meeting)),
+  };
   const worksheet = v.strictObject({ ...terms, task });
   const game = v.strictObject({ ...terms, lesson: lessonId, own: v.boolean(), copy: v.exactOptional(soundLesson) });
   // Unlike a union, this reports which field is wrong.

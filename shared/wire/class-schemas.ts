@@ -18,7 +18,7 @@ import type { SeatPlace } from '../class/model/people.ts';
 import { column, moment, record, student } from './student-schemas.ts';
 import type { BaseProtocols } from '../full-protocol.ts';
 import { LONGEST_SECTION } from '../class/model/sections.ts';
-import { LONGEST_TOPIC } from '../class/model/meetings.ts';
+import { LONGEST_TOPIC, MOST_DATES } from '../class/model/meetings.ts';
 
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
@@ -35,6 +35,7 @@ const assignmentTerms = {
   records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
+  meeting: v.exactOptional(v.nullable(meetingKey)),
 };
 
 const shortId = v.pipe(v.string(), v.maxLength(60));
@@ -59,7 +60,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     role: v.picklist(['player', 'partner', 'watcher', 'red']),
   });
 
-  const { soundLesson, task, draft } = homeworkSchemas(protocols, moment);
+  const { soundLesson, task, draft } = homeworkSchemas(protocols, moment, meetingKey);
 
   const puzzleMoves = {
     puzzle: v.picklist(allPuzzles(protocols)),
@@ -88,6 +89,13 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('hold-meeting'), from: number, meeting: number, section: v.nullable(section) }),
     v.strictObject({ type: v.literal('name-class'), name: topic, seen: v.exactOptional(topic) }),
     v.strictObject({ type: v.literal('set-topic'), meeting: meetingKey, topic, seen: v.exactOptional(topic) }),
+    v.strictObject({
+      type: v.literal('set-dates'),
+      dates: v.pipe(
+        v.array(v.strictObject({ meeting: meetingKey, section: v.nullable(section), at: v.nullable(moment) })),
+        v.maxLength(MOST_DATES),
+      ),
+    }),
     v.strictObject({
       type: v.literal('add-meeting'),
       id: meetingId,
@@ -156,6 +164,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       until: v.nullable(moment),
       seen: v.exactOptional(v.strictObject({ open: v.boolean(), until: v.nullable(moment) })),
     }),
+    v.strictObject({ type: v.literal('move-assignment'), assignment: number, meeting: v.nullable(meetingKey) }),
     v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
     v.strictObject({ type: v.literal('save-draft'), homework: draft, replaces: v.exactOptional(number) }),
     v.strictObject({ type: v.literal('drop-draft'), draft: number }),

@@ -19,7 +19,7 @@ import type { Concept } from '../learning/questions/concepts.ts';
 import type { ClassSettings, RehearsalStatus } from '../class/model/events.ts';
 import type { Colleague, Teacher } from '../class/model/team.ts';
 import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
-import type { MeetingSummary } from '../class/model/meetings.ts';
+import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -137,9 +137,11 @@ export type HomeworkSummary = Pick<AssignmentHeading, 'title' | 'until'> &
   ({ readonly lesson: Pick<Lesson, 'title'> } | { readonly task: Task });
 
 /** The `draft` request returns it in full. */
-export type DraftView = HomeworkSummary & { readonly id: number };
+export type DraftView = HomeworkSummary & { readonly id: number; readonly meeting?: MeetingKey };
 
 interface AssignmentStatus extends AssignmentHeading {
+  /** The meeting that it follows, which may since have been removed. */
+  readonly meeting?: MeetingKey;
   /** Not closed by hand. */
   readonly open: boolean;
   /** The only students who get it, as they were chosen. Some may have been merged or deleted since. */

@@ -77,6 +77,8 @@ export const OWN_MEETING_SINCE = 8;
 export const CLASS_BATTLES_SINCE = 9;
 /** Before this version, a warm-up could repeat a puzzle that homework or another meeting had named. */
 export const NEXT_PUZZLES_SINCE = 9;
+/** Meetings have dates, and homework follows a meeting. */
+export const DATES_SINCE = 9;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

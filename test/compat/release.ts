@@ -50,7 +50,7 @@ const MODULES = [
   ...['lessons/built-in', 'lessons/settings-of', 'puzzles/puzzles', 'course/course'].map(
     (file) => `shared/learning/${file}.ts`,
   ),
-  ...['shared/class/material/class-file.ts', 'client/class/material/dates.ts'],
+  ...['shared/class/material/class-file.ts', 'client/class/meetings/dates.ts'],
   ...['client/learning/progress/progress.svelte.ts', 'client/class/dashboard/games/acts-csv.ts'],
   ...['attempts-csv', 'best-attempts', 'grade-files', 'column-details', 'students'].map(
     (file) => `client/class/dashboard/gradebook/${file}.ts`,

@@ -15,8 +15,7 @@ const NAME = '=李 2021001';
 test('an assignment: handed out, played at home, judged, read as CSV, closed', async ({ page, browser }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
-  await instructor.tab('Marks');
-  await page.getByText('Assign homework', { exact: true }).click();
+  await instructor.addHomework();
   await page.getByLabel('Lesson', { exact: true }).selectOption({ label: 'One officer' });
   await page.getByLabel('Title (optional)').fill('Week 3');
   const until = page.getByLabel('Deadline (optional)');
@@ -25,7 +24,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await expect(page.getByText('That time has already passed. Choose a later one or leave it blank.')).toBeVisible();
   await until.fill('2099-01-01T08:00');
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
-  const card = page.getByRole('article', { name: 'Week 3' });
+  const card = page.getByRole('dialog', { name: 'Week 3' });
   const link = card.getByRole('textbox', { name: 'Link for students' });
   await expect(link).toBeVisible();
   await expect(card.getByRole('img', { name: /^QR code: http.*\/assignment\/1$/ })).toBeVisible();
@@ -52,6 +51,8 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
 
   // Live: nobody reloads the desk.
   await expect(card.getByText('1 attempt · 1 finished')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await instructor.tab('Marks');
   const mark = page.getByRole('row', { name: NAME }).getByRole('gridcell').getByRole('button');
   await mark.click();
   const attempt = page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Attempt 1' });
@@ -59,6 +60,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await look(page, 'assignment-results', 'laptop-light-en');
   await page.keyboard.press('Escape');
 
+  await instructor.openHomework('Week 3');
   const [cells] = await csvOf(page);
   expect(cells).toMatchObject({
     ...{ assignment: '1', title: 'Week 3', lesson: 'one-officer', person: 'p1', attempt: '1', best: 'yes', seat: 'P1' },
@@ -73,20 +75,22 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await card.getByLabel('Leave out names').check();
   expect(Object.keys((await csvOf(page))[0] ?? {})).not.toContain('name');
 
+  await page.keyboard.press('Escape');
+  await instructor.tab('Marks');
   await mark.click();
   await attempt.getByRole('button', { name: /^Replay/ }).click();
   await page.waitForURL(/\/replay\//);
   await page.goBack();
 
-  await card.getByRole('heading').click();
-  await card.getByRole('button', { name: 'Close' }).click();
+  await instructor.openHomework('Week 3');
+  await card.getByRole('button', { name: 'Close now' }).click();
   await page.getByRole('button', { name: 'Close homework' }).click();
-  await expect(card.getByText(/^closed · /)).toBeVisible();
+  await expect(card.getByText(/ · closed · /)).toBeVisible();
   await phone.getByRole('link', { name: '回到作业' }).tap();
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
   await card.getByRole('button', { name: 'Delete' }).click();
   await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
-  await expect(page.getByText('Assignment deleted: Week 3.')).toBeVisible();
+  await expect(page.getByText('Week 3')).toHaveCount(0);
   await phone.reload();
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
@@ -96,8 +100,8 @@ test('the homework form, and the page behind the link, look right', async ({ bro
   await page.goto('/');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\//);
-  await page.getByRole('tab', { name: /^(Marks|成绩)$/ }).click();
-  await page.getByText(/^(Assign homework|布置作业)$/).click();
+  await page.getByRole('tab', { name: /^(Meetings|课次)$/ }).click();
+  await page.getByText(/^(Add homework|添加作业)$/).click();
   await lookAround(page, 'assignment-form');
   await page.getByRole('button', { name: /^(Assign|布置)$/ }).click();
   const link = page.getByRole('textbox', { name: /^(Link for students|给学生的链接)$/ });

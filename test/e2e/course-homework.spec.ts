@@ -9,16 +9,16 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
   const { page: phone } = await attend(browser, instructor.code, 'Ada', { viewport: { width: 390, height: 664 } });
   const button = (name) => phone.getByRole('button', { name, exact: true });
   const assign = page.getByRole('button', { name: 'Assign', exact: true });
-  await instructor.tab('Marks');
 
-  await page.getByText('Assign homework', { exact: true }).click();
+  await instructor.addHomework();
   await page.getByRole('radio', { name: 'Puzzles and chapters' }).check();
   for (const name of ['The boss fight', 'Failures and real systems', 'The ghost letter'])
     await page.getByRole('checkbox', { name }).check();
   await look(page, 'assign-chapters', 'laptop');
   await assign.click();
+  await page.getByLabel('Link for students').press('Escape');
 
-  await page.getByText('Assign homework', { exact: true }).first().click();
+  await instructor.addHomework();
   await page.getByRole('radio', { name: 'Your own questions' }).check();
   await page.getByRole('textbox', { name: /^Question/ }).fill('How many of five make a quorum?');
   await page.getByRole('textbox', { name: 'Option A' }).fill('Two');
@@ -26,6 +26,7 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
   await page.getByRole('radio', { name: 'B is the right answer' }).check();
   await look(page, 'assign-own', 'laptop');
   await assign.click();
+  await page.getByLabel('Link for students').press('Escape');
 
   await phone.getByRole('link', { name: '1 question' }).click();
   await button('Open homework').click();
@@ -48,7 +49,11 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
   await button('The ghost letter').click();
   await expect(phone).toHaveURL(/\/room\//);
 
-  await page.getByRole('article', { name: '2 chapters' }).getByRole('button', { name: 'Show results' }).click();
+  await (
+    await instructor.openHomework('2 chapters of the course')
+  )
+    .getByRole('button', { name: 'Show results' })
+    .click();
   await expect(page.getByRole('listitem').filter({ hasText: 'workshop' })).toContainText('Finished');
   await look(page, 'homework-chapter-results', 'laptop');
 });

@@ -22,11 +22,10 @@ const pinnedIn = (part: Locator) =>
 
 test('a deadline needs a time, names its time zone, and can be changed and removed', async ({ page }) => {
   const instructor = await instructorAt(page);
-  await instructor.tab('Marks');
-  await page.getByText('Assign homework', { exact: true }).click();
+  await instructor.addHomework();
   await page.getByLabel('Title (optional)').fill('Week 3');
   const deadline = page.getByLabel('Deadline (optional)');
-  const card = page.getByRole('article', { name: 'Week 3' });
+  const card = page.getByRole('dialog', { name: 'Week 3' });
   await expect(page.getByText('In your time zone: China Standard Time.')).toBeVisible();
   await deadline.pressSequentially('01022099');
   await button(page, /^Assign$/).click();
@@ -34,7 +33,6 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   await expect(card).toHaveCount(0);
   await deadline.fill('2099-01-02T08:00');
   await button(page, /^Assign$/).click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(card).toContainText(/until Jan 2, 2099, 8:00\sAM GMT\+8/);
 
   await expect(deadline).toHaveValue('2099-01-02T08:00');

@@ -91,10 +91,10 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await expect(page.getByRole('grid').getByRole('button', { name: /^answered$/ })).toHaveCount(5);
   await look(page, 'ticket-progress', 'laptop');
 
-  await instructor.tab('Marks');
+  await instructor.tab('Meetings');
   const task = { kind: 'puzzles', puzzles: ['accept-everything', 'first-order-wins', 'no-report'] } as const;
   await besideDesk(page, (desk) => desk.rule({ type: 'assign', task, title: null, until: null }));
-  await expect(page.getByRole('article', { name: '3 puzzles' })).toBeVisible();
+  await expect(page.getByRole('button', { name: '3 puzzles' })).toBeVisible();
   await besideDesk(page, (desk) => desk.rule({ type: 'assign', task: PAXOS_QUESTIONS, title: null, until: null }));
   await goTo('end');
   await expect(wall.getByRole('img', { name: /assignment\/2$/ })).toBeVisible();
@@ -116,7 +116,7 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await phone.getByRole('button', { name: 'All puzzles' }).click();
   await expect(phone.getByText('You’ve solved 1 of 3.')).toBeVisible();
   await look(phone, 'homework-puzzles', 'phone');
-  const card = page.getByRole('article', { name: '3 puzzles' });
+  const card = await instructor.openHomework('3 puzzles');
   await card.getByRole('button', { name: 'Show results' }).click();
   await expect(page.getByRole('row', { name: /Ada/ })).toContainText('In progress');
   await look(page, 'homework-results', 'laptop');

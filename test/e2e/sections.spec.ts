@@ -67,15 +67,13 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   await expect(page.getByRole('row', { name: 'Ann' })).toContainText('Absent');
   await section.selectOption('Thursday');
   await expect(page.getByRole('row', { name: 'Absent' })).toHaveCount(0);
-  await page.getByRole('heading', { name: /^Homework 1/ }).click();
+  await instructor.openHomework('3 questions');
   await page.getByLabel('Deadline for this section only').fill('2099-01-01T12:00');
   await instructor.button('Set for this section').click();
   await expect(instructor.button('Use the class’s deadline')).toBeVisible();
   await look(page, 'sections-marks', 'laptop');
-  await instructor.tab('Meetings');
-  await expect(instructor.button('Start next meeting')).toBeDisabled();
-  await page.getByRole('combobox').filter({ hasText: 'Choose…' }).selectOption('Thursday');
-  await instructor.button('Start next meeting').click();
+  await page.keyboard.press('Escape');
+  await instructor.button('Start Meeting 1 · Thursday').click();
   await instructor.button('Yes, start meeting 1').click();
   await expect(page.getByText('Meeting 1 · Thursday')).toBeVisible();
   await look(page, 'sections-teach', 'laptop');

@@ -125,6 +125,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
     async function createClass(): Promise<void> {
       const { pathname } = new URL(page.url());
       await instructor.button('Create class').click();
+      await instructor.button('Create without a passphrase').click();
       await page.waitForURL((url) => url.pathname !== pathname);
       await instructor.tab('Meetings');
     }

@@ -58,8 +58,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
       await ada.locator('[data-option][aria-disabled="false"]').first().click();
     }
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
-    await instructor.tab('Marks');
-    await page.getByText('Assign homework', { exact: true }).click();
+    await instructor.button('Add homework').click();
     await page.getByRole('radio', { name: 'Generated questions' }).check();
     await picture('homework', page.getByRole('dialog'));
     await page.getByRole('button', { name: 'Assign', exact: true }).click();

@@ -100,6 +100,8 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['teach', { id: 'command-1', command: { type: 'drop-lesson', lesson: 'a-lesson' } }],
   ['teach', { id: ID, command: { type: 'assign', lesson: 'a-lesson', own: true, title: 'Week 3', until: 1_000_000 } }],
   ['teach', { id: ID, command: { type: 'set-assignment', assignment: 1, open: true, until: 1_000_000 } }],
+  ['teach', { id: ID, command: { type: 'set-dates', dates: [{ meeting: 1, section: null, at: 1 }] } }],
+  ['teach', { id: ID, command: { type: 'move-assignment', assignment: 1, meeting: 1 } }],
   ['teach', { id: ID, command: { type: 'drop-assignment', assignment: 1 } }],
   [
     'teach',

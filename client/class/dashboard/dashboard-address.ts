@@ -9,7 +9,7 @@ export type Tab = (typeof TABS)[number];
 const FORMER_TABS = new Map<string | null, Tab>([
   ['people', 'students'],
   ['seats', 'students'],
-  ['lessons', 'marks'],
+  ['lessons', 'meetings'],
   ['sessions', 'meetings'],
 ]);
 

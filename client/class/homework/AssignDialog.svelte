@@ -7,7 +7,9 @@
   import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import { ownQuestion } from '../../../shared/class/steps/step-rules.ts';
-  import type { StoredDraft } from '../../../shared/class/model/homework.ts';
+  import { withoutQuestions, type StoredDraft } from '../../../shared/class/model/homework.ts';
+  import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
+  import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/learning/lessons/schema.ts';
   import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
@@ -27,6 +29,9 @@
   import { byName } from '../model/by-name.ts';
   import DeadlineField from '../meetings/DeadlineField.svelte';
   import { watchRecords } from '../model/records.svelte.ts';
+  import { weekAfter } from '../meetings/dates.ts';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import MeetingSelect from './MeetingSelect.svelte';
   import ChapterChoice from './ChapterChoice.svelte';
   import { choicesOf } from '../lessons/lesson-choices.ts';
   import LessonOptions from '../lessons/LessonOptions.svelte';
@@ -40,10 +45,14 @@
     /** Makes it practice on these concepts, for the students who missed them. */
     diagnosis?: readonly Difficulty[] | undefined;
     /** The draft to edit or assign. */
-    draft?: StoredDraft;
+    draft?: StoredDraft | undefined;
+    /** The instructor has asked to assign the draft, so Enter does that. */
+    isDue?: boolean | undefined;
+    /** The meeting that new homework follows. */
+    meeting?: MeetingKey | undefined;
     onclose: (isAssigned: boolean) => void;
   }
-  let { model, view, diagnosis, draft, onclose }: Props = $props();
+  let { model, view, diagnosis, draft, isDue = false, meeting: given, onclose }: Props = $props();
 
   const uid = $props.id();
   /** Each kind of homework, with the part of a protocol that it needs. */
@@ -56,14 +65,16 @@
   /** Answers may still be arriving, and the form must not change under the instructor's hands. */
   const practice = untrack(() => diagnosis);
   const protocols = classProtocols();
-  const protocol = untrack(() => protocolIn(protocols, view.settings.room));
+  let meeting = $state(untrack(() => draft?.homework.meeting ?? given ?? null));
+  const followed = $derived(meeting === null ? undefined : findMeeting(view.meetings, meeting));
+  const protocol = untrack(() => protocolIn(protocols, followed ?? view.settings.room));
 
   const kinds = KINDS.filter(([, , part]) => protocols.some((one) => one[part] !== undefined));
 
   const saved = untrack(() => draft?.homework);
   const game = saved && 'lesson' in saved ? saved : undefined;
   const sheet = saved && 'task' in saved ? saved.task : undefined;
-  let replaces = untrack(() => draft?.id);
+  let replaces = $state(untrack(() => draft?.id));
 
   const FORM = v.object({
     kind: v.picklist(kinds.map(([value]) => value)),
@@ -102,6 +113,10 @@
   let counts = $state(left?.counts ?? (!practice && !saved?.leftOut));
   let due = $state(left?.due ?? null);
   let deadline = $state<DeadlineField>();
+  /** Every section gets at least a week. */
+  const suggestedDeadline = $derived(weekAfter(Math.max(Date.now(), ...(followed?.dates?.map(({ at }) => at) ?? []))));
+  /** Homework for a meeting that is still to come is saved, unless the instructor asks for more. */
+  const leadsWithAssign = $derived(draft ? isDue : followed?.number !== null);
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
   let error = $state.raw<(() => string) | null>(null);
 
@@ -129,6 +144,8 @@
   let selected = $state.raw<readonly RecordId[] | null>(left?.selected ?? null);
   /** A field reports its last change as the dialog closes, which must not bring the saved form back. */
   let isSaved = false;
+  /** A draft that is due needs only its terms. */
+  let isFolded = $state(untrack(() => isDue));
   let isChecked = $state(false);
 
   const records = untrack(() => watchRecords(model, () => isForSome));
@@ -141,6 +158,13 @@
     unfinished.value = { kind, title, sealed, counts, due, lesson, isForSome, ...lists };
   }
 
+  async function drop(): Promise<void> {
+    if (replaces === undefined) return;
+    await model.teach({ type: 'drop-draft', draft: replaces });
+    [isSaved, unfinished.value] = [true, null];
+    onclose(false);
+  }
+
   async function submit(event: Event & { currentTarget: HTMLElement }, assigns: boolean): Promise<void> {
     event.preventDefault();
     const dialog = event.currentTarget.closest('dialog');
@@ -151,7 +175,13 @@
     if (stage !== 'editing' || homework === undefined || (isForSome && chosen.length === 0) || until === 'invalid')
       return;
     stage = 'sending';
-    const whole = { ...homework, title: title.trim() || null, until, ...(!counts && { leftOut: true }) };
+    const whole = {
+      ...homework,
+      title: title.trim() || null,
+      until,
+      meeting: followed?.key ?? null,
+      ...(!counts && { leftOut: true }),
+    };
     const refusal = await model.teach(
       assigns
         ? {
@@ -174,56 +204,65 @@
 </script>
 
 <Dialog
-  title={practice ? m.diagnosis_assign() : draft ? m.draft_edit_title() : m.assign_new()}
+  title={practice ? m.diagnosis_assign() : leadsWithAssign ? m.assign_new() : m.draft_edit_title()}
   roomy={kind === 'own'}
   onclose={() => onclose(stage === 'assigned')}
 >
   <form
     class="stack-3"
-    onsubmit={(event) => void submit(event, draft === undefined || isForSome)}
+    onsubmit={(event) => void submit(event, leadsWithAssign || isForSome)}
     oninput={keep}
     onchange={keep}
     novalidate
   >
-    {#if !practice}
-      <div class="kinds" role="radiogroup" aria-label={m.assign_kind()}>
-        {#each kinds as [value, words] (value)}
-          <label class="option">
-            <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
-          </label>
-        {/each}
-      </div>
-    {/if}
-    {#if kind === 'lesson'}
-      <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
-        <LessonOptions {choices} />
-      </select>
-      {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
-      <p class="small quiet">{m.assign_level()}</p>
-    {:else if kind === 'course'}
-      <ChapterChoice bind:chosen={items} />
-    {:else if kind === 'own'}
-      <QuestionList
-        {questions}
-        of={view.settings.room}
-        most={QUESTION_LIMITS.inHomework}
-        checked={isChecked}
-        onchange={(changed: readonly OwnQuestion[]) => (typed.value = changed)}
-      />
-      <Choice
-        legend={m.assign_keys()}
-        options={[
-          [true, m.assign_keys_later(), m.assign_keys_later_words()],
-          [false, m.assign_keys_now(), m.assign_keys_now_words()],
-        ]}
-        value={sealed}
-        onchange={(value: boolean) => (sealed = value)}
-      />
-    {:else}
-      <ConceptChoice among={missed} bind:chosen={concepts} />
-      <p class="small quiet">
-        {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
+    {#if isFolded && homework !== undefined}
+      <p class="line-2 breaks">
+        <span class="bold">
+          {'task' in homework ? taskWords(withoutQuestions(homework.task)) : m.assign_kind_lesson()}
+        </span>
+        <button class="button" type="button" onclick={() => (isFolded = false)}>{m.assign_unfold()}</button>
       </p>
+    {:else}
+      {#if !practice}
+        <div class="kinds" role="radiogroup" aria-label={m.assign_kind()}>
+          {#each kinds as [value, words] (value)}
+            <label class="option">
+              <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
+            </label>
+          {/each}
+        </div>
+      {/if}
+      {#if kind === 'lesson'}
+        <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
+          <LessonOptions {choices} />
+        </select>
+        {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
+        <p class="small quiet">{m.assign_level()}</p>
+      {:else if kind === 'course'}
+        <ChapterChoice bind:chosen={items} />
+      {:else if kind === 'own'}
+        <QuestionList
+          {questions}
+          of={view.settings.room}
+          most={QUESTION_LIMITS.inHomework}
+          checked={isChecked}
+          onchange={(changed: readonly OwnQuestion[]) => (typed.value = changed)}
+        />
+        <Choice
+          legend={m.assign_keys()}
+          options={[
+            [true, m.assign_keys_later(), m.assign_keys_later_words()],
+            [false, m.assign_keys_now(), m.assign_keys_now_words()],
+          ]}
+          value={sealed}
+          onchange={(value: boolean) => (sealed = value)}
+        />
+      {:else}
+        <ConceptChoice among={missed} bind:chosen={concepts} />
+        <p class="small quiet">
+          {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
+        </p>
+      {/if}
     {/if}
     <label class="option"><input class="tick-box" type="checkbox" bind:checked={counts} />{m.book_counts()}</label>
     <Choice
@@ -261,11 +300,18 @@
       maxlength={LONGEST_TITLE}
       autocomplete="off"
     />
-    <DeadlineField bind:this={deadline} bind:typed={due} stored={saved?.until ?? null} />
+    <MeetingSelect {view} value={meeting} onchange={(key: MeetingKey | null) => (meeting = key)} />
+    <DeadlineField
+      bind:this={deadline}
+      bind:typed={due}
+      stored={saved?.until ?? null}
+      suggested={suggestedDeadline}
+      onedit={keep}
+    />
     {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
     <p class="send wrap-2">
       <!-- Enter presses the first button, and must not publish a draft that is only being edited. -->
-      {#each isForSome ? [true] : [!draft, !!draft] as assigns, i (assigns)}
+      {#each isForSome ? [true] : [leadsWithAssign, !leadsWithAssign] as assigns, i (assigns)}
         <button
           class="button"
           class:primary={i === 0}
@@ -276,6 +322,9 @@
           {assigns ? m.assign_button() : m.draft_save()}
         </button>
       {/each}
+      {#if replaces !== undefined}<SureButton sure={m.draft_drop_sure()} onsure={() => void drop()}>
+          {m.keep_delete()}
+        </SureButton>{/if}
     </p>
   </form>
 </Dialog>

@@ -2,8 +2,10 @@
   import { tick, untrack } from 'svelte';
   import type { ClassFile } from '../../../shared/class/material/class-file.ts';
   import { LONGEST_TOPIC } from '../../../shared/class/model/meetings.ts';
+  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/model/people.ts';
   import { tidyText } from '../../../shared/engine/room/names.ts';
   import { picturesIn } from '../../../shared/files/picture.ts';
+  import { localTime } from '../../platform/browser/local-time.ts';
   import { goToDesk } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recallClassNote } from '../../platform/net/class-notes.ts';
@@ -11,13 +13,22 @@
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
-  import { deadlineWords, fullDayWords } from '../../ui/words/dates.ts';
+  import { dayWords, deadlineWords, fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import { firstDay, startingOn, suggestedDay } from './dates.ts';
+  import { plannedDay } from '../meetings/term.ts';
+  import { classLinksIn, type ClassLink } from './class-links.ts';
+  import { dayOf, firstDay, firstMeeting, isDay, noonOn, startingOn, suggestedDay } from '../meetings/dates.ts';
   import { openClassWith } from './new-class.ts';
 
-  /** Asks for a name and a start date, and opens a class with this material. */
-  let { title, file, onclose }: { title: string; file: ClassFile; onclose: () => void } = $props();
+  /** Asks for a name, a start date and a passphrase, and opens a class with this material. */
+  interface Props {
+    title: string;
+    file: ClassFile;
+    /** The code of the class that is being copied. */
+    from?: string;
+    onclose: () => void;
+  }
+  let { title, file, from, onclose }: Props = $props();
 
   const uid = $props.id();
   const {
@@ -25,6 +36,7 @@
     pictures,
   } = untrack(() => file);
   const first = firstDay(material);
+  const links = untrack(() => classLinksIn(material, from));
   const contents = {
     meetings: material.meetings.length,
     homework: material.homework.length,
@@ -36,29 +48,59 @@
   const isTaken = formerName !== '' && ownClasses().some((code) => recallClassNote(code)?.name === formerName);
   let name = $state(isTaken ? m.material_copy_name({ name: formerName }) : formerName);
   let day = $state(first === null ? '' : suggestedDay(first, Date.now()));
+  let passphrase = $state('');
+  /** A first press without a passphrase only says what that risks. */
+  let isWarned = $state(false);
   /** Null until the server has asked for one. */
   let password = $state<string | null>(null);
   let progress = $state<number | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let isChecked = $state(false);
 
-  const isDay = $derived(/^\d{4}-/.test(day) && day >= '1970');
-  const moved = $derived(startingOn(material, isDay ? day : null));
-  const deadlines = $derived(
-    moved.homework.flatMap(({ title, until }, i) =>
-      until === null ? [] : { title: title ?? m.term_homework({ number: i + 1 }), until },
-    ),
+  const moved = $derived(startingOn(material, isDay(day) ? day : null));
+  const isShort = $derived(passphrase !== '' && !isLongPassphrase(passphrase));
+  const calendar = $derived(
+    [
+      ...moved.meetings.flatMap((one, i) => {
+        const at = plannedDay(one, null);
+        const title = [m.term_meeting({ meeting: i + 1 }), one.topic].filter(Boolean).join(' · ');
+        return at === null ? [] : { title, at, when: dayWords(at) };
+      }),
+      ...moved.homework.flatMap(({ title, until: at }, i) => {
+        if (at === null) return [];
+        return {
+          title: title ?? m.term_homework({ number: i + 1 }),
+          at,
+          when: m.homework_due({ day: deadlineWords(at) }),
+        };
+      }),
+    ].toSorted((a, b) => a.at - b.at),
   );
+
+  function placeWords({ place }: ClassLink): string {
+    if ('lesson' in place) return m.material_in_lesson(place);
+    if ('homework' in place) return place.title ?? m.term_homework({ number: place.homework });
+    return m.material_in_step(place);
+  }
 
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (progress !== null) return;
     isChecked = true;
-    if (first !== null && !isDay) return document.getElementById(`${uid}-day`)?.focus();
+    if (first !== null && !isDay(day)) return document.getElementById(`${uid}-day`)?.focus();
+    if (isShort || (passphrase === '' && !isWarned)) {
+      isWarned ||= passphrase === '';
+      return document.getElementById(`${uid}-passphrase`)?.focus();
+    }
     [progress, refusal] = [0, null];
     const tidy = tidyText(name, LONGEST_TOPIC);
     const named = { ...moved, ...(tidy && { name: tidy }) };
-    const reply = await openClassWith(named, pictures, password ?? '', (share) => (progress = share));
+    const reply = await openClassWith(
+      named,
+      pictures,
+      { password: password ?? '', passphrase },
+      (share) => (progress = share),
+    );
     if (reply.ok) return void goToDesk(reply.code);
     [progress, refusal] = [null, reply];
     if (reply.code !== 'wrong-password') return;
@@ -85,14 +127,37 @@
           id="{uid}-day"
           type="date"
           max="9999-12-31"
-          label={material.start === undefined ? m.material_first_deadline() : m.material_first_meeting()}
+          label={firstMeeting(material) === undefined ? m.material_first_date() : m.material_first_meeting()}
           note="{uid}-moves"
-          error={isChecked && !isDay ? m.material_no_day() : null}
+          error={isChecked && !isDay(day) ? m.material_no_day() : null}
           bind:value={day}
         />
         <p class="small quiet" id="{uid}-moves">
-          {m.material_moves({ day: fullDayWords(Date.parse(`${first}T12:00`)) })}
+          {m.material_moves({ day: fullDayWords(noonOn(first)) })}
         </p>
+        <p class="small bold no-gap" role="status">
+          {isDay(day) && day < dayOf(localTime(Date.now())) ? m.material_past({ day: fullDayWords(noonOn(day)) }) : ''}
+        </p>
+      </div>
+    {/if}
+    <div class="stack-1">
+      <TextField
+        id="{uid}-passphrase"
+        type="password"
+        label={m.material_passphrase({ least: LEAST_PASSPHRASE })}
+        note="{uid}-secures"
+        error={isChecked && isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
+        bind:value={passphrase}
+        maxlength={200}
+        autocomplete="new-password"
+      />
+      <p class="small quiet" id="{uid}-secures">{m.material_passphrase_words()}</p>
+      {#if isWarned && passphrase === ''}<p class="small bold" role="alert">{m.material_unsecured()}</p>{/if}
+    </div>
+    {#if links.length > 0}
+      <div class="framed pad-4 stack-1 small breaks" role="group" aria-labelledby="{uid}-links">
+        <p class="bold" id="{uid}-links">{m.material_links({ count: links.length })}</p>
+        {#each links as link, i (i)}<p><bdi>{placeWords(link)}</bdi> · <bdi class="muted">{link.text}</bdi></p>{/each}
       </div>
     {/if}
     {#if password !== null}
@@ -109,14 +174,16 @@
         {m.material_failed({ reason: refusalWords(refusal) })}
       </p>{/if}
     <p class="line-3">
-      <button class="button primary" aria-disabled={progress !== null}>{m.material_create()}</button>
+      <button class="button primary" aria-disabled={progress !== null}>
+        {isWarned && passphrase === '' ? m.material_create_unsecured() : m.material_create()}
+      </button>
       {#if progress !== null}<progress value={progress} aria-label={m.desk_opening()}></progress>{/if}
     </p>
-    {#if isDay && deadlines.length > 0}
-      <ul class="small" aria-label={m.material_deadlines()}>
-        {#each deadlines as deadline, i (i)}
+    {#if isDay(day) && calendar.length > 0}
+      <ul class="small" aria-label={m.material_dates()}>
+        {#each calendar as entry, i (i)}
           <li class="spread breaks">
-            <bdi>{deadline.title}</bdi><span class="muted">{deadlineWords(deadline.until)}</span>
+            <bdi>{entry.title}</bdi><span class="muted">{entry.when}</span>
           </li>
         {/each}
       </ul>

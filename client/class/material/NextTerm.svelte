@@ -10,7 +10,7 @@
   import { fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { inLocalTime } from './dates.ts';
+  import { inLocalTime } from '../meetings/dates.ts';
   import LoadClassButton from './LoadClassButton.svelte';
   import NewClassDialog from './NewClassDialog.svelte';
   import { fetchMaterial } from './transfer.ts';
@@ -27,7 +27,7 @@
   let stage = $state<'idle' | 'busy' | 'saved'>('idle');
   let error = $state.raw<(() => string) | null>(null);
 
-  async function take(to: 'class' | 'file'): Promise<void> {
+  export async function take(to: 'class' | 'file'): Promise<void> {
     if (stage === 'busy') return;
     [stage, error] = ['busy', null];
     const reply = await fetchMaterial(model.request);
@@ -60,9 +60,6 @@
     {scheduled === undefined ? m.material_expires({ days, day }) : m.material_scheduled({ day })}
   </p>
   <div class="wrap-2">
-    <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('class')}>
-      {m.material_copy()}
-    </button>
     <button class="button" aria-disabled={stage === 'busy'} onclick={() => void take('file')}>
       {m.material_save()}
     </button>
@@ -71,6 +68,17 @@
   <p class="no-gap" role="status">
     {#if stage === 'busy'}{m.keep_coming()}{:else if stage === 'saved'}{m.plan_file_saved()}{/if}
   </p>
-  {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+  {#if error !== null}<p
+      class="fault-text"
+      role="alert"
+      {@attach (note: HTMLElement) => note.scrollIntoView({ block: 'nearest' })}
+    >
+      {error()}
+    </p>{/if}
 </section>
-{#if copied !== null}<NewClassDialog title={m.material_copy()} file={copied} onclose={() => (copied = null)} />{/if}
+{#if copied !== null}<NewClassDialog
+    title={m.material_copy()}
+    file={copied}
+    from={view.code}
+    onclose={() => (copied = null)}
+  />{/if}

@@ -9,11 +9,14 @@ import { uploadTo } from '../../platform/net/pictures.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { fillClass } from './transfer.ts';
 
-/** Opens a class with this material. Its token is stored only once it is whole, so nobody can reach half a class. */
+/**
+ * Opens a class with this material. Its token is stored only once it is whole, so nobody is led to half a class.
+ * `password` is the server's, and `passphrase` the new class's. Either may be empty.
+ */
 export async function openClassWith(
   material: Material,
   pictures: Pictures,
-  password: string,
+  { password, passphrase }: { readonly password: string; readonly passphrase: string },
   onprogress: (share: number) => void,
 ): Promise<Reply<'openClass'>> {
   const token = newToken();
@@ -22,7 +25,12 @@ export async function openClassWith(
   const place = { code: opened.code, token };
   const refusal = await once(
     (line) =>
-      fillClass({ place, request: line.request.bind(line), upload: uploadTo(place) }, material, pictures, onprogress),
+      fillClass(
+        { place, request: line.request.bind(line), upload: uploadTo(place), passphrase },
+        material,
+        pictures,
+        onprogress,
+      ),
     openSocket(place.code),
   );
   if (refusal !== null) return refusal;

@@ -30,11 +30,12 @@ interface NewClass {
   readonly place: Credential;
   readonly request: Connection['request'];
   readonly upload: (data: string) => ReturnType<Ask>;
+  readonly passphrase?: string;
 }
 
 /** Deletes the class again unless everything arrives. `onprogress` is given the share that has, from 0 to 1. */
 export async function fillClass(
-  { place, request, upload }: NewClass,
+  { place, request, upload, passphrase = '' }: NewClass,
   material: Material,
   pictures: Pictures,
   onprogress: (share: number) => void,
@@ -55,6 +56,7 @@ export async function fillClass(
   const files = Object.values(pictures).toSorted((a, b) => b.length - a.length);
   const asks: readonly Ask[] = [
     enter,
+    ...(passphrase === '' ? [] : [() => request('passphrase', { passphrase })]),
     ...files.map((data) => () => upload(data)),
     ...parts.map((part) => {
       const sent = { id: newId(), command: { type: 'add-material', material: part, first: part === opening } } as const;

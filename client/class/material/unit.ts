@@ -94,7 +94,7 @@ export function unitMaterial(protocols: ClassProtocols): Material {
   return {
     lessons: [],
     meetings: weeks.map(({ on, topic, steps }) => ({ topic, protocol: on.outline.id, steps })),
-    homework: weeks.map(({ title, task }, i) => ({ title: m.unit_week({ week: i + 1, title }), until: null, task })),
+    homework: weeks.map(({ title, task }, i) => ({ title, until: null, meeting: i + 1, task })),
   };
 }
 

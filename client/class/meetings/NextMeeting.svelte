@@ -10,20 +10,15 @@
   interface Props {
     model: Pick<ClassModel, 'teach' | 'may'>;
     view: DeskView;
-    onstarted?: () => void;
   }
-  let { model, view, onstarted }: Props = $props();
+  let { model, view }: Props = $props();
 
   const uid = $props.id();
   const next = $derived(view.meetings[view.meeting]);
-
-  async function start(): Promise<void> {
-    if ((await model.teach({ type: 'next-meeting', from: view.meeting })) === null) onstarted?.();
-  }
 </script>
 
 {#if view.sittings}
-  <NextSitting {model} {view} {onstarted} />
+  <NextSitting {model} {view} />
 {:else}
   <div class="card line-1-2 pad-4">
     <p id={uid} style:flex="1 1 20rem">
@@ -31,7 +26,11 @@
           {m.term_next_is({ title: meetingTitle(view, next) })}
         </b>{/if}
     </p>
-    <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
+    <SureButton
+      sure={m.term_next_sure({ meeting: view.meeting })}
+      describedby={uid}
+      onsure={() => void model.teach({ type: 'next-meeting', from: view.meeting })}
+    >
       {m.term_end()}
     </SureButton>
   </div>

@@ -14,9 +14,8 @@
   interface Props {
     model: Pick<ClassModel, 'teach' | 'may'>;
     view: DeskView;
-    onstarted?: (() => void) | undefined;
   }
-  let { model, view, onstarted }: Props = $props();
+  let { model, view }: Props = $props();
 
   const uid = $props.id();
   let chosen = $state.raw<Sitting | null>(null);
@@ -28,7 +27,6 @@
   async function start(): Promise<void> {
     if (next === null || (await model.teach({ type: 'hold-meeting', from: sittings.length, ...next })) !== null) return;
     chosen = null;
-    onstarted?.();
   }
 
   function relabel(section: Section | null): void {

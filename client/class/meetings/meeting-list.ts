@@ -2,6 +2,7 @@
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
+import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { traitsAt } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
@@ -13,13 +14,10 @@ const USUAL_MINUTES = 50;
 
 export const currentKey = ({ meetings, meeting }: DeskView): MeetingKey => meetings[meeting - 1]?.key ?? meeting;
 
-/** The number that a meeting has, or will get if the order stays. A removed one would be restored at the end. */
-export function positionOf({ meetings }: DeskView, key: MeetingKey): number {
-  return meetings.findIndex((one) => one.key === key) + 1 || meetings.length + 1;
-}
-
-export function meetingTitle(view: DeskView, { key, topic }: MeetingSummary): string {
-  return [m.term_meeting({ meeting: positionOf(view, key) }), topic].filter(Boolean).join(' · ');
+/** A removed meeting would be restored at the end of the list. */
+export function meetingTitle({ meetings }: DeskView, { key, topic }: MeetingSummary): string {
+  const meeting = positionIn(meetings, key) || meetings.length + 1;
+  return [m.term_meeting({ meeting }), topic].filter(Boolean).join(' · ');
 }
 
 /** Whether the current meeting's whole plan can still be replaced. */

@@ -38,4 +38,10 @@
     <span role="status">{said?.() ?? ''}</span>
   </p>
 {/if}
-{#if diagnosis !== null}<AssignDialog {model} {view} {diagnosis} onclose={close} />{/if}
+{#if diagnosis !== null}<AssignDialog
+    {model}
+    {view}
+    {diagnosis}
+    meeting={'meeting' in scope ? scope.meeting : undefined}
+    onclose={close}
+  />{/if}

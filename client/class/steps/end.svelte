@@ -1,6 +1,7 @@
 <script lang="ts" module>
   import { isTaking } from '../../../shared/class/state/assignments.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import HomeworkOffer from '../homework/HomeworkOffer.svelte';
   import MeetingTotals from '../meetings/MeetingTotals.svelte';
   import NextMeeting from '../meetings/NextMeeting.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
@@ -43,6 +44,7 @@
 
 <StepLayout {model} {view} heading={step.title ?? m.plan_end()} {onroom}>
   {#snippet aside()}
+    <HomeworkOffer {model} {view} />
     <h3 class="heading-5">{m.end_meeting()}</h3>
     <NextMeeting {model} {view} />
     {@render access()}

@@ -18,7 +18,7 @@ import { isStudent } from '../state/students.ts';
 import { misfitIn } from '../steps/table.ts';
 import { decideShowAttempt, decideShowSolution, decideWarmUp } from '../steps/warm-up.ts';
 import { decideDiscussion, decideVote } from './discussion.ts';
-import { assign, decideDraft, setAssignment } from './homework.ts';
+import { assign, decideDraft, moveAssignment, setAssignment, swapHomework } from './homework.ts';
 import { correctKey, countActivity, decideMarking } from './marks.ts';
 import { addMaterial } from './material.ts';
 import { changeFor, setSteps, showSlide, takeStep, repeatedPlan } from './plan.ts';
@@ -59,6 +59,7 @@ export function decideClass(
       return holdMeeting(protocols, state, command, context, policy);
     case 'name-class':
     case 'set-topic':
+    case 'set-dates':
     case 'add-meeting':
     case 'move-meeting':
     case 'remove-meeting':
@@ -116,6 +117,8 @@ export function decideClass(
       return addMaterial(protocols, state, command, (now, one) => decideClass(protocols, now, one, context));
     case 'set-assignment':
       return setAssignment(state, command);
+    case 'move-assignment':
+      return moveAssignment(state, command);
     case 'drop-assignment': {
       const { assignment } = command;
       return done(
@@ -248,6 +251,7 @@ function swapMeeting(
     ...taken.events,
     { type: 'topic-set', meeting: command.current, topic: prepared.topic },
     { type: 'meeting-prepared', id: prepared.id, topic, protocol, steps: withIds(plan.steps) as readonly Step[] },
+    ...swapHomework(state, current.key, prepared.id),
   );
 }
 

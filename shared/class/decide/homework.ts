@@ -9,6 +9,7 @@ import { solvableItems } from '../course-work.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassCommand } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import type { ClassEvent } from '../model/events.ts';
 import {
   contentsOf,
   MOST_ASSIGNMENTS,
@@ -18,27 +19,33 @@ import {
   type Homework,
   type WrittenTask,
 } from '../model/homework.ts';
+import type { MeetingKey } from '../model/meetings.ts';
 import { keyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { assignmentIn } from '../state/assignments.ts';
 import { draftIn, homeworkCount } from '../state/drafts.ts';
+import { findMeeting, meetingSummaries, positionIn } from '../state/meeting-list.ts';
 import { decideMarking } from './marks.ts';
 import type { Policy } from '../model/policy.ts';
 
 export function decideDraft(protocols: ClassProtocols, state: ClassState, command: DraftCommand): ClassDecision {
   if (command.type === 'drop-draft')
     return draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile');
-  const homework = withCopy(command.homework, draftIn(state, command.replaces));
+  const homework = inheriting(command.homework, draftIn(state, command.replaces));
   const checked = admit(protocols, state, homework, command.replaces);
   if (typeof checked === 'string') return refuse(checked);
   return done({ ...command, type: 'draft-saved', id: (state.lastDraft ?? 0) + 1, homework });
 }
 
-/** A deleted lesson lives on for as long as its draft names it. */
-function withCopy<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
+/** A draft keeps its meeting unless the command names one, and a deleted lesson lives on for as long as its draft names it. */
+function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
   const copy = replaced && 'copy' in replaced ? replaced.copy : undefined;
-  return 'lesson' in next && next.own && next.lesson === copy?.id ? { copy, ...next } : next;
+  return {
+    ...(replaced?.meeting !== undefined && { meeting: replaced.meeting }),
+    ...('lesson' in next && next.own && next.lesson === copy?.id && { copy }),
+    ...next,
+  };
 }
 
 /** The homework as students would get it, or the reason why the class can't have it. */
@@ -57,7 +64,9 @@ export function assign(
   { countedBy }: Policy,
 ): ClassDecision {
   const { title, until, records, leftOut = false, draft } = command;
-  const homework = admit(protocols, state, withCopy(command, draftIn(state, draft)), draft);
+  const whole = inheriting(command, draftIn(state, draft));
+  const homework = admit(protocols, state, whole, draft);
+  const { meeting = null } = whole;
   if (typeof homework === 'string') return refuse(homework);
   const assignment = state.assignments.length + 1;
   return done(
@@ -69,6 +78,7 @@ export function assign(
       title,
       until,
       ...(records && { records }),
+      ...(meeting !== null && { meeting }),
       ...(countedBy === 'instructor' && { required: true }),
     },
     ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
@@ -87,6 +97,39 @@ export function setAssignment(
   if (current.until !== seen.until && current.until !== until) return refuse('changed-meanwhile');
   if (current.open === open && current.until === until) return done();
   return done({ type: 'assignment-set', assignment, open, until });
+}
+
+export function moveAssignment(
+  state: ClassState,
+  { assignment, meeting }: Extract<ClassCommand, { type: 'move-assignment' }>,
+): ClassDecision {
+  const current = assignmentIn(state, assignment);
+  if (current === null) return refuse('unknown-assignment');
+  if (meeting !== null && findMeeting(meetingSummaries(state), meeting) === undefined) return refuse('unknown-meeting');
+  return (current.meeting ?? null) === meeting ? done() : done({ type: 'assignment-moved', assignment, meeting });
+}
+
+/** Gives each of two meetings the other's homework. */
+export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingKey): readonly ClassEvent[] {
+  const meetings = meetingSummaries(state);
+  const targets = new Map([
+    [positionIn(meetings, one), other],
+    [positionIn(meetings, other), one],
+  ]);
+  const targetOf = ({ meeting }: Pick<Draft, 'meeting'>) => targets.get(positionIn(meetings, meeting));
+  const drafts = (state.drafts ?? []).filter(({ homework }) => targetOf(homework) !== undefined);
+  return [
+    ...state.assignments.flatMap((terms, i): ClassEvent[] => {
+      const meeting = targetOf(terms);
+      return meeting === undefined ? [] : [{ type: 'assignment-moved', assignment: i + 1, meeting }];
+    }),
+    ...drafts.map(({ id, homework }, i): ClassEvent => ({
+      type: 'draft-saved',
+      id: (state.lastDraft ?? 0) + i + 1,
+      replaces: id,
+      homework: { ...homework, meeting: targetOf(homework) ?? null },
+    })),
+  ];
 }
 
 /** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */

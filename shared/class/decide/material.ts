@@ -4,6 +4,7 @@ import { done, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { uploadColumn } from '../model/marks.ts';
 import type { AddMaterial, Weights } from '../model/material.ts';
+import type { MeetingKey } from '../model/meetings.ts';
 import { FIRST_STEPS, preparedPlans, withIds, type Step, type StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
@@ -38,18 +39,27 @@ function* changesFor(
   state: ClassState,
   { material, first }: AddMaterial,
 ): Generator<Change> {
-  const { name, start, weights } = material;
+  const { name, start, meetings, weights } = material;
   if (name !== undefined) yield { type: 'name-class', name };
   if (start !== undefined) yield () => done({ type: 'start-set', at: start });
   for (const lesson of material.lessons) yield { type: 'keep-lesson', lesson };
-  for (const [i, { topic, protocol, steps: bare }] of material.meetings.entries()) {
+  const replacesFirst = first === true && isUntouched(protocols, state);
+  const idOf = (i: number): string => `added-${state.planEdits ?? 0}-${i}`;
+  const keyOf = (i: number): MeetingKey => (i === 0 && replacesFirst ? 1 : idOf(i));
+  for (const [i, { topic, protocol, steps: bare }] of meetings.entries()) {
     const steps = withIds(bare) as readonly Step[];
-    if (i === 0 && first && isUntouched(protocols, state)) {
+    if (keyOf(i) === 1) {
       yield { type: 'set-steps', protocol, steps };
       yield { type: 'set-topic', meeting: 1, topic };
-    } else yield { type: 'add-meeting', id: `added-${state.planEdits ?? 0}-${i}`, topic, protocol, steps };
+    } else yield { type: 'add-meeting', id: idOf(i), topic, protocol, steps };
   }
-  for (const homework of material.homework) yield { type: 'save-draft', homework };
+  const dates = meetings.flatMap((one, i) => one.dates?.map((date) => ({ ...date, meeting: keyOf(i) })) ?? []);
+  if (dates.length > 0) yield { type: 'set-dates', dates };
+  const keys = meetings.length > 0 ? meetings.map((_, i) => keyOf(i)) : meetingSummaries(state).map(({ key }) => key);
+  for (const { meeting: position, ...homework } of material.homework) {
+    const meeting = keys[Number(position) - 1];
+    yield { type: 'save-draft', homework: meeting === undefined ? homework : { ...homework, meeting } };
+  }
   if (weights !== undefined) yield* weighing(weights, state.marking.uploads?.length ?? 0);
 }
 

@@ -4,7 +4,9 @@ import { findProtocol } from '../../engine/game/protocol-id.ts';
 import type { SetSteps } from '../model/commands.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
+  MOST_DATES,
   MOST_MEETINGS,
+  type DateChange,
   type MeetingKey,
   type MeetingListCommand,
   type MeetingListEvent,
@@ -13,13 +15,14 @@ import {
 import { withIds, type StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
-import { findMeeting, meetingsIn } from '../state/meeting-list.ts';
+import { evolveMeetingList, findMeeting, meetingsIn, meetingSummaries } from '../state/meeting-list.ts';
 import { misfitIn, rulesOf } from '../steps/table.ts';
 
 export function decideMeetingList(protocols: Outlined, state: ClassState, command: MeetingListCommand): ClassDecision {
   const { upcoming = [] } = state;
   if (command.type === 'name-class')
     return rename(state.name ?? null, command.name, command.seen, { type: 'class-named', name: command.name });
+  if (command.type === 'set-dates') return setDates(state, command.dates);
   const found = findMeeting(meetingsIn(state), command.type === 'add-meeting' ? command.id : command.meeting);
   if (command.type === 'add-meeting') {
     if (found !== undefined) return refuse('changed-meanwhile');
@@ -39,6 +42,16 @@ export function decideMeetingList(protocols: Outlined, state: ClassState, comman
   const { before } = command;
   if (before !== null && !upcoming.some(({ id }) => id === before)) return refuse('changed-meanwhile');
   return before === meeting ? done() : done({ type: 'meeting-moved', meeting, before });
+}
+
+/** A copied class has dates for sections that its roster has yet to bring, so any name is allowed, up to a limit. */
+function setDates(state: ClassState, dates: readonly DateChange[]): ClassDecision {
+  const meetings = meetingSummaries(state);
+  if (dates.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');
+  const event = { type: 'dates-set', dates } as const;
+  const { schedule = [] } = evolveMeetingList(state, event);
+  if (schedule.flat().length > MOST_DATES) return refuse('too-many-dates');
+  return digestOf(schedule) === digestOf(meetings.map((one) => one.dates ?? [])) ? done() : done(event);
 }
 
 /** Sets the plan of a meeting other than the current one. A past one may still be held by another section, or be copied. */

@@ -85,6 +85,8 @@ function misfitInMaterial(
       if (misfit) return fault(misfit, 0, ['meetings', i, 'steps', at]);
     }
   }
+  const stray = homework.findIndex(({ meeting }) => Number(meeting) > meetings.length);
+  if (stray !== -1) return fault('invalid', 0, ['homework', stray, 'meeting']);
   const lacking = homework.findIndex(
     (one) =>
       'lesson' in one &&

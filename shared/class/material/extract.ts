@@ -4,28 +4,43 @@ import { homeworkColumn } from '../marks/gradebook.ts';
 import type { Assignment, Draft } from '../model/homework.ts';
 import { uploadsIn, type ColumnId } from '../model/marks.ts';
 import type { Material } from '../model/material.ts';
-import type { MeetingPlan } from '../model/meetings.ts';
+import type { MeetingPlan, MeetingSummary } from '../model/meetings.ts';
 import type { KeyedOwn, OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { withoutId } from '../plan-file.ts';
 import type { ClassProtocols } from '../protocol.ts';
+import { positionIn } from '../state/meeting-list.ts';
 
-/** `meetings`: the past ones, the current one and those to come. */
-export function materialOf(protocols: ClassProtocols, state: ClassState, meetings: readonly MeetingPlan[]): Material {
+/** `meetings`: the past ones, the current one and those to come. One that had no date gets the day on which it was held. */
+export function materialOf(
+  protocols: ClassProtocols,
+  state: ClassState,
+  meetings: readonly (MeetingSummary & MeetingPlan)[],
+): Material {
   const { name, term, marking, drafts = [] } = state;
   const start = [...term.ended, term].find(({ began }) => began !== null)?.began ?? state.start;
   const counting = (column: ColumnId) => (marking.leftOut.includes(column) ? { leftOut: true } : {});
+  const placed = ({ meeting: key, ...draft }: Draft): Draft => {
+    const meeting = positionIn(meetings, key);
+    return meeting === 0 ? draft : { ...draft, meeting };
+  };
   const assigned = state.assignments.flatMap((one, i): Draft[] => {
     // Homework for chosen students is about them, and even its title may name one.
     const work = one.gone || one.records !== undefined ? null : asWritten(protocols, state, one);
-    return work === null ? [] : [{ title: one.title, until: one.until, ...counting(homeworkColumn(i + 1)), ...work }];
+    const { title, until, meeting = null } = one;
+    return work === null ? [] : [{ title, until, meeting, ...counting(homeworkColumn(i + 1)), ...work }];
   });
   return {
     ...(name && { name }),
     ...(start !== undefined && { start }),
     lessons: [...state.lessons.values()],
-    meetings: meetings.map(({ topic, protocol, steps }) => ({ topic, protocol, steps: steps.map(withoutId) })),
-    homework: [...assigned, ...drafts.map(({ homework }) => homework)],
+    meetings: meetings.map(
+      ({ topic, protocol, steps, began, dates = began === null ? undefined : [{ section: null, at: began }] }) => ({
+        ...{ topic, protocol, steps: steps.map(withoutId) },
+        ...(dates && { dates }),
+      }),
+    ),
+    homework: [...assigned, ...drafts.map(({ homework }) => homework)].map(placed),
     weights: {
       gradeBy: marking.gradeBy,
       leftOutMeetings: meetings.map((_, i) => i + 1).filter((number) => marking.leftOut.includes(`meeting_${number}`)),

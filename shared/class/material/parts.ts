@@ -11,7 +11,10 @@ export function joined(before: Material, after: Material): Material {
   };
 }
 
-/** Each part has up to `size` characters of JSON, or else a single item. Lessons come before whatever plays them. */
+/**
+ * Each part has up to `size` characters of JSON, or else a single item. Lessons come before whatever plays them.
+ * Homework shares a part with all the meetings or with none, because it refers to them by position.
+ */
 export function partsOf({ lessons, meetings, homework, ...heading }: Material, size: number): readonly Material[] {
   const items = [
     heading,
@@ -23,7 +26,8 @@ export function partsOf({ lessons, meetings, homework, ...heading }: Material, s
   let free = 0;
   for (const item of items) {
     const { length } = JSON.stringify(item);
-    const last = length <= free ? parts.pop() : undefined;
+    const isApart = 'homework' in item && ![0, meetings.length].includes(parts.at(-1)?.meetings.length ?? 0);
+    const last = length <= free && !isApart ? parts.pop() : undefined;
     parts.push(joined(last ?? NO_MATERIAL, { ...NO_MATERIAL, ...item }));
     free = (last ? free : size) - length;
   }

@@ -8,7 +8,8 @@ import { homeworkSchemas } from '../homework-schemas.ts';
 import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../model/homework.ts';
 import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MOST_UPLOADS } from '../model/marks.ts';
 import type { Material } from '../model/material.ts';
-import { LONGEST_TOPIC, MOST_MEETINGS } from '../model/meetings.ts';
+import { LONGEST_TOPIC, MOST_DATES, MOST_MEETINGS } from '../model/meetings.ts';
+import { LONGEST_SECTION } from '../model/sections.ts';
 import { planSteps } from '../steps/table.ts';
 import { tidyLine } from '../tidy-line.ts';
 
@@ -36,11 +37,14 @@ const weights = v.strictObject({
 });
 
 export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSchema<unknown, Time>) {
-  const { soundLesson, draft } = homeworkSchemas(protocols, time);
+  const { soundLesson, draft } = homeworkSchemas(protocols, time, number);
   const meeting = v.strictObject({
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),
     protocol: v.picklist(subjectsAmong(protocols).map(({ outline }) => outline.id)),
     steps: planSteps(protocols),
+    dates: v.exactOptional(
+      list(v.strictObject({ section: v.nullable(tidyLine(LONGEST_SECTION)), at: time }), MOST_DATES),
+    ),
   });
   return v.strictObject({
     name: v.exactOptional(tidyLine(LONGEST_TOPIC)),

@@ -64,6 +64,7 @@ export type ClassCommand =
       readonly leftOut?: boolean;
       /** The draft that it replaces. */
       readonly draft?: number;
+      readonly meeting?: MeetingKey | null;
     }
   /** Assigns a worksheet. */
   | {
@@ -74,6 +75,7 @@ export type ClassCommand =
       readonly records?: readonly string[];
       readonly leftOut?: boolean;
       readonly draft?: number;
+      readonly meeting?: MeetingKey | null;
     }
   | DraftCommand
   | AddMaterial
@@ -86,6 +88,8 @@ export type ClassCommand =
       /** The terms as the sender saw them. Only those that differ from these are changed. */
       readonly seen?: { readonly open: boolean; readonly until: number | null };
     }
+  /** Makes it the homework of another meeting, or of none. */
+  | { readonly type: 'move-assignment'; readonly assignment: number; readonly meeting: MeetingKey | null }
   /** Removes the assignment and its results. */
   | { readonly type: 'drop-assignment'; readonly assignment: number }
   | ShowSolution
@@ -157,6 +161,7 @@ export type InternalClassCommand =
   | { readonly type: 'erase'; readonly session: string; readonly due: boolean };
 
 export const KEEP_DAYS = [7, 30, 90, 365] as const;
+export type KeepDays = (typeof KEEP_DAYS)[number];
 
 /** Ends meeting `from` and begins the next. Does nothing if that meeting has already ended. */
 export interface NextMeeting {

@@ -53,6 +53,7 @@ export type ClassRefusal =
   | 'unknown-meeting'
   /** The class has the maximum number of prepared meetings. */
   | 'too-many-meetings'
+  | 'too-many-dates'
   /** A meeting's plan plays this lesson. */
   | 'lesson-in-use'
   /** Not a room of this class. */

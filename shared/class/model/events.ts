@@ -16,7 +16,7 @@ import type { Plan, StoredStep } from './plan.ts';
 import type { ClassQuestion, KeyedOwn, Posed } from './questions.ts';
 import type { Authorship, Colleague } from './team.ts';
 import type { SectionEvent, Sitting } from './sections.ts';
-import type { MeetingListEvent } from './meetings.ts';
+import type { MeetingKey, MeetingListEvent } from './meetings.ts';
 
 export interface ClassSettings {
   /** The default settings for every room of the class. */
@@ -89,6 +89,7 @@ export type ClassEvent =
       readonly until: number | null;
       readonly records?: readonly string[];
       readonly required?: true;
+      readonly meeting?: MeetingKey;
     })
   | {
       readonly type: 'assignment-set';
@@ -96,6 +97,7 @@ export type ClassEvent =
       readonly open: boolean;
       readonly until: number | null;
     }
+  | { readonly type: 'assignment-moved'; readonly assignment: number; readonly meeting: MeetingKey | null }
   | { readonly type: 'assignment-dropped'; readonly assignment: number }
   | DraftEvent
   | { readonly type: 'start-set'; readonly at: number }

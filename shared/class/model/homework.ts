@@ -4,6 +4,7 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
+import type { MeetingKey } from './meetings.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';
@@ -41,6 +42,8 @@ export type Draft<Time = number> = {
   readonly until: Time | null;
   /** Its column won't count towards the average. */
   readonly leftOut?: boolean;
+  /** The meeting that it follows. A command that leaves this out keeps the meeting of the draft that it replaces. */
+  readonly meeting?: MeetingKey | null;
 } & (
   | { readonly task: WrittenTask }
   /** `copy` stands in for one of the class's own lessons that has been deleted. */
@@ -105,6 +108,8 @@ export interface AssignmentTerms {
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
   readonly open: boolean;
+  /** The meeting that it follows, which may since have been removed. It affects no mark. */
+  readonly meeting?: MeetingKey | null;
   /** The only students who get it. Missing if it is for the whole class. */
   readonly records?: readonly RecordId[];
   /** It counts even if nobody does it. Missing if an earlier release or an older client assigned it. */

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Draft } from './homework.ts';
 import type { MarkKind, UploadSettings } from './marks.ts';
-import type { MeetingPlan } from './meetings.ts';
+import type { MeetingDate, MeetingPlan } from './meetings.ts';
 
 export interface Weights {
   readonly gradeBy: MarkKind;
@@ -18,7 +18,8 @@ export interface Material<Time = number> {
   /** When the first meeting was held, or is to be. */
   readonly start?: Time;
   readonly lessons: readonly Lesson[];
-  readonly meetings: readonly MeetingPlan[];
+  readonly meetings: readonly (MeetingPlan & { readonly dates?: readonly MeetingDate<Time>[] })[];
+  /** A draft's `meeting` is a position in `meetings`, from 1. If there are none, it is a position in the class. */
   readonly homework: readonly Draft<Time>[];
   readonly weights?: Weights;
 }

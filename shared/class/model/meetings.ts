@@ -1,13 +1,30 @@
 /** The list of a class's meetings. One that is only prepared has an id, and gets its number when the class reaches it. */
 import type { Step, StoredStep } from './plan.ts';
+import type { Section } from './sections.ts';
 
 /** In characters. It also limits the name of a class. */
 export const LONGEST_TOPIC = 80;
 /** No more can be prepared. So many of the largest plans can still be loaded into a new class without a pause. */
 export const MOST_MEETINGS = 200;
+/** Of all meetings and sections together. Every dashboard is sent them. */
+export const MOST_DATES = 500;
 
 /** A meeting's number, or the id under which it was prepared. An id stays valid once the meeting has a number. */
 export type MeetingKey = number | string;
+
+/** The day for which a meeting is planned. It only informs the team: nothing starts because of it. */
+export interface MeetingDate<Time = number> {
+  /** Null: every section that has no date of its own. */
+  readonly section: Section | null;
+  /** A time on that day. Pages send noon, which is the same day in most other time zones. */
+  readonly at: Time;
+}
+
+/** Dates by position in the list of meetings. They stay in calendar order when meetings change places. */
+export type Schedule = readonly (readonly MeetingDate[])[];
+
+/** Null clears the date. */
+export type DateChange = MeetingDate<number | null> & { readonly meeting: MeetingKey };
 
 export interface MeetingPlan<Kind extends StoredStep = Step> {
   readonly topic: string | null;
@@ -27,6 +44,8 @@ export interface MeetingSummary extends Omit<MeetingPlan, 'steps'> {
   readonly number: number | null;
   /** When its first sitting began, in milliseconds since 1970. */
   readonly began: number | null;
+  /** Missing if it has none. */
+  readonly dates?: readonly MeetingDate[];
 }
 
 /** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
@@ -38,12 +57,13 @@ export type MeetingListCommand =
       readonly topic: string | null;
       readonly seen?: string | null;
     }
+  | { readonly type: 'set-dates'; readonly dates: readonly DateChange[] }
   | (PreparedMeeting & { readonly type: 'add-meeting' })
   /** Null moves it to the end. */
   | { readonly type: 'move-meeting'; readonly meeting: string; readonly before: string | null }
   | { readonly type: 'remove-meeting'; readonly meeting: string; readonly replaces?: string };
 
-/** Exchanges a prepared meeting's plan, protocol and topic with the current one's. `replaces` is about the current plan. */
+/** Exchanges a prepared meeting's plan, protocol, topic and homework with the current one's. `replaces` is about the current plan. */
 export interface SwapMeeting {
   readonly type: 'swap-meeting';
   readonly meeting: string;
@@ -55,6 +75,7 @@ export interface SwapMeeting {
 export type MeetingListEvent =
   | { readonly type: 'class-named'; readonly name: string | null }
   | { readonly type: 'topic-set'; readonly meeting: MeetingKey; readonly topic: string | null }
+  | { readonly type: 'dates-set'; readonly dates: readonly DateChange[] }
   /** Replaces the prepared meeting with this id, or else goes at the end. */
   | (PreparedMeeting & { readonly type: 'meeting-prepared' })
   /** The plan of a numbered meeting other than the current one. */

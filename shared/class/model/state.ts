@@ -13,7 +13,7 @@ import { namedPuzzle, FIRST_STEPS, newPlan, type Plan } from './plan.ts';
 import type { Quizzes } from './questions.ts';
 import type { SectionEdits, Sitting } from './sections.ts';
 import type { Authorship, Colleague } from './team.ts';
-import type { PreparedMeeting } from './meetings.ts';
+import type { PreparedMeeting, Schedule } from './meetings.ts';
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -90,6 +90,7 @@ export interface ClassState {
   readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
   /** The meetings that the class has yet to reach, in order. */
   readonly upcoming?: readonly PreparedMeeting[];
+  readonly schedule?: Schedule;
   /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch a plan again. */
   readonly planEdits?: number;
   readonly term: Term;

@@ -85,6 +85,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'meeting-prepared':
     case 'meeting-revised':
     case 'meeting-moved':
+    case 'dates-set':
     case 'meeting-removed':
       return evolveMeetingList(state, event);
     case 'section-added':
@@ -135,7 +136,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'start-set':
       return { ...state, start: event.at };
     case 'assigned': {
-      const { title, until, records, required } = event;
+      const { title, until, records, required, meeting } = event;
       const homework =
         'task' in event
           ? {
@@ -151,11 +152,14 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
         gone: false,
         ...(records && { records }),
         ...(required && { required }),
+        ...(meeting !== undefined && { meeting }),
       };
       return { ...state, assignments: [...state.assignments, { ...homework, ...terms }] };
     }
     case 'assignment-set':
       return withAssignment(state, event.assignment, { open: event.open, until: event.until });
+    case 'assignment-moved':
+      return withAssignment(state, event.assignment, { meeting: event.meeting });
     case 'assignment-dropped':
       return withAssignment(state, event.assignment, { open: false, gone: true });
     case 'attempted': {

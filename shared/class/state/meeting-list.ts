@@ -1,14 +1,21 @@
 /** Every meeting of a class: past, current and prepared. */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { grouped, withEntry } from '../collections.ts';
-import type { MeetingKey, MeetingListEvent, MeetingPlan, MeetingSummary } from '../model/meetings.ts';
+import type {
+  DateChange,
+  MeetingKey,
+  MeetingListEvent,
+  MeetingPlan,
+  MeetingSummary,
+  Schedule,
+} from '../model/meetings.ts';
 import type { StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
 
 /** In the order of teaching. It reads no past plan, so a snapshot's plans stay unparsed. */
 export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
-  const { term, settings, labels, upcoming = [] } = state;
+  const { term, settings, labels, upcoming = [], schedule } = state;
   const sittings = sittingsIn(state).map(({ meeting }, i) => ({
     meeting,
     protocol: protocolIdOf(term.ended[i] ?? settings.room),
@@ -21,10 +28,8 @@ export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
     protocol: protocolIdOf(own.at(-1) ?? {}),
     began: own.find(({ began }) => began !== null)?.began ?? null,
   }));
-  return [
-    ...numbered,
-    ...upcoming.map(({ id, topic, protocol }) => ({ key: id, number: null, topic, protocol, began: null })),
-  ];
+  const prepared = upcoming.map(({ id, topic, protocol }) => ({ key: id, number: null, topic, protocol, began: null }));
+  return [...numbered, ...prepared].map((one, i) => (schedule?.[i]?.length ? { ...one, dates: schedule[i] } : one));
 }
 
 export type ListedMeeting = MeetingSummary & MeetingPlan<StoredStep>;
@@ -41,6 +46,11 @@ function stepsOf(state: ClassState, { key, number }: MeetingSummary): readonly S
 
 export function findMeeting<One extends MeetingSummary>(meetings: readonly One[], wanted: MeetingKey): One | undefined {
   return meetings.find(({ key, number }) => key === wanted || number === wanted);
+}
+
+/** From 1: the number that a meeting has, or will get if the order stays. 0 if there is no such meeting. */
+export function positionIn(meetings: readonly MeetingSummary[], wanted: MeetingKey | null | undefined): number {
+  return meetings.findIndex(({ key, number }) => key === wanted || (number !== null && number === wanted)) + 1;
 }
 
 /** A command that names no meeting is about the current one. */
@@ -78,6 +88,8 @@ export function evolveMeetingList(state: ClassState, event: MeetingListEvent): C
         marking: { ...marking, changes: marking.changes + 1 },
       };
     }
+    case 'dates-set':
+      return { ...state, schedule: rescheduled(meetingSummaries(state), event.dates) };
     case 'meeting-prepared': {
       const { id, topic, protocol, steps } = event;
       const byId = new Map([...upcoming, { id, topic, protocol, steps }].map((one) => [one.id, one]));
@@ -91,7 +103,21 @@ export function evolveMeetingList(state: ClassState, event: MeetingListEvent): C
       const at = others.findIndex(({ id }) => id === event.before);
       return { ...state, upcoming: others.toSpliced(at === -1 ? others.length : at, 0, ...moved) };
     }
-    case 'meeting-removed':
-      return { ...state, upcoming: upcoming.filter(({ id }) => id !== event.meeting) };
+    case 'meeting-removed': {
+      const position = positionIn(meetingSummaries(state), event.meeting);
+      return {
+        ...state,
+        upcoming: upcoming.filter(({ id }) => id !== event.meeting),
+        ...(state.schedule && { schedule: state.schedule.filter((_, i) => i + 1 !== position) }),
+      };
+    }
   }
+}
+
+function rescheduled(meetings: readonly MeetingSummary[], changes: readonly DateChange[]): Schedule {
+  const byPosition = grouped(changes, ({ meeting }) => [positionIn(meetings, meeting)]);
+  return meetings.map(({ dates = [] }, i) => {
+    const bySection = new Map([...dates, ...(byPosition.get(i + 1) ?? [])].map(({ section, at }) => [section, at]));
+    return [...bySection].flatMap(([section, at]) => (at === null ? [] : { section, at }));
+  });
 }

@@ -45,20 +45,18 @@ function edited(state: ClassState, change: Partial<SectionEdits>): ClassState {
 
 /** Renames a section wherever the class refers to it. */
 function withName(state: ClassState, from: Section, to: Section | null): ClassState {
-  const { sections: { added, renamed, moved } = NO_SECTION_EDITS, sittings, team } = state;
+  const { sections: { added, renamed, moved } = NO_SECTION_EDITS, sittings, team, schedule } = state;
   const rename = (section: Section | null): Section | null => (section === from ? to : section);
   const inList = (all: readonly Section[]) => [...new Set(all.flatMap((one) => rename(one) ?? []))];
   const inMap = (all: SectionEdits['moved']) => [...all].map(([key, section]) => [key, rename(section)] as const);
-  const assignments = state.assignments.map((one) => {
-    if (one.deadlines === undefined) return one;
-    // In a merge, the section that remains keeps its own deadline.
-    const isDropped = to === null || one.deadlines.some(({ section }) => section === to);
-    const deadlines = one.deadlines.flatMap((its) => {
-      if (its.section !== from) return its;
-      return isDropped ? [] : { ...its, section: to };
-    });
-    return { ...one, deadlines };
-  });
+  /** In a merge, the section that remains keeps its own deadline or date. */
+  const inTimes = <One extends { readonly section: Section | null }>(all: readonly One[]): readonly One[] =>
+    to === null || all.some(({ section }) => section === to)
+      ? all.filter(({ section }) => section !== from)
+      : all.map((one) => (one.section === from ? { ...one, section: to } : one));
+  const assignments = state.assignments.map((one) =>
+    one.deadlines ? { ...one, deadlines: inTimes(one.deadlines) } : one,
+  );
   return {
     ...edited(state, {
       added: inList(added),
@@ -66,6 +64,7 @@ function withName(state: ClassState, from: Section, to: Section | null): ClassSt
       moved: new Map(inMap(moved)),
     }),
     assignments,
+    ...(schedule && { schedule: schedule.map(inTimes) }),
     // A removed section's sittings keep its name, or they would count as the whole class's.
     ...(sittings && { sittings: sittings.map((one) => ({ ...one, section: rename(one.section) ?? one.section })) }),
     ...(team && { team: team.map((one) => ({ ...one, sections: one.sections && inList(one.sections) })) }),

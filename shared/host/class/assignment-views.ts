@@ -63,7 +63,7 @@ function assignmentView(
   assignment: Assignment,
   number: number,
 ): AssignmentView {
-  const { title, until, open, records, deadlines } = assignment;
+  const { title, until, open, records, deadlines, meeting = null } = assignment;
   const terms = {
     assignment: number,
     title,
@@ -71,6 +71,7 @@ function assignmentView(
     open,
     ...(records && { records }),
     ...(deadlines && { deadlines }),
+    ...(meeting !== null && { meeting }),
   };
   if ('task' in assignment) {
     const { task } = assignment;
@@ -200,7 +201,8 @@ export function draftViews(protocols: ClassProtocols, state: ClassState): readon
       const homework = homeworkOf(protocols, state, draft);
       if (homework === null) return [];
       const work = 'task' in homework ? { task: homework.task } : { lesson: { title: homework.lesson.title } };
-      return { id, title: draft.title, until: draft.until, ...work };
+      const { title, until, meeting = null } = draft;
+      return { id, title, until, ...(meeting !== null && { meeting }), ...work };
     }),
   );
 }

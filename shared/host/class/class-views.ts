@@ -77,7 +77,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
       team: state.team.map(({ id, role, sections, revoked }) => ({ id, role, sections, revoked, name: names.of(id) })),
     }),
     ...(state.name !== undefined && { name: state.name }),
-    meetings: MEETINGS([state.term, state.settings, state.labels, state.upcoming], () => meetingSummaries(state)),
+    meetings: MEETINGS([state.term, state.settings, state.labels, state.upcoming, state.schedule], () =>
+      meetingSummaries(state),
+    ),
     planEdits: state.planEdits ?? 0,
     meeting: sittingOf(state).meeting,
     ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {

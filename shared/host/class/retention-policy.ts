@@ -27,9 +27,9 @@ export function retentionOf(
   };
 }
 
-/** The latest of a class's start date and its drafts' deadlines. 0 if it has none. */
-export function lastDateOf({ start = 0, drafts = [] }: ClassState): number {
-  return Math.max(start, ...drafts.map(({ homework }) => homework.until ?? 0));
+/** The latest of a class's start date, its meetings' dates and its drafts' deadlines. 0 if it has none. */
+export function lastDateOf({ start = 0, drafts = [], schedule = [] }: ClassState): number {
+  return Math.max(start, ...schedule.flat().map(({ at }) => at), ...drafts.map(({ homework }) => homework.until ?? 0));
 }
 
 /** A class that is waiting for a date isn't abandoned, so its period begins only then. Counted from `usedAt`. */

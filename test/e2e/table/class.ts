@@ -22,6 +22,20 @@ export class Instructor extends Person {
     await this.page.getByRole('tab', { name, exact: true }).click();
   }
 
+  /** Opens the form for the first meeting's homework. */
+  async addHomework(): Promise<void> {
+    await this.tab('Meetings');
+    await this.button('More for meeting 1').click();
+    await this.button('Add homework').last().click();
+  }
+
+  /** Opens an assignment's dialog from its row. */
+  async openHomework(title: string): Promise<Locator> {
+    await this.tab('Meetings');
+    await this.page.getByRole('button', { name: title, exact: true }).click();
+    return this.page.getByRole('dialog', { name: title });
+  }
+
   async pastGames(): Promise<void> {
     await this.tab('Meetings');
     await this.page.getByRole('heading', { name: 'Games played' }).click();

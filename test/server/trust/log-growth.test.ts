@@ -258,6 +258,11 @@ describe('in a class', () => {
         for (const { assignment } of (await desk()).assignments)
           await teach({ type: 'set-assignment', assignment, open: i % 2 === 0, until: null });
       },
+      'move-assignment': async (i) => {
+        if (i === 0) await teach(assign);
+        for (const { assignment } of (await desk()).assignments)
+          await teach({ type: 'move-assignment', assignment, meeting: i % 2 === 0 ? 1 : null });
+      },
       'drop-assignment': (i) => teach({ type: 'drop-assignment', assignment: i + 1 }),
       'save-draft': (i) =>
         teach({
@@ -295,6 +300,7 @@ describe('in a class', () => {
       'next-meeting': (i) => teach({ type: 'next-meeting', from: i + 1 }),
       'name-class': (i) => teach({ type: 'name-class', name: `Class ${i}` }),
       'set-topic': (i) => teach({ type: 'set-topic', meeting: 1, topic: `Topic ${i}` }),
+      'set-dates': (i) => teach({ type: 'set-dates', dates: [{ meeting: 1, section: null, at: i }] }),
       'add-meeting': (i) =>
         teach({
           type: 'add-meeting',

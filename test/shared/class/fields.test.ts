@@ -9,7 +9,7 @@ const sorted = (words) => words.trim().split(/\s+/).sort();
 
 const STATE = `
   code name link addedLinks team keyCorrections passphrase settings locked rehearsal listedOnly linksOnly
-  sections meeting sittings confirmedSitting plans labels upcoming planEdits term students absent left deleted
+  sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
   arrived rooms members round played expired missions battles turnout lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
   keepDays discussions tallies highlight plan`;

@@ -21,7 +21,7 @@
   {#if (hasMet ? own : present).length > 0}
     <Fold
       heading={section ?? (sections.length > 0 ? m.section_none() : m.assign_to_all())}
-      beside={m.meetings_took_part_of({ count: active.length, all: own.length })}
+      beside={m.meetings_came({ count: present.length, all: own.length })}
     >
       <div class="stack-2">
         {#if hasMet}<NameList label={m.meetings_absent()} students={own.filter((one) => !one.present)} />{/if}

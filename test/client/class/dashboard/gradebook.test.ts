@@ -1,6 +1,5 @@
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
@@ -220,12 +219,12 @@ describe('assigning', () => {
     await tick('The whole class');
     await tick('Counts towards the average');
     await press('Assign');
-    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null }]);
+    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: 1 }]);
   });
 
   test('the form reopens with its lesson, students and deadline', async () => {
     const { unmount } = await openForm('Assign homework');
-    const menu = within(screen.getByRole('dialog')).getByRole<HTMLSelectElement>('combobox');
+    const menu = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Lesson' });
     // Svelte reads the choice with `:checked`, which happy-dom doesn't match on an option.
     vi.spyOn(menu, 'querySelector').mockReturnValue(menu.options[2] ?? null);
     await fireEvent.change(menu, { target: { value: menu.options[2]?.value } });
@@ -250,23 +249,6 @@ describe('assigning', () => {
     expect(taught).toMatchObject([{ type: 'assign', own: false, records: ['r-Cy'] }]);
     expect(taught[0]).not.toHaveProperty('leftOut');
   });
-});
-
-test('a homework is closed, given a deadline and opened as a column from its card', async () => {
-  const assignment = { assignment: 1, title: 'Week 3', until: null, open: true, attempts: 2, scored: 1, done: 9 };
-  const { taught } = await open(TERM, { assignments: [{ ...assignment, task: PAXOS_QUESTIONS, records: ['r-Ann'] }] });
-  screen.getByText('open · for 1 student · 2 started · 1 finished');
-  await fireEvent.click(screen.getByText('Homework 1: Week 3'));
-  await fireEvent.click(await screen.findByRole('button', { name: 'Close' }));
-  await press('Close homework');
-  await type(/^Deadline/, '2099-01-01T08:00');
-  await press('Save deadline');
-  expect(taught).toMatchObject([
-    { type: 'set-assignment', open: false, until: null },
-    { type: 'set-assignment', open: true, until: new Date('2099-01-01T08:00').getTime() },
-  ]);
-  await press('Show results');
-  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Homework 1' })));
 });
 
 describe('a cell’s dialog', () => {

@@ -69,7 +69,7 @@ async function open(opened, commands, rest = {}) {
     Promise.resolve(
       name === 'meeting'
         ? { ok: true, meeting: meetingView(state, stored(meeting), null) }
-        : { ok: true, marks: {}, diagnosis: [] },
+        : { ok: true, marks: {}, diagnosis: [], gradebook: { columns: [], rows: [], staleIn: null } },
     ),
   );
   page = render(MeetingsTab, {
@@ -78,7 +78,7 @@ async function open(opened, commands, rest = {}) {
     opened,
     onopen: vi.fn(),
     onlead: vi.fn(),
-    onstarted: vi.fn(),
+    onteach: vi.fn(),
   });
   return { teach, stored, state: () => state };
 }
@@ -194,7 +194,8 @@ test('the unit is offered until the class has it', async () => {
 test('the list adds and moves meetings', async () => {
   const { state } = await open(null, [add('a')]);
   await press('Add a meeting');
-  await press(/Meeting 3.* up|up.*Meeting 3/);
+  await press('More for meeting 3');
+  await press('Move earlier');
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
 });
 
@@ -244,9 +245,50 @@ test('a copy is said to have weights only for uploaded columns', async () => {
 
 test('a meeting on Multi-Paxos isn’t called Paxos, in the list or on its page', async () => {
   await open(null, [add('Multi-Paxos: a log'), add('Leaders')]);
-  expect(screen.getByRole('button', { name: /^Meeting 2 · Multi-Paxos/ }).querySelector('small').textContent).toBe('');
-  expect(screen.getByRole('button', { name: /^Meeting 3 · Leaders/ }).querySelector('small').textContent).toBe('Paxos');
+  const topics = screen.getAllByRole('rowheader').map((one) => one.textContent.trim().replace(/\s+/g, ' '));
+  expect(topics.slice(1)).toEqual(['Multi-Paxos: a log', 'Leaders Paxos']);
   cleanup();
   await open('a', [add('a', 'paxos', withIds(paxos.lecture.sequel.steps())), next(1)]);
   await soon(() => screen.getByText('Multi-Paxos', { selector: 'p.bold' }));
+});
+
+test('one date fills the term, and an unfinished year isn’t saved', async () => {
+  const { state } = await open(null, [add('a'), add('b')]);
+  await press('Set dates');
+  await type('Meeting 1', '0027-01-11');
+  await fireEvent.submit((await field('Meeting 1')).form);
+  expect(screen.getByRole('alert').textContent).toContain('full date');
+  await type('Meeting 1', '2027-01-11');
+  await fireEvent.submit((await field('Meeting 1')).form);
+  expect(state().schedule.map(([{ at }]) => new Date(at).getDate())).toEqual([11, 18, 25]);
+});
+
+test('a later meeting that is started from its menu becomes the next one', async () => {
+  const { stored } = await open(null, [add('a'), add('b')]);
+  await press('More for meeting 3');
+  await press('Start now…');
+  screen.getByText(/becomes meeting 2/);
+  await press('Yes, start meeting 2');
+  await soon(() => expect([stored('b').number, stored('a').number]).toEqual([2, null]));
+});
+
+test('a term that outlasts its games is offered a longer period', async () => {
+  const { state, teach } = await open(null, [add('a'), add('b')]);
+  expect(screen.queryByText(/gone before the term is over/)).toBeNull();
+  await teach(add('c'));
+  await press('Store games for 90 days');
+  expect(state().keepDays).toBe(90);
+});
+
+test('a homework that follows no meeting has a row of its own, from which it is closed', async () => {
+  const task = { kind: 'questions', concepts: ['promising'], count: 3 };
+  const terms = { title: 'Week 3', until: null, task, records: ['r1'] };
+  const assignments = [{ ...terms, assignment: 1, open: true, attempts: 2, scored: 1, done: 4 }];
+  const { state } = await open(null, [{ type: 'assign', ...terms }], { assignments });
+  expect(screen.getByRole('row', { name: /^Other homework/ }).textContent).toContain('Week 3');
+  await press('Week 3');
+  screen.getByText('Homework 1 · open · for 1 student · 2 started · 1 finished');
+  await press('Close now');
+  await press('Close homework');
+  expect(state().assignments[0].open).toBe(false);
 });

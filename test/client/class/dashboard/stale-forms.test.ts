@@ -2,7 +2,7 @@
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
-import AssignmentCard from '../../../../client/class/dashboard/gradebook/AssignmentCard.svelte';
+import AssignmentDialog from '../../../../client/class/dashboard/term/AssignmentDialog.svelte';
 import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
 import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
 import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
@@ -158,8 +158,8 @@ test('a student’s record says before a merge what will stop counting, and can 
 test('a deadline follows a colleague until it is edited, and then replaces theirs only on a second save', async () => {
   const view = deskView();
   const { model, taught, refusals } = fakeModel(view);
-  const props = { model, view, assignment: ASSIGNMENT, now: 0, open: true, onresults: vi.fn(), ondrop: vi.fn() };
-  const { rerender } = render(AssignmentCard, props);
+  const props = { model, view, assignment: ASSIGNMENT, onresults: vi.fn(), onclose: vi.fn() };
+  const { rerender } = render(AssignmentDialog, props);
   const [first, second, own] = ['2097', '2098', '2099'].map((year) => `${year}-01-01T08:00`);
   const setBy = (text) => rerender({ assignment: { ...ASSIGNMENT, until: Date.parse(text) } });
   await setBy(first);
@@ -188,13 +188,13 @@ test.each([true, false])('closing homework asks first, and says whether it shows
   const view = deskView();
   const { model, taught } = fakeModel(view);
   const assignment = { ...ASSIGNMENT, task: { kind: 'own', count: 2, sealed } };
-  render(AssignmentCard, { model, view, assignment, now: 0, open: true, onresults: vi.fn(), ondrop: vi.fn() });
-  await press('Close');
+  render(AssignmentDialog, { model, view, assignment, onresults: vi.fn(), onclose: vi.fn() });
+  await press('Close now');
   screen.getByText(/are Missing/);
   expect(screen.queryByText(/^Students see the answers/) !== null).toBe(sealed);
   await press('Keep it open');
   expect(taught).toEqual([]);
-  await press('Close');
+  await press('Close now');
   await press('Close homework');
   expect(taught).toMatchObject([{ type: 'set-assignment', open: false }]);
 });

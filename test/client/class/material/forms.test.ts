@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import DraftList from '../../../../client/class/homework/DraftList.svelte';
+import HomeworkOffer from '../../../../client/class/homework/HomeworkOffer.svelte';
 import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import LoadClass from '../../../../client/class/material/LoadClass.svelte';
 import { noteClass } from '../../../../client/platform/net/class-notes.ts';
@@ -23,9 +23,9 @@ async function openDraft(homework) {
   const view = { ...deskView(), drafts: [{ id: 7, ...terms, task }] };
   const fake = fakeModel(view);
   fake.request.mockResolvedValue({ ok: true, homework });
-  render(DraftList, { model: fake.model, view, onassigned: vi.fn() });
-  await press('Edit or assign');
-  await screen.findByRole('dialog');
+  render(HomeworkOffer, { model: fake.model, view });
+  await press('Assign now: Week 2');
+  await fireEvent.click(await screen.findByRole('button', { name: 'See or change it' }));
   return fake;
 }
 
@@ -38,7 +38,7 @@ test.each([
 ])('a draft is assigned as it was saved: %j', async (work) => {
   const { taught } = await openDraft({ ...terms, ...work });
   await press('Assign');
-  expect(taught).toEqual([{ type: 'assign', draft: 7, ...terms, ...work }]);
+  expect(taught).toEqual([{ type: 'assign', draft: 7, meeting: null, ...terms, ...work }]);
 });
 
 test('a draft whose deadline has passed can be saved, but not assigned', async () => {
@@ -75,12 +75,13 @@ test('after a colleague’s edit, saving again keeps both versions', async () =>
 
 test('one press adds the unit, whose third meeting begins at the long letter’s night', async () => {
   const { model, taught } = fakeModel(deskView());
-  render(AddUnit, { model, meetings: [] });
+  render(AddUnit, { model, view: deskView() });
   await press('Add the five-week unit');
   const { meetings, homework } = v.parse(materialSchema(ALL_PROTOCOLS, v.number()), taught[0].material);
   expect(meetings.map(({ protocol }) => protocol)).toEqual(['paxos', 'paxos', 'paxos', 'raft', 'two-phase-commit']);
   expect(meetings[2].steps).toContainEqual(expect.objectContaining({ firstNight: LONG_LETTER }));
-  expect(homework).toHaveLength(5);
+  expect(homework.map(({ meeting }) => meeting)).toEqual([1, 2, 3, 4, 5]);
+  await waitFor(() => expect(taught[1]).toEqual({ type: 'keep', days: 90 }));
 });
 
 function load(kind) {
@@ -101,6 +102,24 @@ test('a file’s deadlines follow the date that is entered', async () => {
   load('arrive');
   await fireEvent.input(await screen.findByLabelText('Date of the first meeting'), { target: { value: '2030-03-11' } });
   await waitFor(() => expect(screen.getByRole('listitem').textContent).toMatch(/17 Mar|Mar 17/));
+  expect(screen.queryByText(/is in the past/)).toBeNull();
+  await fireEvent.input(screen.getByLabelText('Date of the first meeting'), { target: { value: '2020-03-09' } });
+  await screen.findByText(/2020 is in the past/);
+});
+
+test('a new class asks for a passphrase, and says what going without one risks', async () => {
+  load('arrive');
+  await fireEvent.submit((await screen.findByLabelText(/^Passphrase for the new class/)).form);
+  expect((await screen.findByRole('alert')).textContent).toContain('only this browser');
+  screen.getByRole('button', { name: 'Create without a passphrase' });
+});
+
+test('the wrap-up offers its own meeting’s draft, and not another’s', () => {
+  const meetings = [1, 'next'].map((key) => ({ key, number: key === 1 ? 1 : null, topic: null, began: null }));
+  const drafts = [{ title: 'Later', meeting: 'next' }, { title: 'Spare' }, { title: 'Today', meeting: 1 }];
+  const view = { ...deskView(), meetings, drafts: drafts.map((one, id) => ({ id, until: null, task, ...one })) };
+  render(HomeworkOffer, { model: fakeModel(view).model, view });
+  expect(screen.getAllByRole('button').map((one) => one.getAttribute('aria-label'))).toEqual(['Assign now: Today']);
 });
 
 test('a new class doesn’t take the name of one that this browser leads', async () => {

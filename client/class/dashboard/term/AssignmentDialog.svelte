@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isTaking } from '../../../../shared/class/state/assignments.ts';
+  import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
   import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -8,19 +8,20 @@
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { deadlineWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '../../../ui/words/homework.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
-  import { withStudents } from './best-attempts.ts';
-  import CsvButton from './CsvButton.svelte';
-  import { byAlias } from './students.ts';
-  import { attemptsCsv } from './attempts-csv.ts';
+  import { withStudents } from '../gradebook/best-attempts.ts';
+  import CsvButton from '../gradebook/CsvButton.svelte';
+  import { byAlias } from '../gradebook/students.ts';
+  import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import { isOpen } from '../../meetings/term.ts';
+  import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
@@ -28,13 +29,17 @@
     model: ClassModel;
     view: DeskView;
     assignment: AssignmentView;
-    /** Milliseconds since 1970. */
-    now: number;
-    open: boolean;
     onresults: () => void;
-    ondrop: () => void;
+    onclose: () => void;
   }
-  let { model, view, assignment, now, open, onresults, ondrop }: Props = $props();
+  let { model, view, assignment, onresults, onclose }: Props = $props();
+
+  /** No view arrives when a deadline passes. */
+  let now = $state(Date.now());
+  $effect(() => {
+    const timer = setInterval(() => (now = Date.now()), 10_000);
+    return () => clearInterval(timer);
+  });
 
   const copying = new Copying();
   let field = $state<HTMLInputElement>();
@@ -48,13 +53,13 @@
 
   const { assignment: number, until, records, attempts, scored, deadlines = [] } = $derived(assignment);
   const { sections = [] } = $derived(view);
-  const title = $derived(m.assign_about({ what: m.term_homework({ number }), title: homeworkTitle(assignment) }));
   const hosts = $derived(hostsFor(location, view.lan));
   let host = $derived(chosenHost(hosts));
   const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= now));
-  const taking = $derived([null, ...sections].some((one) => isTaking(assignment, now, 0, one)));
+  const taking = $derived(isOpen(assignment, now));
   const summary = $derived([
+    m.term_homework({ number }),
     taking ? m.assign_open() : m.assign_closed(),
     ...(until === null ? [] : [m.assign_until_time({ time: deadlineWords(until) })]),
     ...deadlines.map((one) => m.section_due({ section: one.section, time: deadlineWords(one.until) })),
@@ -64,8 +69,8 @@
       : m.assign_counts({ attempts, over: scored }),
   ]);
 
-  function set(isOpen: boolean, due: number | null, seen = until) {
-    const terms = { open: isOpen, until: due, seen: { open: assignment.open, until: seen } };
+  function set(open: boolean, due: number | null, seen = until) {
+    const terms = { open, until: due, seen: { open: assignment.open, until: seen } };
     return model.teach({ type: 'set-assignment', assignment: number, ...terms });
   }
 
@@ -95,76 +100,86 @@
   }
 </script>
 
-<article class="stack-1 breaks" aria-label={title}>
-  <Fold heading={title} beside={summary.join(' · ')} {open}>
-    <div class="stack-3">
-      {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
-      <div class="line-3">
-        <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
-        <div class="stack-2" style:flex="1 1 15rem">
-          <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
-          <div class="wrap-2">
-            <input
-              class="link-text"
-              style:flex="1 1 14rem"
-              bind:this={field}
-              readonly
-              value={link}
-              aria-label={m.assign_link()}
-            />
-            <button class="button" onclick={() => void copying.copy(link, () => field)}>
-              <Icon name="copy" />{m.room_copy()}
-            </button>
-          </div>
-          {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
-          <p class="no-gap" role="status">
-            {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
-          </p>
-        </div>
-      </div>
-      {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
-          <DeadlineField
-            bind:this={deadline}
-            stored={until}
-            onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
+<Dialog title={homeworkTitle(assignment)} {onclose}>
+  <div class="stack-3 breaks">
+    <p class="bold" role="status">{summary.join(' · ')}</p>
+    {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
+    <div class="line-3">
+      <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
+      <div class="stack-2" style:flex="1 1 15rem">
+        <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
+        <div class="wrap-2">
+          <input
+            class="link-text"
+            style:flex="1 1 14rem"
+            bind:this={field}
+            readonly
+            value={link}
+            aria-label={m.assign_link()}
           />
-          <button class="button">{m.assign_until_save()}</button>
-          <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
-            {m.assign_until_remove()}
+          <button class="button" onclick={() => void copying.copy(link, () => field)}>
+            <Icon name="copy" />{m.room_copy()}
           </button>
-        </form>
-        {#if sections.length > 1 || deadlines.length > 0}<SectionDeadlines {model} {sections} {assignment} />{/if}{/if}
-      {#if hasConflict}
-        <p class="fault-text" role="alert">
-          {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
+        </div>
+        {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+        <p class="no-gap" role="status">
+          {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
         </p>
-      {/if}
-      <div class="line-2">
-        <button class="button" onclick={onresults}>{m.assign_results()}</button>
-        {#if model.may('co-instructor')}<button
-            class="button"
-            onclick={() => (taking ? (asksToClose = true) : void set(true, isOver ? null : until))}
-          >
-            {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
-          </button>
-          <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>{/if}
       </div>
-      {#if 'lesson' in assignment && attempts > 0}
-        <div class="line-2">
-          <SectionFilter {view} bind:section />
-          <CsvButton
-            name="assignment-{number}{fileSuffix(section)}.csv"
-            label={m.assign_csv()}
-            text={() => attemptsText(assignment)}
-          />
-          <label class="option">
-            <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
-          </label>
-        </div>
-      {/if}
     </div>
-  </Fold>
-</article>
+    {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
+        <DeadlineField
+          bind:this={deadline}
+          stored={until}
+          onedit={() => (editedFrom = editedFrom === undefined ? until : editedFrom)}
+        />
+        <button class="button">{m.assign_until_save()}</button>
+        <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
+          {m.assign_until_remove()}
+        </button>
+      </form>
+      {#if sections.length > 1 || deadlines.length > 0}<SectionDeadlines {model} {sections} {assignment} />{/if}
+      <MeetingSelect
+        {view}
+        value={assignment.meeting ?? null}
+        onchange={(meeting: MeetingKey | null) =>
+          void model.teach({ type: 'move-assignment', assignment: number, meeting })}
+      />{/if}
+    {#if hasConflict}
+      <p class="fault-text" role="alert">
+        {until === null ? m.assign_until_theirs_none() : m.assign_until_theirs({ time: deadlineWords(until) })}
+      </p>
+    {/if}
+    <div class="line-2">
+      <button class="button" onclick={onresults}>{m.assign_results()}</button>
+      {#if model.may('co-instructor')}<button
+          class="button"
+          onclick={() => (taking ? (asksToClose = true) : void set(true, isOver ? null : until))}
+        >
+          {taking ? m.assign_close() : isOver ? m.assign_reopen_unlimited() : m.assign_reopen()}
+        </button>
+        <SureButton
+          sure={m.assign_drop_sure()}
+          onsure={() => void model.teach({ type: 'drop-assignment', assignment: number })}
+        >
+          {m.assign_drop()}
+        </SureButton>{/if}
+    </div>
+    {#if 'lesson' in assignment && attempts > 0}
+      <div class="line-2">
+        <SectionFilter {view} bind:section />
+        <CsvButton
+          name="assignment-{number}{fileSuffix(section)}.csv"
+          label={m.assign_csv()}
+          text={() => attemptsText(assignment)}
+        />
+        <label class="option">
+          <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
+        </label>
+      </div>
+    {/if}
+  </div>
+</Dialog>
 {#if asksToClose}
   <Dialog title={m.assign_close_title({ number })} onclose={() => (asksToClose = false)}>
     <p>{m.assign_close_words()}</p>

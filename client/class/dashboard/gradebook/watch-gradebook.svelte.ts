@@ -1,0 +1,28 @@
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+import type { ClassModel } from '../../model/class-model.svelte.ts';
+
+/** The class's gradebook, which stays current while the calling component is mounted. */
+export function watchGradebook(model: () => ClassModel, view: () => DeskView) {
+  return new Fetched(
+    () => model().request('gradebook', {}),
+    // Joined into one string, because the view is replaced much more often than any of these changes.
+    () => {
+      const { marking, records, meeting, sittings, agenda, assignments } = view();
+      return JSON.stringify([
+        marking,
+        records.changes,
+        meeting,
+        sittings,
+        agenda.at,
+        assignments,
+        model().status.state,
+      ]);
+    },
+    {
+      // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.
+      pause: ({ gradebook: { rows, columns } }) => Math.max(1000, rows.length * columns.length),
+      staleIn: ({ gradebook }) => gradebook.staleIn,
+    },
+  );
+}

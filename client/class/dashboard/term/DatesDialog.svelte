@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { DateChange } from '../../../../shared/class/model/meetings.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { localTime } from '../../../platform/browser/local-time.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { dayOf, isDay, noonOn, withLaterDays } from '../../meetings/dates.ts';
+  import { meetingTitle } from '../../meetings/meeting-list.ts';
+  import { groupsOf, plannedDay } from '../../meetings/term.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+
+  /** The dates of all meetings, for each section. One date is enough to fill a weekly term. */
+  let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
+
+  const { meetings, groups } = untrack(() => ({ meetings: view.meetings, groups: groupsOf(view) }));
+  /** By group, and then by meeting. An empty string is no date. */
+  const stored = groups.map((section) =>
+    meetings.map((meeting) => {
+      const at = plannedDay(meeting, section);
+      return at === null ? '' : dayOf(localTime(at));
+    }),
+  );
+  let days = $state.raw<readonly (readonly string[])[]>(stored);
+  /** The days before the current field was edited. A date passes through other values as it is typed. */
+  let before: typeof days = stored;
+  let movesLater = $state(true);
+  let error = $state.raw<(() => string) | null>(null);
+
+  function enter(group: number, row: number, day: string): void {
+    const column = before[group] ?? [];
+    days = before.with(group, movesLater && isDay(day) ? withLaterDays(column, row, day) : column.with(row, day));
+    error = null;
+  }
+
+  /** A changed meeting gets exactly the dates shown, and loses any for sections that the class doesn't have. */
+  function changes(): readonly DateChange[] {
+    return meetings.flatMap(({ key: meeting, dates = [] }, row) => {
+      if (groups.every((_, group) => days[group]?.[row] === stored[group]?.[row])) return [];
+      const shown = groups.map((section, group) => {
+        const day = days[group]?.[row] ?? '';
+        return { meeting, section, at: day === '' ? null : noonOn(day) };
+      });
+      const others = dates.filter(({ section }) => !groups.includes(section));
+      return [...shown, ...others.map(({ section }) => ({ meeting, section, at: null }))];
+    });
+  }
+
+  async function save(event: SubmitEvent & { currentTarget: HTMLFormElement }): Promise<void> {
+    event.preventDefault();
+    const form = event.currentTarget;
+    const fields = [...form.querySelectorAll<HTMLInputElement>('[type=date]')];
+    const unfinished = fields.find(({ validity, value }) => validity.badInput || (value !== '' && !isDay(value)));
+    if (unfinished !== undefined) {
+      error = m.dates_incomplete;
+      return unfinished.focus();
+    }
+    const refusal = await model.teach({ type: 'set-dates', dates: changes() });
+    if (refusal === null) return form.closest('dialog')?.close();
+    [error, model.refusal] = [() => refusalWords(refusal), null];
+  }
+</script>
+
+<Dialog title={m.dates_title()} roomy={groups.length > 1} {onclose}>
+  <form class="stack-3" novalidate onsubmit={(event) => void save(event)}>
+    <p class="muted">{m.dates_words()}</p>
+    <label class="option"><input class="tick-box" type="checkbox" bind:checked={movesLater} />{m.dates_later()}</label>
+    <ol>
+      {#each meetings as meeting, row (meeting.key)}
+        {@const title = meetingTitle(view, meeting)}
+        <li class="ruled line-2 breaks">
+          <b><bdi>{title}</bdi></b>
+          {#each groups as section, group (section)}
+            <label class="small muted stack-1">
+              {#if section !== null}<bdi>{section}</bdi>{/if}
+              <input
+                class="select"
+                type="date"
+                max="9999-12-31"
+                aria-label={[title, section].filter(Boolean).join(' · ')}
+                bind:value={() => days[group]?.[row] ?? '', (day: string) => enter(group, row, day)}
+                onfocus={() => (before = days)}
+                onblur={() => (before = days)}
+              />
+            </label>
+          {/each}
+        </li>
+      {/each}
+    </ol>
+    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <p><button class="button primary">{m.dates_save()}</button></p>
+  </form>
+</Dialog>
+
+<style>
+  b {
+    flex: 1 1 14rem;
+  }
+  label.stack-1 {
+    flex: 0 1 10.5rem;
+  }
+  input[type='date'] {
+    width: 100%;
+    min-width: 0;
+    padding-inline: var(--s-2);
+    color: var(--ink);
+  }
+</style>

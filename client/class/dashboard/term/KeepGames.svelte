@@ -1,0 +1,25 @@
+<script lang="ts">
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { periodForTerm } from '../../meetings/term.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+
+  /** Offers to store games for longer, if the first meeting's would expire during the term. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const days = $derived(periodForTerm(view.keeping, view.meetings));
+  let kept = $state<number | null>(null);
+
+  async function keep(): Promise<void> {
+    const chosen = days;
+    if ((await model.teach({ type: 'keep', days: chosen })) === null) kept = chosen;
+  }
+</script>
+
+{#if days !== null}
+  <p class="line-2">
+    {m.keep_term_words({ days: view.keeping.over })}
+    <button class="button" onclick={() => void keep()}>{m.keep_long_save({ days })}</button>
+  </p>
+{/if}
+<p class="no-gap" role="status">{kept === null ? '' : m.keep_long_saved({ days: view.keeping.over })}</p>

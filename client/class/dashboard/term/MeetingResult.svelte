@@ -1,0 +1,43 @@
+<script lang="ts">
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import Meter from '../../results/Meter.svelte';
+
+  /** How well a meeting was understood, and the concept that the most students missed. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    meeting: number;
+    mean: number | null;
+    /** A term has many meetings, so their requests take turns. */
+    inTurn: <Result>(task: () => Promise<Result>) => Promise<Result>;
+  }
+  let { model, view, meeting, mean, inTurn }: Props = $props();
+
+  const fetched = new Fetched(
+    () => inTurn(() => model.request('marks', { scope: { meeting } })),
+    () => [mean, meeting === view.meeting && view.agenda.at, model.status.state].join(),
+    { pause: () => 5000 },
+  );
+  const hardest = $derived(fetched.answer?.diagnosis[0]);
+</script>
+
+{#if mean !== null}<p>
+    <span class="label small muted">{m.meetings_understanding()}</span> <b>{m.meetings_mean({ mean })}</b>
+  </p>
+  <Meter part={mean} whole={100} />{/if}
+{#if hardest !== undefined && hardest.missedBy.length >= hardest.students / 4}
+  <span class="small muted">{m.meetings_revisit({ concept: conceptWords(hardest.concept) })}</span>
+{/if}
+
+<style>
+  /* A wide table has a heading for it. */
+  @media (min-width: 56.01rem) {
+    .label {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+  import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+  import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
+  import type { Sitting } from '../../../../shared/class/model/sections.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { dayWords } from '../../../ui/words/dates.ts';
+  import { sittingWords } from '../../../ui/words/gradebook.ts';
+  import { hasHeld } from '../../meetings/sections.ts';
+  import { plannedDay, sittingsSoFar, standingOf } from '../../meetings/term.ts';
+  import { attendanceAt } from './results.ts';
+
+  /** One section at one meeting: who came, or else when it is planned and a way to start it. */
+  interface Props {
+    view: DeskView;
+    book: Gradebook | null;
+    meeting: MeetingSummary;
+    sitting: Sitting;
+    onstart: (sitting: Sitting) => void;
+    onteach: () => void;
+  }
+  let { view, book, meeting, sitting, onstart, onteach }: Props = $props();
+
+  const standing = $derived(standingOf(view, sitting));
+  const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting) : null);
+  const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
+  /** The row's heading has the whole class's date. */
+  const day = $derived(sitting.section === null ? null : (heldOn ?? plannedDay(meeting, sitting.section)));
+</script>
+
+{#if standing === 'live'}
+  <button class="bare-button tap-line live" onclick={onteach}>
+    <span class="chip soft-good">{m.meetings_live()}</span>
+  </button>
+{:else if standing === 'held'}
+  <span style:flex-basis="100%">{came === null || came.all === 0 ? m.meetings_held() : m.meetings_came(came)}</span>
+{:else if standing !== 'later'}
+  <button
+    class="button"
+    aria-label={m.meetings_start_of({ sitting: sittingWords(sitting) })}
+    onclick={({ detail }) => detail > 1 || onstart(sitting)}
+  >
+    {m.meetings_start()}
+  </button>
+{/if}
+{#if standing === 'skipped'}<span class="small muted">{m.meetings_skipped()}</span>
+{:else if day !== null}<span class="small muted">{dayWords(day)}</span>{/if}
+
+<style>
+  .live {
+    padding: 0;
+    color: inherit;
+  }
+  .chip {
+    text-decoration: underline;
+  }
+</style>

@@ -1,0 +1,71 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Section, Sitting } from '../../../../shared/class/model/sections.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import { currentSittingWords, sittingWords } from '../../../ui/words/gradebook.ts';
+  import { isLive, isUnbegun, meetingTitle } from '../../meetings/meeting-list.ts';
+  import { ownSections } from '../../meetings/sections.ts';
+  import SectionSelect from '../../meetings/SectionSelect.svelte';
+  import { groupsOf, standingOf } from '../../meetings/term.ts';
+  import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import CountsBox from '../../rooms/CountsBox.svelte';
+  import { positionIn } from '../../../../shared/class/state/meeting-list.ts';
+
+  /** Says what starting a meeting ends, and asks who is meeting unless the row has said so. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    meeting: MeetingSummary;
+    section: Section | null | undefined;
+    onstart: (section: Section | null) => void;
+    onclose: () => void;
+  }
+  let { model, view, meeting, section, onstart, onclose }: Props = $props();
+
+  const hasSections = $derived(groupsOf(view)[0] !== null);
+  let chosen = $state(untrack(() => (hasSections ? section : null)));
+
+  const position = $derived(positionIn(view.meetings, meeting.key));
+  const next = $derived(view.meetings.findIndex(({ number }) => number === null) + 1);
+  const sitting: Sitting = $derived({ meeting: meeting.number ?? next, section: chosen ?? null });
+</script>
+
+<Dialog title={m.meetings_start_of({ sitting: meetingTitle(view, meeting) })} {onclose}>
+  {#if hasSections}
+    <div class="line-2">
+      <b aria-hidden="true">{m.sitting_who()}</b>
+      <SectionSelect
+        sections={ownSections(view)}
+        none={view.you?.sections ? undefined : m.section_whole()}
+        label={m.sitting_who()}
+        value={chosen}
+        onchange={(one: Section | null) => (chosen = one)}
+      />
+    </div>
+    {#if chosen !== undefined}<p class="small muted">
+        {chosen === null ? m.sitting_whole_words() : m.sitting_section_words()}
+      </p>{/if}
+  {/if}
+  {#if !isUnbegun(view)}
+    <p class="breaks">
+      {(isLive(view) ? m.meetings_ends_live : m.meetings_ends)({ sitting: currentSittingWords(view) })}
+    </p>
+    {#if view.counting && !view.otherSection}<CountsBox {model} counting={view.counting} />{/if}
+  {/if}
+  {#if sitting.meeting !== position}<p>{m.meetings_moves_up({ meeting: sitting.meeting })}</p>
+  {:else if chosen !== undefined && ['held', 'live'].includes(standingOf(view, sitting))}
+    <p class="breaks">{m.meetings_again({ sitting: sittingWords(sitting) })}</p>
+  {/if}
+  <p>
+    <button
+      class="button primary"
+      aria-disabled={chosen === undefined}
+      onclick={({ detail }) => detail < 2 && chosen !== undefined && onstart(chosen)}
+    >
+      {m.sitting_sure(sitting)}
+    </button>
+  </p>
+</Dialog>

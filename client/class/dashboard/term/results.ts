@@ -1,0 +1,46 @@
+/** Sums up a meeting or a homework from the gradebook, so that the two tabs can't disagree. */
+import { cellOf, homeworkColumn, type Cell, type Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+import type { Sitting } from '../../../../shared/class/model/sections.ts';
+import type { AssignmentView } from '../../../../shared/wire/class-view.ts';
+import { inSection } from '../../meetings/sections.ts';
+
+export interface Share {
+  readonly count: number;
+  readonly all: number;
+}
+
+const columnOf = ({ columns }: Gradebook, meeting: number): number =>
+  columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
+
+/** A student who sat in with another section counts for their own. Null if the meeting gave no marks. */
+export function attendanceAt(book: Gradebook, { meeting, section }: Sitting): Share | null {
+  const index = columnOf(book, meeting);
+  const id = book.columns[index]?.id;
+  if (id === undefined) return null;
+  const rows = inSection(book.rows, section);
+  // An override gives an absent student marks, but doesn't make them present.
+  const came = rows.filter(({ adjusted, marks }) => (adjusted?.[id] ? adjusted[id].computed : marks[index]) !== null);
+  return { count: came.length, all: rows.length };
+}
+
+/** The mean of those who have an understanding mark, so absences don't lower it. */
+export function understandingAt(book: Gradebook, meeting: number): number | null {
+  const index = columnOf(book, meeting);
+  if (index === -1) return null;
+  const marks = book.rows
+    .map((row): Cell => cellOf(book, row, index, 'understanding'))
+    .flatMap(({ state, grade }) => (state === 'marked' || state === 'overridden' ? (grade ?? []) : []));
+  return marks.length === 0 ? null : Math.round(marks.reduce((sum, mark) => sum + mark) / marks.length);
+}
+
+/** How many of the students who were given it have finished its worksheet, or a game. `book` must have the whole class. */
+export function progressOf(book: Gradebook, assignment: AssignmentView): Share | null {
+  const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
+  if (index === -1) return null;
+  const given = book.rows
+    .map((row) => cellOf(book, row, index, 'participation'))
+    .filter(({ state }) => state !== 'unassigned');
+  // A game may be played many times, so its attempts would count a student twice.
+  const begun = given.filter(({ computed }) => computed !== null).length;
+  return { count: Math.min(begun, assignment.scored), all: given.length };
+}

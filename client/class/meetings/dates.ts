@@ -1,0 +1,69 @@
+/** Moves a class's dates, within a term or to another. They move as local times, so daylight saving doesn't change a deadline's hour. */
+import type { LocalTime, Material } from '../../../shared/class/model/material.ts';
+import { localTime } from '../../platform/browser/local-time.ts';
+
+const DAY_MS = 86_400_000;
+
+export const dayOf = (time: LocalTime): string => time.slice(0, 10);
+/** Whether a date field's value is complete. Its year passes through 2, 20 and 202 as it is typed. */
+export const isDay = (text: string): boolean => /^\d{4}-/.test(text) && text >= '1970';
+export const noonOn = (day: string): number => new Date(`${day}T12:00`).getTime();
+const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / DAY_MS;
+
+function later(time: LocalTime, days: number): LocalTime {
+  const day = Math.min(Date.parse(dayOf(time)) + days * DAY_MS, Date.parse('9999-12-31'));
+  return dayOf(new Date(Math.max(0, day)).toISOString()) + time.slice(10);
+}
+
+/** Sets one meeting's day. The later meetings move as far as it did, and those without a day follow week by week. */
+export function withLaterDays(days: readonly string[], index: number, day: string): readonly string[] {
+  const shift = isDay(days[index] ?? '') ? daysBetween(days[index] ?? '', day) : 0;
+  const moved = [...days.slice(0, index), day];
+  for (const old of days.slice(index + 1)) moved.push(isDay(old) ? later(old, shift) : later(moved.at(-1) ?? day, 7));
+  return moved;
+}
+
+/** A deadline a week after this time, at the end of the day. */
+export const weekAfter = (at: number): LocalTime => `${later(dayOf(localTime(at)), 7)}T23:59`;
+
+function withTimes<From, To>({ start, ...material }: Material<From>, convert: (time: From) => To): Material<To> {
+  return {
+    ...material,
+    ...(start !== undefined && { start: convert(start) }),
+    meetings: material.meetings.map(({ dates, ...plan }) => ({
+      ...plan,
+      ...(dates && { dates: dates.map(({ section, at }) => ({ section, at: convert(at) })) }),
+    })),
+    homework: material.homework.map((one) => ({ ...one, until: one.until === null ? null : convert(one.until) })),
+  };
+}
+
+export const inLocalTime = (material: Material): Material<LocalTime> => withTimes(material, localTime);
+
+/** When the first meeting is planned, or else when it was held. */
+export function firstMeeting({ start, meetings }: Material<LocalTime>): LocalTime | undefined {
+  return meetings[0]?.dates?.map(({ at }) => at).toSorted()[0] ?? start;
+}
+
+/** The day of the first meeting, or else the earliest date that there is. Null if there is none. */
+export function firstDay(material: Material<LocalTime>): string | null {
+  const planned = material.meetings.flatMap(({ dates = [] }) => dates.map(({ at }) => at));
+  const [earliest] = [...planned, ...material.homework.flatMap(({ until }) => until ?? [])].toSorted();
+  const first = firstMeeting(material) ?? earliest;
+  return first === undefined ? null : dayOf(first);
+}
+
+/** The same day of the week, and not in the past. */
+export function suggestedDay(first: string, now: number): string {
+  return later(first, 7 * Math.max(0, Math.ceil(daysBetween(first, dayOf(localTime(now))) / 7)));
+}
+
+/** Moves every date by as many days as it takes to bring `firstDay` to `day`. Null leaves them where they are. */
+export function startingOn(material: Material<LocalTime>, day: string | null): Material {
+  const first = firstDay(material);
+  const days = first === null || day === null ? 0 : daysBetween(first, day);
+  const start = firstMeeting(material);
+  return withTimes({ ...material, ...(start !== undefined && { start }) }, (time) =>
+    Math.max(0, new Date(later(time, days)).getTime()),
+  );
+}

@@ -1,0 +1,80 @@
+/** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
+import { KEEP_DAYS, type KeepDays } from '../../../shared/class/model/commands.ts';
+import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
+import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
+import { isTaking } from '../../../shared/class/state/assignments.ts';
+import { positionIn } from '../../../shared/class/state/meeting-list.ts';
+import { traitsAt } from '../../../shared/class/steps/traits.ts';
+import type { AssignmentView, DeskView, DraftView, Keeping, SittingView } from '../../../shared/wire/class-view.ts';
+import { isUnbegun } from './meeting-list.ts';
+import { hasHeld, meetingDue, ownSections } from './sections.ts';
+
+/** The groups that meet. Null stands for the whole class. */
+export function groupsOf(view: DeskView): readonly (Section | null)[] {
+  const sections = ownSections(view);
+  return sections.length > 1 || view.you?.sections ? sections : [null];
+}
+
+/** Every sitting so far. The current one counts as held once it has begun. */
+export function sittingsSoFar(view: DeskView): readonly SittingView[] {
+  const all =
+    view.sittings ??
+    view.meetings.slice(0, view.meeting).map(({ began }, i) => {
+      return { meeting: i + 1, section: null, began, held: i + 1 < view.meeting };
+    });
+  return all.map((one, i) => (i === all.length - 1 && !isUnbegun(view) ? { ...one, held: true } : one));
+}
+
+/** `due`: it is the next meeting for this section. `skipped`: the section has since held a later one. */
+export type Standing = 'live' | 'held' | 'due' | 'skipped' | 'later';
+
+export function standingOf(view: DeskView, sitting: Sitting): Standing {
+  const sittings = sittingsSoFar(view);
+  const isRunning = !traitsAt(view.agenda).isWrapUp && hasHeld(sittings.slice(-1), sitting);
+  if (isRunning) return 'live';
+  // In a class that has one section or none, every sitting is everybody's.
+  const own = sitting.section === null ? sittings.map((one) => ({ ...one, section: null })) : sittings;
+  if (hasHeld(own, sitting)) return 'held';
+  const due = meetingDue(own, sitting.section);
+  return sitting.meeting === due ? 'due' : sitting.meeting < due ? 'skipped' : 'later';
+}
+
+/** The day that is planned for a section. For the whole class, it is the earliest of them all. */
+export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, section: Section | null): number | null {
+  const dateOf = (one: Section | null) => dates.find((date) => date.section === one)?.at;
+  const earliest = section === null && dates.length > 0 ? Math.min(...dates.map(({ at }) => at)) : null;
+  return dateOf(section) ?? dateOf(null) ?? earliest;
+}
+
+export type HomeworkView = AssignmentView | DraftView;
+
+/** With null, the homework that follows no meeting. */
+export function homeworkAfter(view: DeskView, meeting: MeetingKey | null): readonly HomeworkView[] {
+  const position = positionIn(view.meetings, meeting);
+  return [...view.assignments, ...(view.drafts ?? [])].filter(
+    (one) => positionIn(view.meetings, one.meeting) === position,
+  );
+}
+
+/** Whether any section may still work on it. */
+export function isOpen(assignment: AssignmentView, now: number): boolean {
+  const sections = assignment.deadlines?.map(({ section }) => section) ?? [];
+  return [null, ...sections].some((section) => isTaking(assignment, now, 0, section));
+}
+
+const DAY_MS = 86_400_000;
+
+/**
+ * The shortest period that keeps the first meeting's games until a fortnight after the last meeting, which leaves time to
+ * revise. Meetings without dates are taken to be weekly. Null if the default does that, or the instructor has chosen a period.
+ */
+export function periodForTerm(
+  { chosen, over, most }: Keeping,
+  meetings: readonly Partial<Pick<MeetingSummary, 'dates' | 'began'>>[],
+): KeepDays | null {
+  const times = meetings.flatMap(({ dates = [], began }) => [...dates.map(({ at }) => at), began ?? []].flat());
+  const needed = 14 + Math.max(7 * (meetings.length - 1), (Math.max(...times) - Math.min(...times)) / DAY_MS);
+  if (chosen !== null || needed <= over) return null;
+  const longer = KEEP_DAYS.filter((days) => days > over && days <= most);
+  return longer.find((days) => days >= needed) ?? longer.at(-1) ?? null;
+}

@@ -1,0 +1,90 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { classLinksIn } from '../../../../client/class/material/class-links.ts';
+import {
+  firstDay,
+  inLocalTime,
+  startingOn,
+  suggestedDay,
+  withLaterDays,
+} from '../../../../client/class/meetings/dates.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+test.each([
+  ['America/New_York', '2026-09-07T10:00-04:00', '2026-11-15T23:59-05:00', '2027-01-11', '2027-03-21T23:59-04:00'],
+  ['Europe/London', '2027-01-11T23:30Z', '2027-04-05T00:00+01:00', '2027-09-27', '2027-12-20T00:00Z'],
+  ['Australia/Lord_Howe', '2027-03-01T09:00+11:00', '2027-03-05T17:00+11:00', '2027-07-26', '2027-07-30T17:00+10:30'],
+  // That night has no 02:30.
+  ['America/New_York', '2026-09-07T10:00-04:00', '2026-09-13T02:30-04:00', '2027-03-08', '2027-03-14T03:30-04:00'],
+])('in %s, a deadline keeps its time of day across daylight saving', (zone, start, until, day, expected) => {
+  vi.stubEnv('TZ', zone);
+  const saved = inLocalTime({
+    start: Date.parse(start),
+    meetings: [],
+    homework: [{ until: Date.parse(until) }, { until: null }],
+  });
+  expect(startingOn(saved, day).homework).toEqual([{ until: Date.parse(expected) }, { until: null }]);
+});
+
+test('a class that never met is moved by its first deadline', () => {
+  expect(firstDay({ meetings: [], homework: [{ until: '2027-02-01T09:00' }, { until: '2027-01-04T09:00' }] })).toBe(
+    '2027-01-04',
+  );
+  expect(firstDay({ meetings: [], homework: [{ until: null }] })).toBeNull();
+});
+
+test('the suggested start is the same weekday, and not in the past', () => {
+  const now = Date.parse('2026-12-30T12:00');
+  expect([suggestedDay('2026-09-07', now), suggestedDay('2027-09-06', now)]).toEqual(['2027-01-04', '2027-09-06']);
+});
+
+test('a copy moves every section’s dates by as much as the first planned meeting, whenever that was held', () => {
+  vi.stubEnv('TZ', 'Europe/London');
+  const dates = (...days) => ({ dates: days.map((day, i) => ({ section: `Lab ${i}`, at: `${day}T12:00` })) });
+  const meetings = [dates('2027-01-14', '2027-01-11'), {}, dates('2027-04-01')];
+  const moved = inLocalTime(startingOn({ start: '2027-01-02T09:00', meetings, homework: [] }, '2027-09-27'));
+  expect(moved.meetings).toEqual([dates('2027-09-30', '2027-09-27'), {}, dates('2027-12-16')]);
+  expect(moved.start).toBe('2027-09-27T12:00');
+});
+
+test.each([
+  ['fill an empty term', ['', '', ''], 0, '2027-03-22', ['2027-03-22', '2027-03-29', '2027-04-05']],
+  [
+    'keep their gaps',
+    ['2027-01-04', '2027-01-11', '2027-01-14'],
+    1,
+    '2027-01-18',
+    ['2027-01-04', '2027-01-18', '2027-01-21'],
+  ],
+  [
+    'stay if they were entered first',
+    ['', '2027-02-01', ''],
+    0,
+    '2027-01-04',
+    ['2027-01-04', '2027-02-01', '2027-02-08'],
+  ],
+])('later days %s', (_, days, index, day, expected) => {
+  expect(withLaterDays(days, index, day)).toEqual(expected);
+});
+
+test.each([
+  [
+    'Do [this](https://armies.example.edu/x/class/PB2QNH/assignment/2).',
+    ['https://armies.example.edu/x/class/PB2QNH/assignment/2'],
+  ],
+  ['Open localhost:3000/class/abc234, then wait', ['localhost:3000/class/abc234']],
+  ['[Marks](/desk/PB2QNH?tab=marks)', ['/desk/PB2QNH']],
+  ['The code is pb2 qnh.', ['pb2 qnh']],
+  ['See https://example.edu/class/syllabus and https://armies.example.edu/lab', []],
+])('a copy points out what leads to a class in %j', (text, expected) => {
+  const material = {
+    meetings: [{ steps: [] }, { steps: [{ kind: 'arrive' }, { kind: 'slides', slides: ['Hello', text] }] }],
+    homework: [{ title: 'Quiz', task: { questions: [{ explanation: text }] } }],
+    lessons: [],
+  };
+  const at = (place) => expected.map((link) => ({ place, text: link }));
+  expect(classLinksIn(material, 'PB2QNH')).toEqual([
+    ...at({ meeting: 2, step: 2 }),
+    ...at({ homework: 1, title: 'Quiz' }),
+  ]);
+});

@@ -1,0 +1,142 @@
+/** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { attendanceAt, progressOf, understandingAt } from '../../../../client/class/dashboard/term/results.ts';
+import { homeworkAfter, standingOf } from '../../../../client/class/meetings/term.ts';
+import { partsOf } from '../../../../shared/class/material/parts.ts';
+import { loadClass, saveClass } from '../../../support/class-material.ts';
+import { LiveInstructor } from '../../../support/live-class.ts';
+import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
+
+// The page's messages need a browser, and the summaries use none.
+vi.mock('../../../../client/platform/i18n/generated/messages.js', () => ({ m: {} }));
+
+const steps = STEPS.map((step) => ({ ...step, id: step.kind }));
+const task = { kind: 'questions', concepts: ['promising'], count: 3 };
+const draft = (title, meeting) => ({ title, until: null, task, meeting });
+const day = (week) => (1001 + 7 * week) * DAY;
+
+async function threeWeeks() {
+  const term = await TermClass.open();
+  onTestFinished(() => term.close());
+  await term.teach({ type: 'set-topic', meeting: 1, topic: 'one' });
+  for (const id of ['two', 'three']) await term.teach({ type: 'add-meeting', id, topic: id, protocol: 'paxos', steps });
+  const keys = [1, 'two', 'three'];
+  await term.teach({ type: 'set-dates', dates: keys.map((meeting, i) => ({ meeting, section: null, at: day(i) })) });
+  await term.teach({ type: 'assign', ...draft('A', 1) });
+  await term.teach({ type: 'save-draft', homework: draft('B', 'two') });
+  await term.teach({ type: 'save-draft', homework: draft('C', 'three') });
+  return term;
+}
+
+/** Each row's topic, week and homework. */
+const rowsOf = (view) =>
+  view.meetings.map(({ key, topic, dates = [] }) =>
+    [
+      topic,
+      ...dates.map(({ at }) => (at - day(0)) / 7 / DAY),
+      ...homeworkAfter(view, key).map(({ title }) => title),
+    ].join(' '),
+  );
+
+test.each([
+  [{ type: 'move-meeting', meeting: 'three', before: 'two' }, ['one 0 A', 'three 1 C', 'two 2 B']],
+  [{ type: 'swap-meeting', meeting: 'three', current: 1 }, ['three 0 C', 'two 1 B', 'one 2 A']],
+  [{ type: 'remove-meeting', meeting: 'two' }, ['one 0 A', 'three 2 C']],
+  [{ type: 'next-meeting', from: 1 }, ['one 0 A', 'two 1 B', 'three 2 C']],
+  [{ type: 'move-assignment', assignment: 1, meeting: 'three' }, ['one 0', 'two 1 B', 'three 2 A C']],
+  [{ type: 'set-dates', dates: [{ meeting: 'two', section: null, at: null }] }, ['one 0 A', 'two B', 'three 2 C']],
+  [{ type: 'save-draft', homework: draft('D'), replaces: 1 }, ['one 0 A', 'two 1 D', 'three 2 C']],
+  [{ type: 'assign', ...draft('D'), draft: 2 }, ['one 0 A', 'two 1 B', 'three 2 D']],
+])('homework stays with its meeting, and dates in order, after %j', async (command, rows) => {
+  const term = await threeWeeks();
+  await term.teach(command);
+  await term.restart();
+  expect(rowsOf(await term.desk())).toEqual(rows);
+});
+
+test('a date starts nothing, reaches no student, and follows its section’s new name', async () => {
+  const term = await threeWeeks();
+  await term.teach({ type: 'add-section', section: 'Mon' });
+  await term.teach({ type: 'set-dates', dates: [{ meeting: 'two', section: 'Mon', at: day(9) }] });
+  await term.teach({ type: 'rename-section', section: 'Mon', to: 'Tue' });
+  term.now = day(10);
+  await term.restart();
+  const { meeting, meetings, assignments } = await term.desk();
+  expect([meeting, assignments.length, meetings[1].dates.at(-1)]).toEqual([1, 1, { section: 'Tue', at: day(9) }]);
+  expect(JSON.stringify(await term.enter(await term.attend('Ann')))).not.toContain(String(day(9)));
+});
+
+test('dates for an unknown meeting, or too many, are refused whole', async () => {
+  const term = await threeWeeks();
+  const refusal = async (dates) => (await term.instructor.teach({ type: 'set-dates', dates })).code;
+  expect(await refusal([1, 'gone'].map((meeting) => ({ meeting, section: null, at: 0 })))).toBe('unknown-meeting');
+  expect(await refusal(Array.from({ length: 498 }, (_, i) => ({ meeting: 1, section: `S${i}`, at: 0 })))).toBe(
+    'too-many-dates',
+  );
+  expect(rowsOf(await term.desk())).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
+});
+
+test('a file keeps the dates and each meeting’s homework, and a 0.6.0 program is sent neither', async () => {
+  const term = await threeWeeks();
+  const { owner } = await loadClass(term.origin, await saveClass(term.origin, term.instructor));
+  accepted(await owner.enterClass(owner.token));
+  expect(rowsOf(owner.desk)).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
+
+  const older = new LiveInstructor(term.origin, 'older', { version: 8 });
+  onTestFinished(() => older.close());
+  older.code = term.code;
+  accepted(await older.enterClass(term.instructor.token));
+  expect(JSON.stringify(accepted(await older.request('material', { part: 0 })))).not.toMatch(/"dates"|"meeting"/);
+});
+
+test.each([1, 500, 700, 100_000])('homework finds its meeting when material travels in parts of %i', async (size) => {
+  const term = await threeWeeks();
+  const { material } = accepted(await term.instructor.request('material', { part: 0 }));
+  const copy = await TermClass.open();
+  onTestFinished(() => copy.close());
+  await copy.teach({ type: 'set-topic', meeting: 1, topic: 'own' });
+  const [first, ...rest] = material.meetings;
+  await copy.teach({ type: 'set-dates', dates: first.dates.map((date) => ({ ...date, meeting: 1 })) });
+  // Material in one part is added after the class's own meetings. Several parts are for filling a new class.
+  const parts = partsOf(material, size);
+  const isWhole = parts.some((one) => one.meetings.length === 3 && one.homework.length === 3);
+  const sent = isWhole
+    ? parts
+    : parts.map((one) => ({ ...one, meetings: one.meetings.filter((its) => rest.includes(its)) }));
+  for (const part of sent) await copy.teach({ type: 'add-material', material: part });
+  expect(rowsOf(await copy.desk())).toEqual([
+    ...(isWhole ? ['own 0', 'one 0 A'] : ['own 0 A']),
+    'two 1 B',
+    'three 2 C',
+  ]);
+});
+
+test('the term’s table follows two sections through a meeting and its homework', async () => {
+  const term = await threeWeeks();
+  const sections = { Ann: 'Mon', Bo: 'Mon', Cy: 'Mon', Di: 'Thu' };
+  await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
+  const standings = async () => {
+    const view = await term.desk();
+    return [1, 2].map((meeting) => ['Mon', 'Thu'].map((section) => standingOf(view, { meeting, section })).join());
+  };
+  expect(await standings()).toEqual(['due,due', 'later,later']);
+
+  await term.hold(1, 'Mon');
+  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  await term.step('ticket');
+  expect(await standings()).toEqual(['live,due', 'due,later']);
+  await term.ticket(ann, [true, true, true, true, true]);
+  await term.ticket(bo, [false, false, false, false, false]);
+  await term.hold(2, 'Thu');
+  await term.teach({ type: 'go', from: 0, to: 1 });
+  expect(await standings()).toEqual(['held,skipped', 'due,live']);
+
+  await term.homework(1, { name: 'Ann' }, [true, true, true]);
+  await term.homework(1, { name: 'Bo' }, [true]);
+  const book = await term.book();
+  expect(attendanceAt(book, { meeting: 1, section: 'Mon' })).toEqual({ count: 2, all: 3 });
+  expect(understandingAt(book, 1)).toBe(50);
+  expect(progressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4 });
+  await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
+  expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4 });
+});
