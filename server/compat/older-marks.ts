@@ -62,7 +62,8 @@ function asStored(register: Register, column: string, given: UploadedMark, isSam
   return {
     ...given,
     ...(given.seen === withBonus(stored) && { seen: stored }),
-    ...(given.mark === withBonus(stored) && !('points' in given) && { mark: stored, points }),
+    ...(given.mark === withBonus(stored) &&
+      !('points' in given) && { mark: stored, ...(points !== undefined && { points }) }),
   };
 }
 
@@ -92,5 +93,6 @@ export function olderUploads(today: RequestSchemas['uploads']): RequestSchemas['
     v.strictObject('marks' in entries ? { ...entries, marks: markList(given) } : entries),
   );
   const earlier = v.strictObject({ command: v.variant('type', shapes) });
-  return v.lazy((request) => (v.is(today, request) ? today : earlier));
+  // `earlier` accepts nothing that `today` refuses, so it never has an output.
+  return v.lazy((request) => (v.is(today, request) ? today : (earlier as typeof today)));
 }
