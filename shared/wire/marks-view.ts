@@ -9,7 +9,7 @@ import type { ClassState } from '../class/model/state.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
-import { isAboutOwnGame, type Concept, type Misconception } from '../learning/questions/concepts.ts';
+import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
@@ -42,6 +42,8 @@ export interface EvidenceView {
     | {
         readonly kind: 'question' | 'vote';
         readonly answered: { readonly question: ClassQuestion; readonly option: string } | null;
+        /** Stands in for `answered` if the question was about the student's own game. */
+        readonly inGame?: { readonly topic: Topic; readonly option: string };
         /** For the instructor's question in a ticket or homework: its index among those. */
         readonly own?: number;
       };
@@ -87,6 +89,7 @@ function sourceView(
     return { kind: 'question', answered, own: source.index };
   }
   const { topic, seed } = source;
-  if (option === null || isAboutOwnGame(protocols, topic)) return { kind: 'question', answered: null };
+  if (option === null) return { kind: 'question', answered: null };
+  if (isAboutOwnGame(protocols, topic)) return { kind: 'question', answered: null, inGame: { topic, option } };
   return { kind: 'question', answered: { question: generateQuestion(protocols, topic, seed), option } };
 }

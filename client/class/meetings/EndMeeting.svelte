@@ -5,6 +5,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { currentSittingWords } from '../../ui/words/gradebook.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { sentences } from '../../ui/words/text.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
 
   /** Ends the current sitting at whichever step it is, and stores its marks. Who meets next is left open. */
@@ -19,6 +20,10 @@
   let refusal = $state.raw<Refused | null>(null);
 
   const isPlaying = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
+  const { finishing } = $derived(view.ticket);
+  const warning = $derived(
+    sentences([isPlaying && m.plan_next_ends(), finishing > 0 && m.end_cuts_short({ count: finishing })]),
+  );
 
   async function end(): Promise<void> {
     refusal = await model.teach({ type: 'next-meeting', from: view.meeting });
@@ -37,7 +42,7 @@
     >
       {m.sitting_end()}
     </SureButton>
-    <span class="small" id={uid}>{isPlaying ? m.plan_next_ends() : ''}</span>
+    <span class="small" id={uid}>{warning}</span>
     {#if refusal !== null}<span class="fault-text" role="alert">{refusalWords(refusal)}</span>{/if}
   </p>
 {/if}

@@ -6,10 +6,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
-  import AnswerText from '../../learning/questions/AnswerText.svelte';
-  import QuestionCard from '../../learning/questions/QuestionCard.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
   import { outcomeWords } from '../../ui/words/marks.ts';
-  import { misconceptionWords, questionSummary } from '../../learning/questions/words.ts';
+  import { misconceptionWords, presenterOf } from '../../learning/questions/words.ts';
+  import AnswerEvidence from './AnswerEvidence.svelte';
   import MoveEvidence from './MoveEvidence.svelte';
 
   /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
@@ -45,16 +45,17 @@
           {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
         {:else if source.answered !== null}
           {@const { question, option } = source.answered}
-          <details>
-            <summary class="breaks">
-              {source.kind === 'vote' ? m.marks_vote() : ''}
-              <AnswerText of={question} text={questionSummary(protocols, question)} />
-            </summary>
-            <QuestionCard {question} answer={option} onanswer={() => undefined} />
+          <AnswerEvidence {question} {option} isVote={source.kind === 'vote'}>
             {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
-          </details>
+          </AnswerEvidence>
+        {:else if source.inGame && concept !== null}
+          {@const words = presenterOf(protocols, concept)?.inGameWords?.(source.inGame.topic, source.inGame.option)}
+          <p>{words?.question}<br /><span class="muted">{m.marks_answered()}</span> <b>{words?.answer}</b></p>
         {:else}
-          <p>{m.marks_question()}</p>
+          <p>
+            {source.kind === 'vote' ? m.marks_vote() : ''}
+            {concept === null ? m.own_question_heading() : conceptWords(concept)}
+          </p>
         {/if}
         {#if misconception !== null}
           <p class="muted">{m.marks_belief({ belief: misconceptionWords(protocols, misconception) })}</p>
@@ -84,9 +85,5 @@
   li {
     padding-top: var(--s-3);
     border-top: 1px solid var(--edge);
-  }
-  summary {
-    min-height: var(--touch);
-    cursor: pointer;
   }
 </style>

@@ -20,6 +20,8 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
   /** Shown only for a question that has witnesses. */
   readonly WitnessGames?: Component<{ question: Keyed }>;
   readonly questionWords: (question: Posed) => string;
+  /** A question about a player's own game, and their answer, when the position is no longer known. */
+  readonly inGameWords?: (topic: string, option: string) => { readonly question: string; readonly answer: string };
   readonly explanationWords: (question: Keyed) => string;
   readonly misconceptionWords: (misconception: Belief) => string;
 }

@@ -89,6 +89,15 @@ export function answerWords(protocols: Presenters, question: ClassQuestion): str
   return words === '' ? m.question_answer_letter({ letter }) : m.question_answer_words({ letter, words });
 }
 
+/** One line by which an option can be told from the others. One that is only a picture goes by its place among them. */
+export function optionSummary(protocols: Presenters, question: PosedClassQuestion, option: string): string {
+  const faces = optionFaces(protocols, question);
+  const index = faces.findIndex(({ id }) => id === option);
+  const whole = faces[index] === undefined ? '' : faceWords(faces[index]);
+  const words = whole.includes('\n') ? `${firstLine(whole)}…` : whole;
+  return words || m.question_option_number({ number: index + 1 });
+}
+
 /** A card, a stamp or a notebook, read aloud. */
 export function faceWords({ title, detail = '', notebook }: OptionFace): string {
   const face = `${title} ${detail}`.trim();

@@ -11,6 +11,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
+import { questionWords } from './words.ts';
 
 type Form = Prompt['form'];
 
@@ -105,7 +106,14 @@ function notebookLines({ promised, accepted }: Notebook): readonly Line[] {
 const stampWords = ({ kind }: Reply): string =>
   ({ promise: m.stamp_promise, accepted: m.stamp_accept, reject: m.stamp_refuse })[kind]();
 
-export function optionFace({ prompt }: PosedQuestion, option: Option): OptionFace {
+/** These questions have fixed words, and an option's id is what it says. */
+export function inGameWords(topic: string, id: string): { question: string; answer: string } {
+  const posed = { prompt: { form: topic } as Prompt };
+  const option = topic === 'two-generals' ? { kind: 'certainty', after: id } : { kind: 'verdict', verdict: id };
+  return { question: questionWords(posed), answer: optionFace(posed, { ...option, id } as Option).title };
+}
+
+export function optionFace({ prompt }: Pick<PosedQuestion, 'prompt'>, option: Option): OptionFace {
   switch (option.kind) {
     case 'verdict':
       return { title: { yes: m.question_yes, no: m.question_no, unknown: m.question_unknown }[option.verdict]() };

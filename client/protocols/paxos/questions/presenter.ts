@@ -1,7 +1,7 @@
 import type { Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import type { Question, PosedQuestion } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { Presenter } from '../../../learning/questions/presenter.ts';
-import { optionFace, pictureOf, pictureOfMove } from './picture.ts';
+import { inGameWords, optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import WitnessGames from './WitnessGames.svelte';
 import { explanationWords, misconceptionWords, questionWords } from './words.ts';
 
@@ -11,6 +11,7 @@ export default {
   optionFace,
   WitnessGames,
   questionWords,
+  inGameWords,
   explanationWords,
   misconceptionWords,
 } satisfies Presenter<PosedQuestion, Question, Misconception>;

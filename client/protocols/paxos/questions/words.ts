@@ -11,7 +11,7 @@ const generalsLabel = (armies: readonly number[]): string =>
   m.question_generals({ count: armies.length, armies: listed(armies) });
 
 /** The question itself, for a heading. */
-export function questionWords({ prompt }: PosedQuestion): string {
+export function questionWords({ prompt }: Pick<PosedQuestion, 'prompt'>): string {
   switch (prompt.form) {
     case 'promises-needed':
       return m.question_ask_promises_needed(prompt);

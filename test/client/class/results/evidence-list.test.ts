@@ -1,10 +1,14 @@
-import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { cleanup, render, screen } from '../../support/render.ts';
+import { ALL_PROTOCOLS, PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { cleanup, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
 import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
 import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
 import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
+import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
+import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
+import { workView } from '../../../../shared/wire/marks-view.ts';
 
 afterEach(cleanup);
 
@@ -28,6 +32,49 @@ test.each([
   expect(await screen.findByText(caption)).toBeTruthy();
   for (const text of [words, '07:00', 'Not graded']) expect(container.textContent).toContain(text);
   expect(screen.queryByRole('button', { name: 'Replay this moment' })).toBeNull();
+});
+
+const answer = (concept, source) => ({ concept, outcome: 'wrong', graded: true, misconception: null, source });
+const said = (element) => [...element.querySelectorAll('summary b')].map((one) => one.textContent.trim());
+
+test.each(allConcepts(ALL_PROTOCOLS))(
+  'a question on %s shows the wrong answer and the right one, folded',
+  async (concept) => {
+    const question = generateQuestion(ALL_PROTOCOLS, concept, 'seed');
+    const { id: option } = question.options.find(({ id }) => id !== question.key);
+    const { container } = render(EvidenceList, {
+      evidence: [answer(concept, { kind: 'question', answered: { question, option } })],
+    });
+    await waitFor(() => expect(new Set(said(container).filter((words) => !/^(Option \d)?$/.test(words))).size).toBe(2));
+  },
+);
+
+test('a vote and an instructor’s question show the answer, and a picture goes by its number', () => {
+  const question = keyedOwn(PROTOCOLS[0].outline, { text: 'How many?', options: ['<b>one', 'two', ''], answer: 1 });
+  const evidence = [
+    answer(null, { kind: 'vote', answered: { question, option: 'a' } }),
+    ...['b', 'c'].map((option) => answer(null, { kind: 'question', answered: { question, option }, own: 0 })),
+  ];
+  const { container } = render(EvidenceList, { evidence });
+  expect([...container.querySelectorAll('details')].map(said)).toEqual([
+    ['<b>one', 'two'],
+    ['two'],
+    ['Option 3', 'two'],
+  ]);
+});
+
+test.each([
+  ['is-chosen', 'unknown', /chosen.*Answered: .*tell/is],
+  ['is-open', 'yes', /Answered: Yes/],
+  ['two-generals', 'never', /Answered: .*n/],
+])('a question about the student’s own game, %s, keeps its answer', async (topic, option, words) => {
+  const source = { kind: 'question', topic, seed: 'g 1', option };
+  const work = { activities: {}, evidence: [{ concept: 'knowing', right: false, helped: false, source }] };
+  const portfolio = new Map([['assignment 1', new Map([['p1', work]])]]);
+  const state = { portfolio, assignments: [], worksheets: new Map(), played: [] };
+  const { evidence } = workView(PROTOCOLS, state, { assignment: 1 }, 'p1');
+  const { container } = render(EvidenceList, { evidence });
+  await waitFor(() => expect(container.textContent).toMatch(words));
 });
 
 test('a move that an earlier release stored is not said to have been stopped', () => {
