@@ -220,7 +220,7 @@ export const isSummary = (text: string): boolean => SUMMARY.test(text);
 const NOTE =
   /\d{3}|[:：]|^(#|\/\/)|\b(roster|class list|student list|attendance|page \d|\d+ (students|rows|records))\b|名单|名單|名册|名簿|명단/i;
 /** The accounts that Canvas, Blackboard and Brightspace add for previewing a course. */
-const TEST_STUDENT = /^(test student|(zz)?demo (zz)?student|测试学生|学生测试|測試學生)$|_previewuser$/i;
+export const TEST_STUDENT = /^(test student|(zz)?demo (zz)?student|测试学生|学生测试|測試學生)$|_previewuser$/i;
 
 /** `notesStandOut`: most names have no digits or colons, so a text that has some is a note. */
 function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | null, notesStandOut: boolean): boolean {

@@ -5,14 +5,14 @@
   /** One student's mark after an upload, as in "45 of 60 → 75%", and what it replaces. */
   let { change }: { change: Change } = $props();
 
-  const { cell, score, after } = $derived(change);
+  const { cell, score, after, isGiven } = $derived(change);
   const before = $derived(cell?.computed ?? null);
 </script>
 
 <b>
   {#if after === 'excused'}{m.book_excused()}
   {:else if after === null}{m.upload_no_mark()}
-  {:else if score === null}{m.upload_stays({ mark: after })}
+  {:else if score === null}{isGiven ? m.upload_as_zero() : m.upload_stays({ mark: after })}
   {:else}{m.upload_score({ points: score.points, outOf: score.outOf, mark: after })}{/if}
 </b>
 <span class="muted">

@@ -13,6 +13,8 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import SheetInput from '../roster/SheetInput.svelte';
   import BonusChoice from './BonusChoice.svelte';
+  import GapChoices from './GapChoices.svelte';
+  import { isInGap } from './gaps.ts';
   import { readMarks } from './marks-sheet.ts';
   import { matchMarks } from './match-marks.ts';
   import { maximumIn } from './stated-scale.ts';
@@ -53,7 +55,8 @@
   const lastOutOf = $derived(target?.outOf ?? 100);
   const outOf = $derived(typed ?? sheet.stated ?? lastOutOf);
   const plan = $derived(planUpload(book, target, matches, outOf, answers));
-  const given = $derived(plan.changes.filter(({ isInSheet }) => isInSheet).length);
+  const given = $derived(plan.changes.filter(({ isGiven }) => isGiven).length);
+  const skipped = $derived(matches.filter((one) => one.problem !== null && !isInGap(one, plan.gaps)).length);
   const hasTitle = $derived(target !== undefined || tidyText(title, LONGEST_COLUMN_TITLE) !== null);
   const canSave = $derived(given > 0 && hasTitle && !isMistyped && !lacksScale && plan.sheet !== null && !isBusy);
 
@@ -135,7 +138,9 @@
         <span class="muted small">{m.upload_mark_column()}</span>
         <select
           class="select"
-          bind:value={() => sheet.markColumn, (i: number) => ([chosen.markColumn, chosen.outOf] = [i, undefined])}
+          bind:value={
+            () => sheet.markColumn, (i: number) => ([chosen.markColumn, chosen.outOf, answers] = [i, undefined, {}])
+          }
         >
           <option value={-1} disabled>{m.desk_choose()}</option>
           {@render sheetColumns()}
@@ -148,7 +153,8 @@
         autocomplete="off"
         note="{uid}-status"
         bind:value={
-          () => chosen.outOf ?? String(sheet.stated ?? ''), (one: string) => ([chosen.outOf, answers] = [one, {}])
+          () => chosen.outOf ?? String(sheet.stated ?? ''),
+          (one: string) => ([chosen.outOf, answers] = [one, { gaps: answers.gaps ?? {} }])
         }
         error={isMistyped ? m.upload_out_of_invalid() : null}
       />
@@ -157,7 +163,7 @@
       <p class="bold" id="{uid}-status" role="status">
         {#if !isRead}{m.upload_choose_column()}
         {:else if lacksScale}{m.upload_ask_scale()}
-        {:else}{m.upload_summary({ count: given, skipped: matches.length - given })}{/if}
+        {:else}{m.upload_summary({ count: given, skipped })}{/if}
       </p>
       {#if lacksScale && target !== undefined}
         <button class="button" onclick={useLastScale}>{m.upload_same_scale({ outOf: lastOutOf })}</button>
@@ -178,7 +184,15 @@
         />
       {/if}
       <BonusChoice {plan} bind:bonus={answers.bonus} />
-      <UploadPreview {matches} changes={plan.changes} {picked} onpick={pick} />
+      {#if !lacksScale}
+        <GapChoices
+          gaps={plan.gaps}
+          missingIsZero={target?.missingIsZero ?? false}
+          unmatched={matches.filter(({ student }) => student === null).length}
+          onanswer={(key, answer) => (answers.gaps = { ...answers.gaps, [key]: answer })}
+        />
+      {/if}
+      <UploadPreview {matches} {plan} {picked} onpick={pick} />
     {/if}
   {:else if text.trim() !== ''}
     <p class="fault-text" role="alert">{m.upload_no_rows()}</p>

@@ -6,18 +6,19 @@
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import ChangeWords from './ChangeWords.svelte';
-  import { isUsable } from './marks-sheet.ts';
+  import { isInGap } from './gaps.ts';
+  import { gapKind, isUsable } from './marks-sheet.ts';
   import type { Match, Problem } from './match-marks.ts';
-  import type { Change } from './upload-plan.ts';
+  import type { Change, UploadPlan } from './upload-plan.ts';
 
   /** What becomes of each row of a sheet of marks, and of each student whom it lacks. The rows that need a look come first. */
   interface Props {
     matches: readonly Match[];
-    changes: readonly Change[];
+    plan: UploadPlan;
     picked: ReadonlyMap<number, RecordId>;
     onpick: (line: number, record: RecordId) => void;
   }
-  let { matches, changes, picked, onpick }: Props = $props();
+  let { matches, plan, picked, onpick }: Props = $props();
 
   const PROBLEMS: Readonly<Record<Problem, () => string>> = {
     stranger: m.upload_stranger,
@@ -36,6 +37,8 @@
   /** Only this line lists the students. The wrong file would otherwise make 400 lists of 400. */
   let choosing = $state<number | null>(null);
 
+  const { changes, gaps } = $derived(plan);
+  const undecided = $derived(new Set(gaps.flatMap(({ answer, students: its }) => (answer === undefined ? its : []))));
   const needsLook = ({ problem, line }: Match): boolean =>
     (problem !== null && problem !== 'no-scale') || picked.has(line);
   const rankOf = (match: Match): number =>
@@ -44,10 +47,17 @@
   const nameOf = (student: RecordView): string => withIdentifier(student.name ?? m.room_nameless(), student);
   const byRecord = $derived(new Map(changes.map((one) => [one.student.record, one])));
   const students = $derived(changes.map(({ student }) => student));
+  const shown = $derived(
+    new Set(matches.filter((one) => one.problem === null || isInGap(one, gaps)).map(({ student }) => student?.record)),
+  );
   const others = $derived(
-    matches.some(({ mark }) => mark === 'no-scale') ? [] : changes.filter(({ isInSheet }) => !isInSheet),
+    matches.some(({ mark }) => mark === 'no-scale') ? [] : changes.filter(({ student }) => !shown.has(student.record)),
   );
 </script>
+
+{#snippet outcome(change: Change)}
+  {#if undecided.has(change.student)}<b class="fault-text">{m.upload_gap_open()}</b>{:else}<ChangeWords {change} />{/if}
+{/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
 <div class="scrolls" tabindex="0" role="region" aria-label={m.upload_preview()}>
@@ -65,8 +75,8 @@
           </td>
           <td>
             {#if student !== null}<bdi>{nameOf(student)}</bdi>{/if}
-            {#if problem === null}
-              {#if change}<ChangeWords {change} />{/if}
+            {#if problem === null || isInGap(match, gaps)}
+              {#if change}{@render outcome(change)}{/if}
             {:else}
               <p
                 class={problem === 'blank' || problem === 'repeated' || problem === 'no-scale' ? 'muted' : 'fault-text'}
@@ -87,8 +97,8 @@
                     {nameOf(one)}
                   </option>{/each}
               </select>
-            {:else if isUsable(mark) && needsLook(match)}
-              {@const isRival = student !== null && problem !== null}
+            {:else if isUsable(mark) ? needsLook(match) : gapKind(match) !== null && (student === null || picked.has(line))}
+              {@const isRival = student !== null && (problem === 'conflict' || problem === 'repeated')}
               <button class="button" onclick={() => (isRival ? onpick(line, student.record) : (choosing = line))}>
                 {isRival ? m.upload_use_row() : m.upload_choose_student()}<span class="hidden">
                   {m.upload_line({ line })}
@@ -103,7 +113,7 @@
       <tbody>
         <tr><th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th></tr>
         {#each others as change (change.student.record)}
-          <tr><td><bdi>{nameOf(change.student)}</bdi></td><td><ChangeWords {change} /></td></tr>
+          <tr><td><bdi>{nameOf(change.student)}</bdi></td><td>{@render outcome(change)}</td></tr>
         {/each}
       </tbody>
     {/if}

@@ -36,6 +36,12 @@ export function isUsable(mark: MarkLine['mark']): mark is Score | 'excused' {
   return typeof mark === 'object' || mark === 'excused';
 }
 
+/** What a row has in place of a number, as in "–" or "Missing". Null for a mark, even a mistyped one. */
+export function gapKind({ mark, written }: Pick<MarkLine, 'mark' | 'written'>): 'blank' | 'word' | null {
+  if (mark === 'blank') return mark;
+  return mark === 'unreadable' && !/\p{Nd}/u.test(written) ? 'word' : null;
+}
+
 /** What the user chose instead of what the sheet says. Columns count from 0. */
 export interface SheetChoices {
   readonly markColumn?: number | undefined;
@@ -58,7 +64,7 @@ const MARK_HEADINGS = [
   /^(total( score| points| marks?)?|gesamt|summe|[总總]分|总成绩) ?($|[/([]|out of)/i,
   /^(marks?|grade|score|points|result|percent(age)?|punkte|bewertung|nota|成[绩績]|分[数數]|得分|评分) ?($|[/([]|out of)/i,
 ];
-const NO_MARK = /^(-*|n\/?a|none|null|nan)$/i;
+const NO_MARK = /^([-‐‑‒–—―−]*|n\/?a|none|null|nan)$/i;
 /** What spreadsheets make of 8/10 or 7.5: 2026-08-10, 10-Aug, Aug-10, 07. Mai or 8月10日. */
 const DATE =
   /^(\d+[-/.]\d+[-/.]\d+([ T].*)?|\d\d?(-|\. )\p{L}{3,4}\.?(-\d+)?|\p{L}{3,4}\.?-\d\d?|(\d+年)?\d+月(\d+日)?)$/u;
@@ -81,7 +87,13 @@ export function markIn(written: string, scale: number | null): MarkLine['mark'] 
   return points >= DAYS.first && points <= DAYS.last ? 'date' : 'out-of-range';
 }
 
-export const labelOf = (cells: Cells): string => cells.find((cell) => cell !== '') ?? '';
+const labelOf = (cells: Cells): string => cells.find((cell) => cell !== '') ?? '';
+
+/** The rows that Canvas, Moodle, Blackboard and Brightspace add, besides the totals that any sheet may have. */
+const LMS_ROW =
+  /^((manual|automatic) posting|read[ -]only|range|controls|standard deviation|(手动|自动)发布|(手動|自動)(發佈|公佈)|[范範][围圍])( ?[(（].*)?$/i;
+
+export const isAboutColumns = (cells: Cells): boolean => isSummary(labelOf(cells)) || LMS_ROW.test(labelOf(cells));
 
 export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
   const rows = splitText(text);
@@ -90,7 +102,7 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
   const below = rows.slice(at + 1);
   const maxima = below.filter(({ cells }) => isMaximumRow(labelOf(cells)));
   const body = below.filter((row) => !maxima.includes(row) && row.cells.join() !== rows[at]?.cells.join());
-  const grid = body.map(({ cells }) => cells).filter((cells) => !isSummary(labelOf(cells)));
+  const grid = body.map(({ cells }) => cells).filter((cells) => !isAboutColumns(cells));
   const width = head?.length ?? Math.max(0, ...grid.map(({ length }) => length));
   const labels = Array.from({ length: width }, (_, i) => (rows[at]?.cells ?? grid[0])?.[i] ?? '');
 
@@ -143,7 +155,8 @@ function guessMarkColumn(head: Cells, grid: readonly Cells[]): number {
     columns.filter(({ heading }) => pattern.test(heading) && !isMaximumHeading(heading)),
   );
   const numeric = columns.filter(({ heading, i }) => {
-    const cells = grid.map((row) => row[i] ?? '').filter((cell) => !NO_MARK.test(cell));
+    // Blanks and words such as "Missing" are common among marks.
+    const cells = grid.map((row) => row[i] ?? '').filter((cell) => /\p{Nd}/u.test(cell) || isMark(cell));
     return headingsIn([heading]) === 0 && !isMaximumHeading(heading) && mostly(cells, isMark);
   });
   const [only, ...others] = [...named, numeric].find(({ length }) => length > 0) ?? [];

@@ -5,8 +5,8 @@ import { looseKeys } from '../../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import { isSummary, type Line } from '../roster/roster.ts';
-import { isUsable, labelOf, type MarkFault, type MarkLine } from './marks-sheet.ts';
+import { TEST_STUDENT, type Line } from '../roster/roster.ts';
+import { isAboutColumns, isUsable, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
 /** `mismatch`: the row's name and identifiers don't belong to one student. */
 type Unmatched = 'stranger' | 'ambiguous' | 'mismatch';
@@ -29,7 +29,7 @@ export function matchMarks(
   const matches = lines.flatMap((line): Match | [] => {
     const found = students.find(({ record }) => record === picked.get(line.line)) ?? find(line);
     // A username such as `sum2` looks like the label of a total, so this is asked only of strangers.
-    if (found === 'stranger' && isSummary(labelOf(line.cells))) return [];
+    if (found === 'stranger' && isNoStudent(line)) return [];
     if (typeof found === 'string') return { ...line, student: null, problem: found };
     return { ...line, student: found, problem: isUsable(line.mark) ? null : line.mark };
   });
@@ -43,6 +43,17 @@ export function matchMarks(
       return { ...match, problem: 'conflict' };
     return rivals[0] === match ? match : { ...match, problem: 'repeated' };
   });
+}
+
+/** A row that names nobody but has a mark stays, because the instructor may know whose it is. */
+function isNoStudent(line: MarkLine): boolean {
+  const { name, username, cells, canvasId, written } = line;
+  const isNameless = [name, canvasId, ...identifiersOf(line)].every((one) => one === '');
+  return (
+    isAboutColumns(cells) ||
+    [name, username].some((one) => TEST_STUDENT.test(one)) ||
+    (isNameless && !/\p{Nd}/u.test(written))
+  );
 }
 
 type Students = readonly RecordView[];

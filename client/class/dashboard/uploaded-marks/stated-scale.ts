@@ -25,7 +25,10 @@ const PERCENTAGE = /[([](%|percent(age)?)[)\]]$|^(\D* )?(%|percent(age)?)$/;
 export const isMaximumHeading = (heading: string): boolean => MAXIMUM_ALONE.test(heading) || MAXIMUM_OF.test(heading);
 
 /** A row headed "Max" or "Maximum" may be a student, or the best mark of the class. */
-export const isMaximumRow = (label: string): boolean => /^(points possible|max points|out of|[满滿]分)$/i.test(label);
+export const isMaximumRow = (label: string): boolean =>
+  /^(points possible|max points|out of|[满滿]分|可能的分[数數]|puntos posibles|points possibles|mögliche punkte)$/i.test(
+    label,
+  );
 
 /** The column with this column's maximum, or -1. One that names no column belongs to the sheet's main one. */
 export function maximumColumn(head: Cells, column: number, isMain: boolean): number {

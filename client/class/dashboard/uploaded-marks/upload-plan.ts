@@ -14,6 +14,7 @@ import {
   type Bonus,
   type UploadedMark,
 } from '../../../../shared/class/students/uploaded-marks.ts';
+import { gapsIn, type Gap, type GapAnswer } from './gaps.ts';
 import { isUsable, type Score } from './marks-sheet.ts';
 import type { Match } from './match-marks.ts';
 
@@ -23,13 +24,16 @@ export type Earlier = 'points' | 'percent' | 'remove';
 export interface Answers {
   bonus?: Bonus | undefined;
   earlier?: Earlier | undefined;
+  /** By the key of each gap. */
+  gaps?: Readonly<Record<string, GapAnswer>>;
 }
 
 export interface Change {
   readonly student: GradebookRow;
   /** The student's cell as it is now. Null in a new column. */
   readonly cell: Cell | null;
-  readonly isInSheet: boolean;
+  /** They get a mark or an excuse, from their row or from the answer for their gap. */
+  readonly isGiven: boolean;
   /** Null if the mark isn't worked out anew. */
   readonly score: Score | null;
   readonly after: number | 'excused' | null;
@@ -38,6 +42,7 @@ export interface Change {
 export interface UploadPlan {
   /** One for each student. */
   readonly changes: readonly Change[];
+  readonly gaps: readonly Gap[];
   /** The counts of marks above the maximum, of those that are too high for a bonus, and of earlier marks that the sheet lacks. */
   readonly bonuses: number;
   readonly tooHigh: number;
@@ -53,7 +58,7 @@ export function planUpload(
   column: UploadedColumn | undefined,
   matches: readonly Match[],
   outOf: number,
-  { bonus, earlier }: Answers,
+  { bonus, earlier, gaps: filled = {} }: Answers,
 ): UploadPlan {
   const given = new Map(
     matches.flatMap(({ student, problem, mark }) =>
@@ -61,15 +66,22 @@ export function planUpload(
     ),
   );
   const isNewScale = column !== undefined && outOf !== (column.outOf ?? 100);
-  const rows = book.rows.map((student) => {
+  const entries = book.rows.map((student) => {
     const cell = column ? cellOf(book, student, book.columns.indexOf(column), book.gradeBy) : null;
     const [before, stored] = [cell?.computed ?? null, student.points?.[column?.id ?? '']];
     const points = before === null || stored === null ? null : (stored ?? pointsBehind(before, column?.outOf));
-    return { student, cell, before, points, mark: given.get(student.record) };
+    return { student, cell, before, points, keepsMark: before !== null && earlier !== 'remove' };
+  });
+  const gaps = gapsIn(entries, matches, filled);
+  const fillings = new Map(gaps.flatMap(({ students, answer }) => students.map((one) => [one, answer] as const)));
+  const rows = entries.map((entry) => {
+    const filling = fillings.get(entry.student);
+    return { ...entry, mark: given.get(entry.student.record) ?? (filling === 'none' ? undefined : filling) };
   });
 
   const outcomeOf = ({ before, points, mark }: (typeof rows)[number]): Outcome => {
     if (mark === 'excused') return { score: null, after: mark, sent: { mark } };
+    if (mark === 'zero') return { score: null, after: 0, sent: { mark: 0, points: null } };
     if (mark !== undefined) {
       const after = withBonus(mark.percent, bonus ?? 'keep');
       return { score: mark, after, sent: { mark: after, points: mark.isAbsolute ? null : mark.points } };
@@ -83,17 +95,25 @@ export function planUpload(
     return { score, after: bonus === 'cap' ? withBonus(score.percent) : score.percent, sent: { mark: 'rescaled' } };
   };
 
-  const changes = rows.map((row) => ({ ...row, ...outcomeOf(row), isInSheet: row.mark !== undefined }));
+  const changes = rows.map((row) => ({ ...row, ...outcomeOf(row), isGiven: row.mark !== undefined }));
   const above = (limit: number): number => changes.filter(({ score }) => score && score.percent > limit).length;
   const [bonuses, tooHigh] = [above(100), above(HIGHEST_BONUS)];
-  const kept = changes.filter(({ isInSheet, before }) => !isInSheet && before !== null);
+  // Removing a mark can leave a blank to be filled, which mustn't take the question about earlier marks away.
+  const kept = changes.filter(
+    ({ student, isGiven, before }) =>
+      before !== null && (!isGiven || (earlier === 'remove' && !given.has(student.record))),
+  );
   const hasTwoScales = isNewScale && kept.some(({ points }) => points !== null);
-  const isOpen = tooHigh > 0 || (bonuses > 0 && bonus === undefined) || (hasTwoScales && earlier === undefined);
+  const isOpen =
+    tooHigh > 0 ||
+    gaps.some(({ answer }) => answer === undefined) ||
+    (bonuses > 0 && bonus === undefined) ||
+    (hasTwoScales && earlier === undefined);
   const marks = changes.flatMap(({ student, sent, before }) =>
     sent ? { record: student.record, ...sent, seen: before } : [],
   );
   const sheet = isOpen ? null : { marks, outOf, ...(bonus && { bonus }) };
-  return { changes, bonuses, tooHigh, earlier: kept.length, hasTwoScales, sheet };
+  return { changes, gaps, bonuses, tooHigh, earlier: kept.length, hasTwoScales, sheet };
 }
 
 interface Outcome extends Pick<Change, 'score' | 'after'> {

@@ -120,6 +120,24 @@ test('duplicates count once if they agree, and otherwise need a choice', () => {
   expect(outcome(text, { picked: new Map([[6, 'mara']]) })).toBe('zoe 70, repeated, blank, repeated, mara 20');
 });
 
+test.each([
+  ['Canvas', 'Student,ID,SIS User ID,Lab (77)', ',,,Manual Posting\n  Points Possible,,,10\n"Student, Test",9,,9'],
+  ['Canvas, hidden', 'Student,ID,SIS User ID,Lab /10', ',,,Manual Posting (scores hidden from students)\n,,,Muted'],
+  ['Canvas, labelled', 'Student,ID,SIS User ID,Lab /10', 'Manual Posting (hidden),,,1\nRead Only,,,1'],
+  ['Canvas, translated', 'Student,ID,SIS User ID,Lab (77)', ',,,手动发布\n,,,Publicación manual\n可能的分数,,,10'],
+  ['Moodle', 'Name,Department,ID number,Lab /10', 'Range,,,0–10\nGroup average,,,6\nOverall average,,,7'],
+  ['Blackboard', 'Name,Username,Student ID,Lab [Total Pts: 10 Score] |44', 'Wu_PreviewUser,wu_previewuser,,9'],
+  ['Brightspace', 'Name,Username,OrgDefinedId,Lab /10', 'ZZDemo ZZStudent,#demo.77,#demo.77,9'],
+])('the rows that %s adds are no students', (_, head, rows) => {
+  expect(outcome(`${head}\n${rows}\nZoë O’Dell,,4410,7`)).toBe('zoe 70');
+});
+
+test('a mark without a student stays for the instructor to place, and words don’t hide the column of marks', () => {
+  expect(outcome('login,Lab /10\n,5\nzoe,7\nmara,Missing\nwei1,缺交\nwei2,absent')).toBe(
+    'stranger, zoe 70, unreadable, unreadable, unreadable',
+  );
+});
+
 test('a username that looks like a total is still a student’s', () => {
   const students = [{ ...STUDENTS[0], username: 'sum2' }];
   expect(outcome('login,mark /100\nsum2,70\nSum,70', { students })).toBe('mara 70');

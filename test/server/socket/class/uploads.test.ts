@@ -135,6 +135,33 @@ test('a sheet on another scale asks about the marks that it skips', async () => 
   expect(await table()).toEqual(['Ann 70', 'Bo 80', 'Cy 50']);
 });
 
+test('a new column asks what each blank, word and missing row counts as, and stores the answers', async () => {
+  await term.upload(['Ann', 'Bo', 'Cy', 'Di', 'Ed', 'Flo', 'Gus', 'Hal'].map((name, i) => entry(name, `70${i + 1}`)));
+  const book = await term.book();
+  const { lines } = readMarks('Name,Mark /10\nAnn,8\nBo,\nCy,Missing\nDi,MISSING\nEd,缺交\nFlo,—\nHal,8/10/2026');
+  const plan = (gaps) => planUpload(book, undefined, matchMarks(lines, book.rows), 10, { gaps });
+  const { gaps } = plan({});
+  expect(
+    gaps.map(({ kind, written, students }) => [kind, written, ...students.map(({ name }) => name)].join()),
+  ).toEqual(['blank,,Bo', 'word,Missing,Cy,Di', 'word,缺交,Ed', 'blank,—,Flo', 'unlisted,,Gus']);
+  const answers = ['none', 'zero', 'zero', 'excused', 'zero'].map((answer, i) => [gaps[i].key, answer]);
+  for (const i of answers.keys()) expect(plan(Object.fromEntries(answers.toSpliced(i, 1))).sheet).toBeNull();
+  await term.uploads({ type: 'add', title: 'Lab 2', ...plan(Object.fromEntries(answers)).sheet });
+  expect((await term.table()).map((row) => row[2])).toEqual([80, 'pending', 0, 0, 0, 'excused', 0, 'pending']);
+});
+
+test('a blank or a missing row leaves a stored mark alone, and a word replaces it only on request', async () => {
+  const { gaps } = await preview(['Ann,', 'Cy,'], 100);
+  expect(gaps).toMatchObject([{ students: [{ name: 'Cy' }] }]);
+  await save(['Ann,', 'Cy,'], 100, { gaps: { [gaps[0].key]: 'zero' } });
+  expect(await table()).toEqual(['Ann 87.5', 'Bo 0', 'Cy 0']);
+  const [{ key }] = (await preview(['Ann,absent'], 100)).gaps;
+  await save(['Ann,absent'], 100, { gaps: { [key]: 'none' } });
+  expect(await table()).toContain('Ann 87.5');
+  await save(['Ann,absent'], 100, { gaps: { [key]: 'zero' } });
+  expect(await table()).toContain('Ann 0');
+});
+
 test('a bonus is kept or capped as the instructor says, and a cap loses no points', async () => {
   const sheet = ['Ann,21', 'Bo,10'];
   expect(await preview(sheet, 20)).toMatchObject({ bonuses: 1, sheet: null });
@@ -171,9 +198,11 @@ test('an upload changes exactly what its preview said, whatever the order of its
   );
   const rows = fc.array(fc.tuple(fc.constantFrom('Ann', 'Bo', 'Cy', 'Zed'), mark).map(String), { maxLength: 5 });
   const orders = rows.chain((all) => fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })));
+  const gap = fc.constantFrom('zero', 'excused', 'none');
   const answers = fc.record({
     bonus: fc.constantFrom('keep', 'cap'),
     earlier: fc.constantFrom('points', 'percent', 'remove'),
+    gaps: fc.record({ '""': gap, '"b+"': gap, unlisted: gap }),
   });
   await fc.assert(
     fc.asyncProperty(orders, fc.constantFrom(15, 20, 60, 425), answers, async ([sheet, shuffled], outOf, chosen) => {
