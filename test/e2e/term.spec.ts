@@ -92,14 +92,14 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
     await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
-    await expect(cells('Ada')).toHaveText(['50', '100', 'Absent', 'In progress']);
-    await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
+    await expect(cells('Ada')).toHaveText(['50 100 ÷ 2', '100', '0 Absent', 'In progress']);
+    await expect(cells('Bo')).toHaveText(['50 100 ÷ 2', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
     await picture('gradebook', page);
   });
 
   await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {
-    await page.getByRole('button', { name: 'Absent', exact: true }).press('Enter');
+    await page.getByRole('button', { name: '0 Absent', exact: true }).press('Enter');
     await page.getByRole('checkbox', { name: /^Excuse/ }).check();
     await page.setViewportSize(PHONE.viewport);
     await look(page, 'term-cell', 'phone');
@@ -107,25 +107,31 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(page.getByRole('button', { name: 'Excused' })).toBeFocused();
     await look(page, 'term-gradebook', 'phone');
     await instructor.button('Export grades').click();
+    await expect(page.getByText('Meeting 2 is still running.')).toBeVisible();
+    await look(page, 'term-export', 'phone');
+    await instructor.button('End the meeting').press('Enter');
+    await instructor.button('Yes, end Meeting 2').press('Enter');
+    await expect(page.getByText('The meeting has ended, and its marks are final.')).toBeVisible();
+    await expect(page.getByRole('dialog').locator(':focus')).toBeVisible();
     const download = page.waitForEvent('download');
     await instructor.button('Download CSV').click();
     expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nAda,,,,100,100,,,');
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a class of 30 fits on a laptop, in two blocks if there is room for them', async () => {
+  await test.step('a class of 30 fits on a laptop, in one table', async () => {
     const names = ['Ada', 'Bo', ...Array.from({ length: 28 }, (_, i) => `Student ${i + 1}`)];
     const students = names.map((name, i) => ({ name, id: `S${i + 1}`, email: null, username: null }));
     await besideDesk(page, (desk) => desk.request('roster', { students, only: false, mode: 'replace' }));
-    await expect(page.getByRole('rowheader')).toHaveCount(30);
-    for (const [width, height, blocks] of [
-      [1920, 700, 2],
-      [1280, 800, null],
-      [1366, 768, null],
+    await expect(page.getByRole('rowheader')).toHaveCount(31);
+    for (const [width, height] of [
+      [1920, 1080],
+      [1280, 800],
+      [1366, 768],
     ] as const) {
       await page.setViewportSize({ width, height });
       await page.evaluate(() => scrollTo(0, 0));
-      if (blocks !== null) await expect(page.getByRole('grid')).toHaveCount(blocks);
+      await expect(page.getByRole('grid')).toHaveCount(1);
       await expect(page.getByRole('rowheader').last()).toBeInViewport({ ratio: 1 });
     }
   });

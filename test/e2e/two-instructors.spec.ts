@@ -27,7 +27,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
   await expect(page.getByText('Understanding overridden to 85')).toBeInViewport();
   await look(page, 'cell-conflict', 'phone');
   await override.press('Enter');
-  await expect(page.getByRole('gridcell', { name: /^70 .*with a note/ })).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: /^70 .*note/ })).toBeVisible();
 
   await adjust('rp1', { understanding: 90, participation: 40 });
   await page.getByRole('button', { name: /^Leo D not on/ }).click();

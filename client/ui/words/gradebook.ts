@@ -14,7 +14,7 @@ function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | '
         name: () => (column.part === 'continued' ? m.book_continued : m.term_meeting)(column),
         detail: () => [column.topic, column.began !== null && dayWords(column.began)].filter(Boolean).join(' · '),
         missing: m.grades_absent,
-        pending: m.book_meeting_pending,
+        pending: m.upload_no_mark,
       };
     case 'homework':
       return {

@@ -158,23 +158,31 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   return kind === 'understanding' && 'incomplete' in marks ? cell('incomplete', 0) : cell('marked', computed);
 }
 
+export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
+
 /** The indices of the columns that make up the average. */
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {
   return book.columns.flatMap((column, i) => {
     const isBlank = (row: GradebookRow): boolean => cellOf(book, row, i, kind).grade === null;
-    return column.leftOut || column.unmarked || (traitsOf(column).isUngraded && book.rows.every(isBlank)) ? [] : [i];
+    return !isCounted(column) || (traitsOf(column).isUngraded && book.rows.every(isBlank)) ? [] : [i];
   });
 }
 
-/** Only an uploaded column can have a weight other than 1, and a blank doesn't count. Null if nothing counts. */
-export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
+/** Only an uploaded column can have a weight other than 1, and a blank doesn't count. */
+export function totalOf(book: Gradebook, row: GradebookRow, kind: MarkKind): { sum: number; weights: number } {
   let [sum, weights] = [0, 0];
   for (const [i, column] of book.columns.entries()) {
     const { grade } = cellOf(book, row, i, kind);
-    if (grade === null || column.leftOut || column.unmarked) continue;
+    if (grade === null || !isCounted(column)) continue;
     const { weight } = traitsOf(column);
     sum += weight * grade;
     weights += weight;
   }
+  return { sum, weights };
+}
+
+/** Null if nothing counts. */
+export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
+  const { sum, weights } = totalOf(book, row, kind);
   return weights === 0 ? null : Math.round(sum / weights);
 }

@@ -295,3 +295,6 @@ export function gamesAt(plan: Plan): number {
 export function isPaused(plan: Plan): boolean {
   return plan.paused !== undefined && gamesAt(plan) !== -1;
 }
+
+/** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
+export const EXTRA_TIME_MS = 10 * 60_000;

@@ -14,6 +14,7 @@ import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
+import { EXTRA_TIME_MS } from '../model/plan.ts';
 import {
   rightOptions,
   withoutKey,
@@ -30,8 +31,6 @@ import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts
 import { sittingOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
 
-/** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
-const EXTRA_TIME_MS = 10 * 60_000;
 /** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
 const TRIES = { situation: 12, question: 100 };
 /** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */

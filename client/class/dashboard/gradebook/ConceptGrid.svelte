@@ -20,7 +20,7 @@
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnWords } from '../../../ui/words/gradebook.ts';
-  import type { GridColumn } from './row-order.ts';
+  import type { Cohort, GridColumn } from './row-order.ts';
   import ItemResults from './ItemResults.svelte';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
 
@@ -31,10 +31,11 @@
     column: WorkColumn;
     /** The rows that pass the filter. */
     rows: readonly GradebookRow[];
+    cohort: Cohort;
     oncell: (row: GradebookRow, column: WorkColumn, concept?: Concept) => void;
     onstudent: (row: GradebookRow) => void;
   }
-  let { model, book, column, rows, oncell, onstudent }: Props = $props();
+  let { model, book, column, rows, cohort, oncell, onstudent }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -61,13 +62,14 @@
     ...concepts.map((concept): GridColumn => ({
       id: concept,
       name: conceptWords(concept),
-      value: (row) => shareRight(row, concept),
+      value: (row) => percentRight(row, concept),
+      unit: '%',
     })),
   ]);
 
-  function shareRight(row: GradebookRow, concept: Concept): number | null {
+  function percentRight(row: GradebookRow, concept: Concept): number | null {
     const count = diagnosis(row)?.byConcept[concept];
-    return count === undefined ? null : count.right / count.asked;
+    return count === undefined ? null : (100 * count.right) / count.asked;
   }
 
   function understandingRule(): string {
@@ -91,6 +93,7 @@
 <MarksGrid
   label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })}
   {rows}
+  {cohort}
   {columns}
   {onstudent}
 >

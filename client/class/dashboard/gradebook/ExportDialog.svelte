@@ -18,10 +18,12 @@
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix } from '../../meetings/sections.ts';
+  import { isRunning } from './running-meeting.ts';
+  import RunningNotice from './RunningNotice.svelte';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
-    model: Pick<ClassModel, 'request'>;
+    model: Pick<ClassModel, 'request' | 'teach' | 'rooms' | 'seenAt'>;
     view: DeskView;
     book: Gradebook;
     /** The id of the column to start with, if it was opened from one. */
@@ -60,6 +62,7 @@
   let hasEarlierTitle = $state(false);
   let isBusy = $state(false);
   let isSaved = $state(false);
+  let hasEnded = $state(false);
   let error = $state.raw<(() => string) | null>(null);
 
   onMount(() => void refresh());
@@ -107,6 +110,13 @@
   const fileName = (stem: string, mark: MarkKind | null): string =>
     `${stem}${fileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
 
+  /** The meeting may only now have a column, or one that counts. */
+  async function showEnded(): Promise<void> {
+    [isBusy, isSaved] = [true, false];
+    await refresh();
+    [isBusy, hasEnded] = [false, true];
+  }
+
   async function download(): Promise<void> {
     if (!canSave) return;
     [isBusy, isSaved, error] = [true, false, null];
@@ -128,6 +138,8 @@
 </script>
 
 <Dialog title={m.grades_save()} {onclose}>
+  {#if isRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
+  <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
   <Choice
     legend={m.book_format()}
     options={FORMATS.map(([one, label]) => [one, label()])}

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
-  import type { Scope } from '../../../../shared/class/model/evidence.ts';
+  import { tick, untrack } from 'svelte';
   import {
     averageOf,
     cellOf,
+    totalOf,
     traitsOf,
     type Gradebook,
     type GradebookColumn,
@@ -21,17 +21,19 @@
   import StudentDialog from '../students/StudentDialog.svelte';
   import UploadDialog from '../uploaded-marks/UploadDialog.svelte';
   import UploadSettings from '../uploaded-marks/UploadSettings.svelte';
+  import Diagnosis from '../../results/Diagnosis.svelte';
   import CellDialog from './CellDialog.svelte';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { watchGradebook } from './watch-gradebook.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import type { GridColumn } from './row-order.ts';
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { inSection } from '../../meetings/sections.ts';
-  import { sentences } from '../../../ui/words/text.ts';
+  import { runningColumn, withoutEarlyZeros } from './running-meeting.ts';
+  import RunningNotice from './RunningNotice.svelte';
 
   /** Every student's marks for the term. A column opens by concept. */
   interface Props {
@@ -39,32 +41,14 @@
     view: DeskView;
     /** The id of the column that is shown instead of the term. */
     openedId: string | null;
-    /** Shown for the opened column, or else for the latest meeting. */
-    diagnosis: Snippet<[Scope]>;
-    onassign: () => void;
   }
-  let { model, view, openedId = $bindable(), diagnosis, onassign }: Props = $props();
+  let { model, view, openedId = $bindable() }: Props = $props();
 
   const uid = $props.id();
 
-  const fetched = new Fetched(
-    () => model.request('gradebook', {}),
-    // Joined into one string, because the view is replaced much more often than any of these changes.
-    () =>
-      JSON.stringify([
-        view.marking,
-        view.records.changes,
-        view.meeting,
-        view.sittings,
-        view.sittings && view.agenda.at,
-        view.assignments,
-        model.status.state,
-      ]),
-    {
-      // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.
-      pause: ({ gradebook: { rows, columns } }) => Math.max(1000, rows.length * columns.length),
-      staleIn: ({ gradebook }) => gradebook.staleIn,
-    },
+  const fetched = watchGradebook(
+    () => model,
+    () => view,
   );
 
   let root = $state<HTMLElement>();
@@ -82,13 +66,20 @@
   let isUploading = $state(false);
   let isEditingUpload = $state(false);
 
-  const book = $derived(fetched.answer?.gradebook ?? null);
+  const stored = $derived(fetched.answer?.gradebook ?? null);
+  /** Only a new gradebook redraws the table. It is fetched whenever a step or a mark changes. */
+  const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
+  const running = $derived(stored?.columns[runningColumn(stored, view)]?.id);
   const opened = $derived(book?.columns.find(({ id }) => id === openedId));
   const upload = $derived(opened?.kind === 'upload' ? opened : undefined);
   const diagnosed = $derived(opened ?? book?.columns.findLast(({ kind }) => kind === 'meeting'));
   const everyone = $derived(book?.rows ?? []);
   const hasMarks = $derived(everyone.length > 0 && book?.columns.length !== 0);
-  const rows = $derived(inSection(everyone, section).filter((row) => filter === '' || fitsSearch(row, filter)));
+  const cohort = $derived.by(() => {
+    const sections = section ?? view.you?.sections?.join(m.list_comma());
+    return { label: sections ? m.book_mean_of({ sections }) : m.book_mean(), rows: inSection(everyone, section) };
+  });
+  const rows = $derived(cohort.rows.filter((row) => filter === '' || fitsSearch(row, filter)));
 
   /** The open cell as it is now. A merge moves it to another row. */
   const current = $derived.by(() => {
@@ -113,11 +104,18 @@
       ...shown.columns.map((column, i): GridColumn => ({
         id: column.id,
         name: columnWords(column),
-        detail: [traitsOf(column).isLeftOut && m.book_left_out(), columnDetail(column)].filter(Boolean).join(' · '),
+        detail: columnDetail(column),
+        status: traitsOf(column).isLeftOut ? m.book_left_out() : column.id === running ? m.book_still_running() : '',
         value: (row) => cellOf(shown, row, i, shown.gradeBy).grade,
         open: () => (openedId = column.id),
       })),
     ];
+  }
+
+  /** The sum behind an average, so that it can be checked against the row. */
+  function workingOf(shown: Gradebook, row: GradebookRow): string {
+    const { sum, weights } = totalOf(shown, row, shown.gradeBy);
+    return weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ');
   }
 
   function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
@@ -174,20 +172,19 @@
           />{m.book_counts()}
         </label>
       {:else}
-        <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
-        <Choice
-          inline
-          legend={m.marks_grade_by()}
-          options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
-          value={book.gradeBy}
-          onchange={(mark: MarkKind) => void teach({ type: 'grade-by', mark })}
-        />
+        <div class="row-2">
+          <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
+          <Choice
+            inline
+            legend={m.marks_grade_by()}
+            options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+            value={book.gradeBy}
+            onchange={(mark: MarkKind) => void teach({ type: 'grade-by', mark })}
+          />
+        </div>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
     {/if}
-    {#if !opened && model.may('co-instructor')}<button class="button" aria-haspopup="dialog" onclick={onassign}>
-        {m.assign_new()}
-      </button>{/if}
     {#if everyone.length > 0 && (!opened || upload) && model.may('marker')}
       <button class="button" aria-haspopup="dialog" onclick={() => (isUploading = true)}>
         {upload ? m.upload_again() : m.upload_marks()}
@@ -212,11 +209,12 @@
     <p class="small no-gap" role="status">
       {filter === '' && section === null ? '' : m.book_found({ count: rows.length })}
     </p>
+    {#if opened && opened.id === running}<RunningNotice {model} {view} />{/if}
     {#if opened?.kind === 'upload'}
       {@const column = opened}
       {@const markOf = (row: GradebookRow) => cellOf(shown, row, shown.columns.indexOf(column), kind)}
       {@const columns = [{ id: column.id, name: m.upload_mark(), value: (row: GradebookRow) => markOf(row).grade }]}
-      <MarksGrid label={column.title} {rows} {columns} onstudent={openStudent}>
+      <MarksGrid label={column.title} {rows} {cohort} {columns} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
           <MarkCell cell={markOf(row)} {column} onclick={() => openCell(row, column)} />
         {/snippet}
@@ -224,31 +222,35 @@
       {#if model.may('marker')}<p class="readable small muted">{m.upload_help()}</p>{/if}
     {:else if opened}
       {#key opened.id}
-        <ConceptGrid {model} book={shown} column={opened} {rows} oncell={openCell} onstudent={openStudent} />
+        <ConceptGrid {model} book={shown} column={opened} {rows} {cohort} oncell={openCell} onstudent={openStudent} />
       {/key}
     {:else}
       {#if kind === 'understanding' && shown.columns.every((column) => traitsOf(column).isUngraded)}
         <p class="small muted">{m.book_ungraded_why()}</p>
       {/if}
-      <MarksGrid label={m.term_gradebook_table()} {rows} columns={termColumns(shown)} onstudent={openStudent}>
+      <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
-          <td class="bold">{averageOf(shown, row, kind) ?? '–'}</td>
+          <td class="average">
+            <b class="figure">{averageOf(shown, row, kind) ?? '–'}</b>
+            <span class="remark quiet">{workingOf(shown, row)}</span>
+          </td>
           {#each shown.columns as column, i (column.id)}
             <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />
           {/each}
         {/snippet}
       </MarksGrid>
-      <p class="small muted">{sentences([model.may('marker') ? m.book_help() : '', m.book_legend()])}</p>
       {#if model.may('co-instructor')}<p class="small muted">{m.book_grade_by_help()}</p>{/if}
     {/if}
-    {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}{@render diagnosis(
-          traitsOf(diagnosed).scope,
-        )}{/key}{/if}
-    {#if isExporting}
+    {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}<Diagnosis
+          {model}
+          {view}
+          scope={traitsOf(diagnosed).scope}
+        />{/key}{/if}
+    {#if isExporting && stored}
       <ExportDialog
         {model}
         {view}
-        book={shown}
+        book={stored}
         bind:section
         only={opened?.id}
         refresh={async () => (await fetched.refresh())?.gradebook ?? null}
@@ -297,6 +299,9 @@
       padding-inline: var(--s-2);
       font-size: var(--text-1);
     }
+  }
+  td.average {
+    padding-inline: calc(var(--s-2) + 2px) var(--s-3);
   }
   section {
     grid-template-columns: minmax(0, 1fr);

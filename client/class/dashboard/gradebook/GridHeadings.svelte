@@ -1,16 +1,25 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { GridColumn, RowOrder } from './row-order.ts';
+  import type { Cohort, GridColumn, RowOrder } from './row-order.ts';
 
-  /** The headings of a grid of marks. Each sorts the rows, and a second press reverses them. */
+  /** The headings of a grid of marks, and its means. Each heading sorts the rows, and a second press reverses them. */
   interface Props {
     columns: readonly GridColumn[];
+    cohort: Cohort;
     order: RowOrder;
     onsort: (order: RowOrder) => void;
   }
-  let { columns, order, onsort }: Props = $props();
+  let { columns, cohort, order, onsort }: Props = $props();
 
   const direction = $derived(order.isDescending ? 'descending' : 'ascending');
+
+  /** A meeting's day goes below its topic. */
+  const linesOf = (detail: string): readonly string[] => detail.split(/ · (?!.* · )/);
+
+  function meanWords({ value, unit = '' }: GridColumn): string {
+    const values = cohort.rows.flatMap((row) => value(row) ?? []);
+    return values.length === 0 ? '' : `${Math.round(values.reduce((sum, one) => sum + one) / values.length)}${unit}`;
+  }
 </script>
 
 {#snippet sorter(label: string, column: GridColumn | undefined, names = order.names)}
@@ -37,13 +46,14 @@
     </div>
   </th>
   {#each columns as column (column.id)}
-    {@const { id, name, detail = '', open } = column}
+    {@const { id, name, detail = '', status = '', open } = column}
     <th scope="col" abbr={name} aria-sort={order.column?.id === id ? direction : undefined}>
       <div>
         {#if open}
           <button class="opener" tabindex="-1" title={detail} data-column={id} onclick={open}>
             <u data-cuts>{name}</u>
-            <span data-cuts>{detail}</span>
+            {#each linesOf(detail) as line, i (i)}<span data-cuts>{line}</span>{/each}
+            <i>{status}</i>
           </button>
         {/if}
         {@render sorter(name, column)}
@@ -51,29 +61,39 @@
     </th>
   {/each}
 </tr>
+<tr class="means">
+  <th scope="row">{cohort.label}</th>
+  {#each columns as column (column.id)}<td>{meanWords(column)}</td>{/each}
+</tr>
 
 <style>
-  th {
-    position: sticky;
-    top: 0;
-    z-index: 1;
-    min-width: 3.5rem;
-    padding: var(--s-1);
-    border-bottom: 1px solid var(--line);
+  th,
+  td {
+    padding: var(--s-1) 2px var(--s-1) calc(var(--s-2) + 2px);
     background: var(--raised);
-    color: var(--ink-2);
-    font-size: var(--text-1);
     vertical-align: top;
   }
+  th {
+    color: var(--ink-2);
+    font-size: var(--text-1);
+  }
   th:first-child {
+    position: sticky;
     left: 0;
-    z-index: 2;
-    padding-inline: var(--s-2);
+    z-index: 1;
+  }
+  tr.means > :is(th, td) {
+    border-block: 1px solid var(--edge);
+    border-bottom-color: var(--line);
+    color: var(--ink);
+    font-size: 1em;
+    font-weight: 700;
   }
   div {
     display: flex;
     align-items: start;
-    justify-content: center;
+    justify-content: space-between;
+    min-width: 4.5rem;
   }
   .names {
     justify-content: start;
@@ -97,14 +117,18 @@
   }
   th .sorter:only-child {
     width: min-content;
-    min-width: 4.5rem;
+  }
+  u,
+  th .sorter:only-child {
+    color: var(--ink);
+    font-weight: 700;
   }
   svg {
     flex: none;
     width: 0.5rem;
     height: 1.15em;
     fill: currentColor;
-    opacity: 0.55;
+    opacity: 0.4;
   }
   [aria-current='true'] svg {
     opacity: 1;
@@ -115,26 +139,25 @@
   }
   th .opener {
     display: grid;
+    flex: none;
     align-content: start;
-    width: auto;
+    width: max-content;
+    min-height: max(1.5rem, var(--row));
     padding: 0;
     white-space: nowrap;
   }
   u,
   span {
-    max-width: 10rem;
+    max-width: 9rem;
     overflow: hidden;
     text-overflow: ellipsis;
   }
   span {
-    display: -webkit-box;
-    width: max-content;
-    max-width: 8rem;
-    min-height: 1.2em;
-    margin: auto;
-    white-space: normal;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
+    max-width: 6.5rem;
+  }
+  i {
+    color: var(--away);
+    font-style: normal;
+    font-weight: 700;
   }
 </style>

@@ -1,29 +1,53 @@
 <script lang="ts">
-  import type { Cell, GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { isCounted, type Cell, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { cellWords } from '../../../ui/words/gradebook.ts';
 
+  /** Whatever counts towards the average is a number in a box, and a 0 says why. Whatever doesn't has no box. */
   let { cell, column, onclick }: { cell: Cell; column: GradebookColumn; onclick: () => void } = $props();
 
-  const isNumber = $derived(cell.state === 'marked' || cell.state === 'overridden');
+  const { state: status, grade, computed, adjustment } = $derived(cell);
+  const counts = $derived(grade !== null && isCounted(column));
+  const isNumber = $derived(status === 'marked' || status === 'overridden');
+  const remarks = $derived(
+    [
+      !isNumber && cellWords(cell, column),
+      status === 'overridden' && (computed === null ? m.book_set() : m.book_was({ mark: computed })),
+      adjustment.note !== undefined && m.book_has_note(),
+    ].filter(Boolean),
+  );
 </script>
 
-<td class:small={!isNumber} class:muted={!isNumber} class:bold={cell.state === 'overridden'}>
-  <button tabindex="-1" {onclick}>
-    {#if cell.state === 'unassigned'}<span aria-hidden="true">–</span>{/if}
-    <span class:hidden={cell.state === 'unassigned'}>{cellWords(cell, column)}</span>
-    {#if cell.state === 'overridden'}
-      <span class="hidden">{m.book_instead_of()}</span>
-      <s class="small quiet">{cell.computed ?? '–'}</s>
-    {/if}
-    {#if cell.adjustment.note !== undefined}
-      <span aria-hidden="true">*</span><span class="hidden">{m.book_has_note()}</span>
-    {/if}
+<td>
+  <button class:counts class:zero={counts && grade === 0} style:--mark="{grade ?? 0}%" tabindex="-1" {onclick}>
+    {#if counts}<span class="figure">{grade}</span>{:else if isNumber}<span class="figure">({grade})</span>{/if}
+    <span class="remark">{remarks.join(' · ')}</span>
   </button>
 </td>
 
 <style>
-  s {
-    font-weight: 400;
+  td button {
+    color: var(--ink-3);
+  }
+  td button:not(.counts) .remark {
+    font-style: var(--slanted);
+  }
+  td button.counts {
+    background: linear-gradient(to right, var(--army-3-soft) var(--mark), var(--paper) 0);
+    color: var(--ink);
+  }
+  td button.zero {
+    background: var(--away-soft);
+    box-shadow: inset 3px 0 var(--away);
+    color: var(--away);
+  }
+  td button.zero .figure {
+    min-width: 0.75em;
+    font-weight: 700;
+  }
+  @media (forced-colors: active) {
+    td button.counts {
+      border: 1px solid;
+    }
   }
 </style>

@@ -10,7 +10,7 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import PersonName from '../../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';
-  import { inOrder, type GridColumn, type RowOrder } from './row-order.ts';
+  import { inOrder, type Cohort, type GridColumn, type RowOrder } from './row-order.ts';
 
   /**
    * A table with a row for each student. Names and headings stay in view while it scrolls. It is one tab stop, and the
@@ -19,12 +19,13 @@
   interface Props {
     label: string;
     rows: readonly GradebookRow[];
+    cohort: Cohort;
     /** The columns and cells that follow the name. */
     columns: readonly GridColumn[];
     cells: Snippet<[GradebookRow]>;
     onstudent: (row: GradebookRow) => void;
   }
-  let { label, rows, columns, cells, onstudent }: Props = $props();
+  let { label, rows, cohort, columns, cells, onstudent }: Props = $props();
 
   /** Rows down and columns to the right. A move stops at the edge. */
   const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
@@ -48,13 +49,8 @@
   const start = $derived(starts[chosenPage] ?? 0);
   const shown = $derived(inOrder(rows, order).slice(start, start + PAGE));
 
-  /** A class of usual size is split into two blocks if they fit side by side. Otherwise its rows shrink to fit the screen. */
-  const ONE_SCREEN = { least: 16, most: 40 };
-  const widths = $state<Record<number | 'all', number>>({ all: 0 });
-  const isOneScreen = $derived(rows.length >= ONE_SCREEN.least && rows.length <= ONE_SCREEN.most);
-  const isSplit = $derived(isOneScreen && 2 * (widths[0] ?? Infinity) + 32 < widths.all);
-  const half = $derived(Math.ceil(shown.length / 2));
-  const blocks = $derived(isSplit ? [shown.slice(0, half), shown.slice(half)] : [shown]);
+  /** The rows of a class up to this size shrink to fit the screen. */
+  const ONE_SCREEN = 36;
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
   let container: HTMLElement;
@@ -74,7 +70,7 @@
   }
 
   $effect(() => {
-    void blocks;
+    void shown;
     if (tabStop?.isConnected !== true) makeTabStop(container.querySelector('button'));
   });
 
@@ -84,9 +80,7 @@
     if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
     event.preventDefault();
     const row = from.parentElement as HTMLTableRowElement;
-    const lines = [...container.querySelectorAll('tr')].filter(
-      (one) => one.rowIndex > 0 || one === container.querySelector('tr') || one === row,
-    );
+    const lines = [...container.querySelectorAll('tr')];
     const across = [...row.querySelectorAll('button')];
     const [line, at] =
       down === 0
@@ -107,114 +101,127 @@
     onchange={(page: number) => (chosenPage = page)}
   />
 {/if}
-<div
-  class="blocks"
-  style:--rows={isOneScreen && !isSplit ? rows.length : 1}
-  bind:this={container}
-  bind:clientWidth={widths.all}
->
-  {#each blocks as block, i (i)}
-    <div class="scrolls">
-      <table
-        role="grid"
-        aria-label={i === 0 ? label : m.book_more_rows({ label })}
-        bind:offsetWidth={widths[i]}
-        onkeydown={move}
-        onfocusin={({ target }) => makeTabStop(target)}
-      >
-        <thead><GridHeadings {columns} {order} onsort={sort} /></thead>
-        <tbody>
-          {#each block as row (row.record)}
-            <tr>
-              <th scope="row">
-                <button tabindex="-1" onclick={() => onstudent(row)}>
-                  <PersonName name={row.name} />
-                  {#if row.unlisted !== undefined}
-                    <span class="small fault-text">{m.desk_unlisted()}</span>
-                  {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
-                    <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
-                  {/if}
-                  {#if row.section !== undefined}<bdi class="small quiet" translate="no">{row.section}</bdi>{/if}
-                </button>
-              </th>
-              {@render cells(row)}
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-    </div>
-  {/each}
+<div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)} bind:this={container}>
+  <table role="grid" aria-label={label} onkeydown={move} onfocusin={({ target }) => makeTabStop(target)}>
+    <thead><GridHeadings {columns} {cohort} {order} onsort={sort} /></thead>
+    <tbody>
+      {#each shown as row (row.record)}
+        <tr>
+          <th scope="row">
+            <button tabindex="-1" onclick={() => onstudent(row)}>
+              <PersonName name={row.name} />
+              {#if row.unlisted !== undefined}
+                <span class="small fault-text">{m.desk_unlisted()}</span>
+              {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
+                <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
+              {/if}
+              {#if row.section !== undefined}<bdi class="section small quiet" translate="no">{row.section}</bdi>{/if}
+            </button>
+          </th>
+          {@render cells(row)}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
 </div>
 
 <style>
-  .blocks {
-    /* The page's header, the tabs, the tools and the headings take the rest of the height. */
-    --row: clamp(1.125rem, (100vh - 13.75rem) / var(--rows), 1.5rem);
-    display: flex;
-    align-items: start;
-    gap: var(--s-4);
-    min-width: 0;
-  }
-  @media (pointer: coarse), (max-width: 40rem) {
-    .blocks {
-      --row: var(--touch);
-    }
-  }
   .scrolls {
+    /* The page's header, the tools, the headings and the means take the rest of the height. */
+    --row: clamp(1.125rem, (100vh - 13.75rem) / var(--rows), 2rem);
     position: relative;
+    justify-self: start;
+    max-width: 100%;
     max-height: calc(100vh - 2rem);
     /* Keeps the focused cell clear of the headings and the names. */
-    scroll-padding: 4.5rem 0 0 min(17rem, 38vw);
+    scroll-padding: 6rem 0 0 min(17rem, 38vw);
+    border: 1px solid var(--edge);
+    border-radius: var(--r-control);
     background: var(--raised);
   }
+  @media (pointer: coarse), (max-width: 40rem) {
+    .scrolls {
+      --row: calc(var(--touch) + 2px);
+    }
+  }
   table {
+    padding: 0 var(--s-2) var(--s-1) 0;
     border-collapse: separate;
     border-spacing: 0;
-    font-variant-numeric: tabular-nums;
-    font-size: min(var(--text-2), 0.78 * var(--row));
+    font-size: min(var(--text-2), 0.75 * var(--row));
     line-height: 1.15;
-    text-align: center;
+    text-align: start;
+  }
+  thead {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+  }
+  @media (max-height: 500px) {
+    thead {
+      position: static;
+    }
   }
   tbody :global(:where(th, td)) {
-    padding: 0;
+    padding: 1px 2px;
   }
   table :global(th) {
     font-weight: 400;
+    text-align: start;
   }
   table :global(td) {
     white-space: nowrap;
   }
-  table :global(button) {
+  table :global(:where(button)) {
     display: block;
     width: 100%;
-    min-height: var(--row);
+    min-height: calc(var(--row) - 2px);
     padding: 0 var(--s-2);
     border: 0;
+    border-radius: 4px;
     outline-offset: -3px;
     background: none;
     font: inherit;
+    text-align: start;
     cursor: pointer;
   }
   table :global(button:hover) {
     text-decoration: underline;
   }
-  tbody tr {
-    --paper: var(--raised);
-    background: var(--paper);
+  /* Every cell has its number in the same place, and any words after it. */
+  table :global(.figure) {
+    display: inline-block;
+    min-width: 1.9em;
   }
-  tbody tr:nth-child(even) {
-    --paper: var(--sunk);
+  table :global(.remark) {
+    font-size: min(1em, var(--text-1));
+  }
+  tbody tr {
+    background: var(--raised);
+  }
+  tbody tr:hover,
+  tbody tr:focus-within {
+    background: var(--sunk);
   }
   tbody th {
     position: sticky;
     left: 0;
-    background: var(--paper);
+    background: inherit;
   }
   tbody th button {
+    display: flex;
+    flex-wrap: wrap;
+    align-content: center;
+    align-items: baseline;
+    gap: 0 var(--s-2);
     width: max-content;
     min-width: 100%;
     max-width: min(17rem, 38vw);
     overflow-wrap: anywhere;
-    text-align: start;
+  }
+  @media (min-width: 40rem) {
+    .section {
+      margin-inline-start: auto;
+    }
   }
 </style>

@@ -206,9 +206,10 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
     const kept = judged.flatMap(({ row, why }) => (why === null ? [row] : []));
     return { field, mapBy, kept, omissions: judged.flatMap(({ row, why }) => (why === null ? [] : [{ row, why }])) };
   });
-  const { field, mapBy, kept, omissions } = choices.reduce((best, one) =>
-    one.kept.length > best.kept.length ? one : best,
-  );
+  // If none works, the omissions should say what is wrong with an identifier that the students have.
+  const rankOf = ({ kept, omissions }: (typeof choices)[number]): number =>
+    kept.length || -omissions.filter(({ why }) => why === 'missing').length;
+  const { field, mapBy, kept, omissions } = choices.reduce((best, one) => (rankOf(one) > rankOf(best) ? one : best));
   const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(row, items, '')]);
   const text = importText([[mapBy, ...items.map(({ title }) => title)], ...lines]);
   return { text, students: kept.length, omissions, mapBy };

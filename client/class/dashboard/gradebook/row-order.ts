@@ -7,9 +7,18 @@ export interface GridColumn {
   readonly name: string;
   /** What the column sorts by. Null is a blank. */
   readonly value: (row: GradebookRow) => number | null;
-  /** For a heading that opens its column: a second line, and what a press does. */
+  /** Follows the column's mean. */
+  readonly unit?: string;
+  /** For a heading that opens its column: a second line, what is unusual about its marks, and what a press does. */
   readonly detail?: string;
+  readonly status?: string;
   readonly open?: () => void;
+}
+
+/** The students whose means head a grid. A search doesn't change them. */
+export interface Cohort {
+  readonly label: string;
+  readonly rows: readonly GradebookRow[];
 }
 
 export interface RowOrder {

@@ -1,6 +1,7 @@
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { Fetched } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
+import { isRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
 export function watchGradebook(model: () => ClassModel, view: () => DeskView) {
@@ -15,6 +16,7 @@ export function watchGradebook(model: () => ClassModel, view: () => DeskView) {
         meeting,
         sittings,
         agenda.at,
+        isRunning(view()),
         assignments,
         model().status.state,
       ]);

@@ -3,6 +3,7 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
+import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { conceptWords } from '../../../../client/ui/words/by-id.ts';
@@ -10,7 +11,7 @@ import { keyedOwn } from '../../../../shared/class/model/questions.ts';
 import type { Evidence } from '../../../../shared/class/model/evidence.ts';
 import { marksOf, outcomeOf } from '../../../../shared/class/marks/marks.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
-import { bookOf, homework, meeting, row, TERM } from '../../support/gradebook.ts';
+import { bookOf, homework, meeting, pair, row, TERM } from '../../support/gradebook.ts';
 import { begin, end, press, saved } from '../../support/sessions-board.ts';
 
 afterEach(end);
@@ -53,11 +54,12 @@ async function open(gradebook = TERM, rest = {}) {
   await vi.waitFor(() => screen.getByRole('grid'));
   const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
   const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
-  return { answers, sent, taught, change, unmount };
+  return { answers, sent, taught, change, unmount, model };
 }
 
 const NAMES = 'Student by family name';
-const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows];
+const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows].toSpliced(1, 1);
+const means = () => [...screen.getByRole<HTMLTableElement>('grid').rows[1].cells].map((cell) => cell.textContent);
 const table = () =>
   lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
 const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
@@ -72,15 +74,90 @@ test('a student’s section is beside their name, and can be searched for', asyn
   expect(table().map(([name]) => name)).toEqual([NAMES, 'Ann Lab A']);
 });
 
-test('every state has its own words, and an override stands beside the computed mark', async () => {
+test('what counts is a number and what doesn’t is a word, below the class’s means', async () => {
   await open();
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
-    ['Ann', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
-    ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
-    ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
-    ['Zoe', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
+    ['Ann', '85 170 ÷ 2', '90 was 33 · note', 'Excused', 'Ungraded', '80'],
+    ['Bob not on the roster', '0 0 ÷ 2', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
+    ['Cy not on the roster', '0 0 ÷ 2', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
+    ['Zoe', '0 0 ÷ 2', '0 Absent', '0 Absent', 'Ungraded', 'Not due'],
   ]);
+  await type('Find a student', 'ann');
+  expect(means()).toEqual(['Class mean', '21', '23', '0', '', '80']);
+});
+
+test('a row shows its weights, and which columns are left out, so that its average can be checked', async () => {
+  const lab = { kind: 'upload', id: 'upload_1', title: 'Lab', weight: 2.5, missingIsZero: true };
+  const rows = [
+    row('Ann', { section: 'A', marks: [pair(10), pair(60), pair(90.5)] }),
+    row('Bo', { section: 'B', marks: [null, pair(70), null] }),
+  ];
+  await open(bookOf(rows, [meeting(1, { leftOut: true }), meeting(2), lab]), { sections: ['A', 'B'] });
+  expect(table()).toEqual([
+    [NAMES, 'Average', 'Meeting 1 not counted', 'Meeting 2', 'Lab counts × 2.5'],
+    ['Ann A', '82 286.25 ÷ 3.5', '(10)', '60', '90.5'],
+    ['Bo B', '20 70 ÷ 3.5', 'Absent', '70', '0 Missing'],
+  ]);
+});
+
+describe('a meeting that is still running', () => {
+  const steps = ['arrive', 'warm-up', 'ticket', 'end'].map((kind) => ({ id: kind, kind, minutes: 3 }));
+  const zero = { marks: [pair(0, 0)] };
+  const BOOK = bookOf([
+    row('Came', { section: 'B', ...zero }),
+    row('Done', { section: 'B' }),
+    row('Guest', { section: 'A', ...zero }),
+    row('Late', { section: 'B', marks: [null] }),
+    row('Missed', { section: 'A', marks: [null] }),
+  ]);
+  const viewAt = (step, { finishing = 0, elapsed = 0, ...rest } = {}) => ({
+    agenda: { ...deskView().agenda, steps, at: step, elapsed },
+    sittings: ['A', 'B'].map((section) => ({ meeting: 1, section, began: 1, held: true })),
+    students: ['Came', 'Done', 'Guest'].map((name) => ({ record: `r-${name}` })),
+    ticket: { ...deskView().ticket, finishing },
+    ...rest,
+  });
+  const RUNNING = ['Meeting 1 still running', 'In progress', '50', 'In progress', 'No mark', '0 Absent'];
+  const OVER = ['Meeting 1', '0', '50', '0', '0 Absent', '0 Absent'];
+
+  test.each([
+    [1, {}, RUNNING],
+    [2, {}, RUNNING],
+    [3, { finishing: 1 }, RUNNING.with(4, '0 Absent')],
+    [3, { finishing: 1, elapsed: 3_600_000 }, OVER],
+    [3, {}, OVER],
+  ])('at step %i with %o, shows no 0 for a student who can still do better', async (step, rest, cells) => {
+    await open(BOOK, viewAt(step, rest));
+    expect(table().map((line) => line[2])).toEqual(cells);
+    await press('Export grades');
+    expect(screen.queryByText('Meeting 1 · B is still running.') !== null).toBe(cells !== OVER);
+  });
+
+  test('is ended from the export, which warns of running games and then has the final marks', async () => {
+    const { taught, answers, model } = await open(
+      BOOK,
+      viewAt(2, { finishing: 2, counting: { activity: 'ticket', counts: true, countsIn: null } }),
+    );
+    model.rooms.set('R', { view: { phase: 'playing' } });
+    await press('Export grades');
+    screen.getByText(/^Ends the games that are still running. Ends the exit ticket for 2 students/);
+    await tick('The exit ticket counts');
+    await press('End the meeting');
+    expect(taught.splice(0)).toEqual([{ type: 'count-activity', activity: 'ticket', on: false }]);
+    answers['gradebook'] = { gradebook: bookOf([row('Came')], [meeting(1, { topic: 'Final' })]) };
+    await press('Yes, end Meeting 1 · B');
+    await screen.findByText('The meeting has ended, and its marks are final.');
+    expect([taught, table()[0][2]]).toEqual([[{ type: 'next-meeting', from: 1 }], expect.stringContaining('Final')]);
+  });
+
+  test('is named to another section’s assistant, who can’t end it', async () => {
+    await open(BOOK, viewAt(2, { otherSection: true, you: { id: 't1', role: 'assistant', sections: ['A'] } }));
+    expect(means()[0]).toBe('Mean of A');
+    await press('Export grades');
+    within(screen.getByRole('group', { name: 'Meeting 1 · B is still running.' })).getByText(/ask whoever teaches it/);
+    expect(screen.queryByRole('button', { name: 'End the meeting' })).toBeNull();
+  });
 });
 
 test('it is one tab stop, the arrow keys move through it, and a filter finds names, aliases and IDs', async () => {
@@ -183,7 +260,7 @@ test('namesakes are told apart, and homework that a student wasn’t given says 
     row('Wang Wei', { record: `r${id}`, id, marks: [null], unassigned: ['homework_1'] }),
   );
   await open(bookOf(rows, [homework(1)]));
-  expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', '– Not assigned']));
+  expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', 'Not assigned']));
   await fireEvent.click(screen.getAllByRole('button', { name: /Not assigned/ })[1]);
   screen.getByRole('dialog', { name: 'Wang Wei · 2: Homework 1' });
 });
@@ -194,9 +271,14 @@ describe('assigning', () => {
       .queryAllByRole('checkbox', { checked: true })
       .map((box) => box.parentElement?.textContent.trim());
 
-  async function openForm(button: string) {
+  /** Without a button, it is the form for any homework. */
+  async function openForm(button?: string) {
     const opened = await open();
-    await fireEvent.click(await screen.findByRole('button', { name: button }));
+    if (button === undefined) {
+      const { model } = opened;
+      opened.unmount();
+      opened.unmount = render(AssignDialog, { model, view: model.view, onclose: vi.fn() }).unmount;
+    } else await fireEvent.click(await screen.findByRole('button', { name: button }));
     await screen.findByRole('dialog');
     return opened;
   }
@@ -223,7 +305,7 @@ describe('assigning', () => {
   });
 
   test('the form reopens with its lesson, students and deadline', async () => {
-    const { unmount } = await openForm('Assign homework');
+    const { unmount } = await openForm();
     const menu = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Lesson' });
     // Svelte reads the choice with `:checked`, which happy-dom doesn't match on an option.
     vi.spyOn(menu, 'querySelector').mockReturnValue(menu.options[2] ?? null);
@@ -233,14 +315,14 @@ describe('assigning', () => {
     await fireEvent.click(await screen.findByLabelText('Cy'));
     await type(/^Deadline/, '2099-01-01T08:00');
     unmount();
-    const { taught } = await openForm('Assign homework');
+    const { taught } = await openForm();
     await waitFor(() => expect(chosen()).toEqual(['Cy']));
     await press('Assign');
     expect(taught).toMatchObject([{ lesson, records: ['r-Cy'], until: new Date('2099-01-01T08:00').getTime() }]);
   });
 
   test('any homework can go to chosen students, but not to nobody', async () => {
-    const { taught } = await openForm('Assign homework');
+    const { taught } = await openForm();
     await tick('Chosen students');
     await press('Assign');
     screen.getByText(/^Select at least one student/);
@@ -396,6 +478,13 @@ describe('the export dialog', () => {
     await press('Export grades');
     await tick('Canvas');
     screen.getByText(/“\(\?\)”.*: Li Na · a@x.edu, Li Na · b@x.edu$/);
+  });
+
+  test('students who share their only identifier are said to share it', async () => {
+    await open(bookOf(['Ann', 'Bo'].map((name) => row(name, { id: '7001' }))));
+    await press('Export grades');
+    await tick('Moodle');
+    screen.getByText('Left out because they share an identifier: Ann · 7001, Bo · 7001');
   });
 
   test('a homework’s column has one name in every language, and its earlier name on request', async () => {

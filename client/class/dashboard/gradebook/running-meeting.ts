@@ -1,0 +1,37 @@
+/** A meeting that hasn't ended has no final marks, as when the bell goes during its exit ticket. */
+import { cellOf, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
+import { EXTRA_TIME_MS } from '../../../../shared/class/model/plan.ts';
+import { isGuest } from '../../../../shared/class/state/sittings.ts';
+import { traitsAt } from '../../../../shared/class/steps/traits.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { isUnbegun } from '../../meetings/meeting-list.ts';
+
+/** Whether students can still earn marks in the current sitting. At the wrap-up, some may be finishing their tickets. */
+export function isRunning(view: DeskView): boolean {
+  const { agenda, ticket } = view;
+  if (!traitsAt(agenda).isWrapUp) return !isUnbegun(view) || ticket.finished + ticket.finishing > 0;
+  return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < EXTRA_TIME_MS;
+}
+
+/** -1 if no meeting is running, or nobody has been marked in it. */
+export function runningColumn({ columns }: Gradebook, view: DeskView): number {
+  if (!isRunning(view)) return -1;
+  return columns.findIndex((one) => one.kind === 'meeting' && one.meeting === view.meeting && one.part !== 'legacy');
+}
+
+/** The gradebook for the screen, on which a 0 is pending while the student can still earn more. */
+export function withoutEarlyZeros(book: Gradebook, view: DeskView): Gradebook {
+  const index = runningColumn(book, view);
+  const column = book.columns[index];
+  if (column === undefined) return book;
+  const sitting = view.sittings?.at(-1) ?? { section: null };
+  const present = new Set(view.students.map(({ record }) => record));
+  const mayCome = ({ section }: GradebookRow): boolean =>
+    !traitsAt(view.agenda).isWrapUp && !isGuest(sitting, section ?? null);
+  const rows = book.rows.map((row) =>
+    (present.has(row.record) || mayCome(row)) && cellOf(book, row, index, book.gradeBy).grade === 0
+      ? { ...row, pending: [...(row.pending ?? []), column.id] }
+      : row,
+  );
+  return { ...book, rows };
+}
