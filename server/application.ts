@@ -26,6 +26,7 @@ import type { SharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { DiskBudget } from './limits/disk-budget.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
+import { startSignIn } from './sign-in/sign-in.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
 import { isPlayable, type BaseProtocols } from '../shared/full-protocol.ts';
 import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
@@ -100,6 +101,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);
+  const linkKey = linkKeyIn(store);
   const routes = createRoutes({
     store,
     classes,
@@ -112,7 +114,7 @@ export function createApplication(options: ApplicationOptions): Application {
       limits,
       wallTime,
       clock,
-      linkKey: linkKeyIn(store),
+      linkKey,
     },
     rateLimits,
     disk,
@@ -123,8 +125,9 @@ export function createApplication(options: ApplicationOptions): Application {
   });
   const healthy = () => !host.stalled();
   const ready = () => cluster?.ready() ?? healthy();
+  const hasSignIn = config.signIn !== undefined;
   const http = createServer(
-    createApp({ page, base, log, clientOf, metrics, showMetrics: config.metrics, healthy, ready, routes }),
+    createApp({ page, base, hasSignIn, log, clientOf, metrics, showMetrics: config.metrics, healthy, ready, routes }),
   );
   // Tracks all connections, because the HTTP server does not close those that were upgraded to WebSocket.
   const connections = new Set<NetSocket>();
@@ -141,6 +144,8 @@ export function createApplication(options: ApplicationOptions): Application {
     rooms,
     classes,
     classPassword,
+    signIn: startSignIn(config.signIn, { storedKey: linkKey, wallTime, timeoutMs: limits.signInMs, log }),
+    limitsClasses: config.signIn?.limitsClasses ?? false,
     verdicts,
     rateLimits,
     disk,

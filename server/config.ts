@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { basePathFrom } from './http/base-path.ts';
 import { limitsFrom, type Limits } from './limits/limits.ts';
+import { signInFrom, type SignInSettings } from './sign-in/settings.ts';
 import { trustedProxies, type TrustsProxy } from './system/client-address.ts';
 
 export interface Config {
@@ -24,6 +25,8 @@ export interface Config {
   readonly limits: Limits;
   /** The password for opening a class. Null if anyone may open one. */
   readonly classPassword: string | null;
+  /** Missing unless the server has campus sign-in. */
+  readonly signIn?: SignInSettings | undefined;
 }
 
 const LEVELS = ['silent', 'fatal', 'error', 'warn', 'info', 'debug', 'trace'];
@@ -47,10 +50,11 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
   if (database !== null && !(/^postgres(ql)?:/.test(database) && URL.canParse(database))) {
     throw new Error('DATABASE_URL must be a URL such as postgresql://user:password@host:5432/name.');
   }
+  const base = basePathFrom(env['BASE'] ?? '');
   return {
     port,
     host: env['HOST'] === '' ? undefined : env['HOST'],
-    base: basePathFrom(env['BASE'] ?? ''),
+    base,
     data,
     database,
     origins: (env['ORIGINS'] ?? '').split(/[\s,]+/).filter((origin) => origin !== ''),
@@ -59,5 +63,6 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     logLevel,
     limits: limitsFrom(env['LIMITS']),
     classPassword: env['CLASS_PASSWORD'] === '' ? null : (env['CLASS_PASSWORD'] ?? null),
+    signIn: signInFrom(env, base),
   };
 }

@@ -142,6 +142,12 @@ const teaching: Trade = async (client, socket) => {
   await ask('uploads', { command: { type: 'add', title: 'Lab', marks: [{ record: 'r1', mark: 80 }] } });
   await ask('teach', { id: newToken(), command: { type: 'go', from: 1, to: 2 } });
   await ask('puzzleAttempts', {});
+  await ask('beginSignIn', { to: 'http://127.0.0.1/' });
+  await ask('finishSignIn', { flow: newToken(), response: '' });
+  await ask('accountLink', { code, proof: newToken() });
+  await ask('accountClasses', { proof: newToken() });
+  await ask('tieAccount', {});
+  await ask('waitingAccounts', {});
   await ask('passphrase', { passphrase: PASSPHRASE });
   await ask('relink', { token: newToken() });
   await ask('recover', { code, passphrase: PASSPHRASE, token });

@@ -21,6 +21,7 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
+import { refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
@@ -174,6 +175,8 @@ export class InProcessServer {
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
       ...(compat?.createApi ?? createApi)(protocols),
       classPassword: null,
+      signIn: refused('no-sign-in'),
+      limitsClasses: false,
       rateLimits: newRateLimits(LIMITS, clock),
       disk: new DiskBudget(LIMITS.diskBytes, undefined, log),
       clientOf: () => ADDRESS,

@@ -1,11 +1,12 @@
 <script lang="ts">
+  import { HAS_SIGN_IN } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { goToDesk, route } from '../platform/browser/navigation.ts';
-  import { recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
+  import { preferTiedToken, recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
@@ -18,9 +19,11 @@
     if (next !== null && next.token !== place?.token) place = next;
   }
 
-  /** Reads the credential again. Another link was opened here, or another tab has replaced the link. */
+  /** Reads the credential again. Another link was opened here, or another tab has replaced the link or signed out. */
   function lookAgain(): void {
-    if (code !== null) lead(recallOwnClass(code));
+    const next = code === null ? null : recallOwnClass(code);
+    if (next === null && HAS_SIGN_IN) place = null;
+    else lead(next);
   }
 
   $effect.pre(() => {
@@ -35,6 +38,7 @@
 
   /** The token is invalid. Either the server replaced it and the response was lost, or another tab replaced it. */
   function lost(): void {
+    if (place !== null) preferTiedToken(place);
     if (code !== null) lead(takeNext(code) ?? recallOwnClass(code));
   }
 </script>

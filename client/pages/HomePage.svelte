@@ -14,13 +14,14 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import type { Reply } from '../platform/net/response.ts';
   import { openRoom } from '../platform/net/join-requests.ts';
-  import { HAS_SERVER, withBase } from '../platform/browser/base.ts';
+  import { HAS_SERVER, HAS_SIGN_IN, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
   import { readyAlone } from '../platform/net/alone-worker-socket.ts';
   import { goToRoom, readyRoom } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';
+  import { recallAccount } from '../platform/net/campus-account.ts';
   import OpenClass from '../class/dashboard/OpenClass.svelte';
   import Story from './home/Story.svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
@@ -126,6 +127,12 @@
       <section aria-labelledby="teach-heading">
         <h2 class="heading-4" id="teach-heading">{m.home_teach()}</h2>
         <OpenClass />
+        {#if HAS_SIGN_IN}
+          {@const label = recallAccount()?.label}
+          <a class="tap-line breaks" href={withBase('/desk')}>
+            {label === undefined ? m.home_find_classes() : m.sign_in_as({ label })}
+          </a>
+        {/if}
         <a class="tap-line" href={withBase('/board')}>{m.home_board()}</a>
       </section>
     {:else}

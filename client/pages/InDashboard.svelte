@@ -30,11 +30,13 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import LimitWarnings from '../class/dashboard/LimitWarnings.svelte';
   import { forgetOwnClass, isLinkSaved } from '../platform/net/instructor-credentials.ts';
+  import { isTiedHere } from '../platform/net/campus-account.ts';
   import { keptUntil, noteClass } from '../platform/net/class-notes.ts';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import ClaimList from '../class/dashboard/students/ClaimList.svelte';
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
+  import WaitingAccounts from '../class/dashboard/students/WaitingAccounts.svelte';
   import type { Filter } from '../class/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
   import { gameWords } from '../class/dashboard/games/session-words.ts';
@@ -156,7 +158,7 @@
 <svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
 
 {#snippet access()}
-  {#if view && rehearsalOf(view) === undefined && model.may('owner') && !view.recoverable && !isLinkSaved(place)}
+  {#if view && rehearsalOf(view) === undefined && model.may('owner') && !view.recoverable && !isLinkSaved(place) && !isTiedHere(place)}
     <p class="small muted">
       {m.desk_unsecured()}
       <a class="muted" href={withBase(`/desk/${view.code}?tab=settings`)}>{m.desk_secure()}</a>
@@ -199,6 +201,7 @@
         <Notice icon="warn">{m.material_too_early({ day: fullDayWords(keptUntil(keptDays)) })}</Notice>
       {/if}
       <ClaimList {model} {view} />
+      <WaitingAccounts {model} {view} />
       <RecordNotices {view} onreview={review} />
       <div
         class={['panel no-outline', !isPresenting && 'padded']}

@@ -7,9 +7,11 @@
   import { ownClasses } from '../platform/net/instructor-credentials.ts';
   import LoadClassButton from '../class/material/LoadClassButton.svelte';
   import { recallClassNote } from '../platform/net/class-notes.ts';
+  import { recallAccount } from '../platform/net/campus-account.ts';
   import { fullDayWords } from '../ui/words/dates.ts';
 
   const codes = ownClasses();
+  const tied = recallAccount()?.classes ?? [];
 </script>
 
 <DashboardNote
@@ -19,14 +21,15 @@
   onrecovered={({ code }: Credential) => void goToDesk(code)}
 >
   {#if codes.length > 0}
-    <p>{m.desk_mine_words()}</p>
+    <p>{tied.length > 0 ? m.desk_mine_tied() : m.desk_mine_words()}</p>
     <ul class="stack-2">
       {#each codes as code (code)}
         {@const note = recallClassNote(code)}
+        {@const name = note?.name ?? tied.find((one) => one.code === code)?.name ?? ''}
         <li>
           <a class="card spread breaks" href={withBase(`/desk/${code}`)}>
-            <bdi class="heading-4">{note?.name ? note.name : formatCode(code)}</bdi>
-            {#if note?.name}<span class="muted">{formatCode(code)}</span>{/if}
+            <bdi class="heading-4">{name || formatCode(code)}</bdi>
+            {#if name}<span class="muted">{formatCode(code)}</span>{/if}
             {#if note !== null}
               {@const day = fullDayWords(note.until)}
               <span class="small quiet until">

@@ -1,6 +1,6 @@
 /** Which page each address shows, and which protocols load with it. */
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { BASE } from '../platform/browser/base.ts';
+import { BASE, HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';
 import type { Pages } from '../platform/browser/navigation.ts';
@@ -62,6 +62,7 @@ export const PAGES: Pages = {
   '/desk/:code/wall': () => page(() => import('./WallPage.svelte'), ...ALL),
   '/class/:code': () => pageToJoin('class', inClass, () => import('./ClassPage.svelte')),
   '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
+  '/sign-in': () => page(() => (HAS_SIGN_IN ? import('./SignInPage.svelte') : import('./NotFoundPage.svelte'))),
   '*': () => page(() => import('./NotFoundPage.svelte')),
 };
 

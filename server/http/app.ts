@@ -10,7 +10,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { Logger, SerializedRequest } from 'pino';
 import { pinoHttp } from 'pino-http';
 import { decodeLink, repairAddress } from '../../shared/wire/altered-links.ts';
-import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { PACKAGE_FILE, PAGE_ADDRESSES, SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
 import { isAtServer } from '../system/network-addresses.ts';
@@ -22,6 +22,7 @@ export interface AppOptions {
   readonly page: string;
   /** The base path of the server. */
   readonly base: string;
+  readonly hasSignIn: boolean;
   readonly log: Logger;
   readonly clientOf: ClientOf;
   readonly metrics: Metrics;
@@ -55,7 +56,7 @@ const POLICY = {
 const EMBED_POLICY = { ...POLICY, workerSrc: ["'none'"], formAction: ["'none'"], frameAncestors: null };
 
 export function createApp(options: AppOptions): Express {
-  const { page, base, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
+  const { page, base, hasSignIn, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
   const app = express();
   app.disable('x-powered-by');
   app.use(
@@ -109,7 +110,16 @@ export function createApp(options: AppOptions): Express {
   app.get(`/${PACKAGE_FILE}`, packageDownload());
   const setHeaders = (response: ServerResponse) => response.setHeader('Cache-Control', 'no-cache');
   app.use(express.static(page, { cacheControl: false, index: false, setHeaders }));
-  const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
+  const html = async (file: string) => {
+    const text = pageUnder(base, await readFile(path.join(page, file), 'utf8'));
+    return hasSignIn ? text.replace('<html', '<html data-sign-in') : text;
+  };
+  if (hasSignIn) {
+    app.get(SIGN_IN_PAGE, async (_request, response) => {
+      response.set('Cache-Control', 'no-store').type('html');
+      response.send(await html('page.html'));
+    });
+  }
   const embedPolicy = helmet.contentSecurityPolicy({ useDefaults: false, directives: EMBED_POLICY });
   app.get('/embed', embedPolicy, (_request, response, next) => {
     response.removeHeader('X-Frame-Options');

@@ -22,6 +22,8 @@ export const LIMITS = {
   pongMs: 7000,
   /** Timeout for a write to PostgreSQL. Connecting may take twice as long, and reading twenty times as long. */
   databaseMs: 1500,
+  /** Timeout for each request to the provider of campus sign-in. */
+  signInMs: 8000,
   /** Time for a stopping server to finish its writes. After that, it exits with code 1. */
   stopMs: 5000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */

@@ -13,6 +13,7 @@ const BULK: ReadonlySet<RequestName> = new Set([
   'openClass',
   'passphrase',
   'recover',
+  'accountClasses',
   'roster',
   'links',
   'material',

@@ -21,7 +21,7 @@ export interface Need {
 }
 
 /**
- * These need no role. `anyone`: the request brings its own code, token or passphrase. `student`: it concerns only its
+ * These need no role. `anyone`: the request brings its own code, token, passphrase or proof. `student`: it concerns only its
  * sender. `room`: the room decides, and `Team.passFor` says which colleagues it takes for its host.
  */
 type Access = Need | 'anyone' | 'student' | 'room';
@@ -124,6 +124,10 @@ const REQUESTS: Table<Requests> = {
   openClass: 'anyone',
   attend: 'anyone',
   signIn: 'anyone',
+  beginSignIn: 'anyone',
+  finishSignIn: 'anyone',
+  accountLink: 'anyone',
+  accountClasses: 'anyone',
   enterClass: 'anyone',
   recover: 'anyone',
   assignment: 'anyone',
@@ -169,11 +173,13 @@ const REQUESTS: Table<Requests> = {
   deeds: READ,
   lesson: READ,
   meeting: READ,
+  tieAccount: READ,
 
   roster: MANAGE,
   // A name can move work to another student, and whoever has a student's link can work as that student.
   nameStudent: MANAGE,
   links: MANAGE,
+  waitingAccounts: MANAGE,
   deleteSession: MANAGE,
   draft: MANAGE,
   material: MANAGE,

@@ -10,6 +10,8 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
+import type { Refused } from '../../shared/wire/refusal.ts';
+import type { SignIn } from '../sign-in/sign-in.ts';
 
 export interface SocketDeps {
   readonly protocols: BaseProtocols;
@@ -17,6 +19,10 @@ export interface SocketDeps {
   readonly classes: Classes;
   /** The password for opening a class. Null if anyone may open one. */
   readonly classPassword: string | null;
+  /** Campus sign-in, or why there is none. */
+  readonly signIn: SignIn | Refused;
+  /** Only the accounts that the operator lists may open a class. */
+  readonly limitsClasses: boolean;
   readonly verdicts: VerdictCache;
   readonly tokenHash: (token: string) => string;
   readonly rateLimits: RateLimits;

@@ -288,6 +288,8 @@ export interface DeskView {
    * requests for deletion, and of students who are not on the roster.
    */
   readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
+  /** How many campus accounts wait to be matched. Missing if none do, and for an assistant. */
+  readonly waitingAccounts?: number | undefined;
   /** Homework needs a personal link. */
   /** Sorted by name. Missing if the class has none. */
   readonly sections?: readonly Section[];

@@ -31,5 +31,8 @@ export const PAGE_ADDRESSES = [
 
 export type PageAddress = (typeof PAGE_ADDRESSES)[number];
 
+/** Where the provider of campus sign-in sends people back to. Only a server that has one shows this page. */
+export const SIGN_IN_PAGE = '/sign-in';
+
 /** The package that the lab's page offers, at the root of a server or a static site. */
 export const PACKAGE_FILE = 'three-armies.tgz';

@@ -91,6 +91,28 @@ export type WireRefusal =
   | 'bad-personal-link'
   /** The instructor requires personal links. */
   | 'link-required'
+  /** This server has no campus sign-in. */
+  | 'no-sign-in'
+  /** The provider of campus sign-in doesn't answer. */
+  | 'provider-down'
+  /** The server's settings or the provider's are wrong. The server's log says how. */
+  | 'sign-in-misconfigured'
+  /** The user cancelled, or the provider doesn't admit them. */
+  | 'sign-in-denied'
+  /** The provider's response isn't for this flow, this client or from this issuer, or it was used before. */
+  | 'sign-in-failed'
+  /** The flow or the proof is too old, or isn't this server's. */
+  | 'sign-in-expired'
+  /** Sign-in returns only to pages under `address`. */
+  | 'foreign-return'
+  /** The account belongs to another organisation. */
+  | 'other-tenant'
+  /** The instructor has turned down the account that waited. */
+  | 'account-declined'
+  /** Starting a class needs a `proof` on this server. */
+  | 'sign-in-required'
+  /** The operator doesn't let the account `label` start a class. */
+  | 'not-a-teacher'
   /** The assignment is only for other students. */
   | 'not-assigned'
   /** No such game was played in this class. */

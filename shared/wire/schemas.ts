@@ -157,6 +157,17 @@ const teamCommand = v.pipe(
   v.check((command) => !('role' in command) || command.role !== 'co-instructor' || command.sections === null),
 );
 
+/** A flow or a proof of campus sign-in, which only the server can read. */
+const sealed = v.pipe(v.string(), v.maxLength(32_000));
+const account = v.pipe(v.string(), v.regex(/^[\w-]{43}$/));
+
+const waitingCommand = v.variant('type', [
+  /** `replace`: if the student has another account, their link is replaced, which unties that one. */
+  v.strictObject({ type: v.literal('match'), person: account, record, replace: v.exactOptional(v.boolean()) }),
+  /** `add` makes them a student off the roster. */
+  v.strictObject({ type: v.picklist(['add', 'decline']), person: account }),
+]);
+
 /** Stops at the first fault, because only one is reported. */
 export const FIRST_FAULT = { abortEarly: true } as const;
 
@@ -195,6 +206,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       rehearsal: v.exactOptional(v.boolean()),
       /** The server's password, if it requires one. */
       password: v.exactOptional(secretWords),
+      /** From `finishSignIn`. The class is tied to that account. */
+      proof: v.exactOptional(sealed),
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
@@ -266,6 +279,18 @@ export function requestSchemas(protocols: BaseProtocols) {
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
+    /** Begins campus sign-in. `to`: the whole address of the page to come back to. `fresh`: the provider should ask who it is. */
+    beginSignIn: v.strictObject({ to: v.pipe(v.string(), v.maxLength(2000)), fresh: v.exactOptional(v.boolean()) }),
+    /** `response`: the query with which the provider sent the browser back. */
+    finishSignIn: v.strictObject({ flow: sealed, response: v.pipe(v.string(), v.maxLength(16_000)) }),
+    /** A student's personal link. `again`: the sender waits for the instructor already. */
+    accountLink: v.strictObject({ code, proof: sealed, again: v.exactOptional(v.boolean()) }),
+    /** The classes that an account is tied to as a member of the teaching team. */
+    accountClasses: v.strictObject({ proof: sealed }),
+    /** Ties the account, if there is one, to the sender's link, and returns all that are. */
+    tieAccount: v.strictObject({ proof: v.exactOptional(sealed) }),
+    /** Carries out the command, if there is one, and returns the accounts that wait to be matched. */
+    waitingAccounts: v.strictObject({ command: v.exactOptional(waitingCommand) }),
     nudge: v.strictObject({ student }),
     hint: v.strictObject({
       student,

@@ -8,6 +8,7 @@ import type { Seat } from '../engine/game/seats.ts';
 import type { BlockedMove } from '../class/marks/blocked-moves.ts';
 import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/model/people.ts';
+import type { WaitingView } from '../class/students/accounts.ts';
 import type { RecordView } from '../class/students/records.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
@@ -131,6 +132,13 @@ interface Joined {
   readonly name?: string;
 }
 
+/** A class that an instructor's campus account opens. */
+export interface TiedClass {
+  readonly code: string;
+  readonly token: string;
+  readonly name?: string;
+}
+
 interface Data {
   readonly open: { readonly code: string; readonly token: string };
   /** A code is a room's or a class's. `home`: the code of the room's class, or the same one. */
@@ -148,7 +156,8 @@ interface Data {
   readonly arrange: object;
   readonly record: { readonly name: string; readonly text: string };
   readonly ending: Ending;
-  readonly openClass: { readonly code: string; readonly token: string };
+  /** `tied`: the account of the request's `proof` now opens the class. */
+  readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
   readonly attend: Joined;
   /** `in`: the token is now valid for this student in the class. */
   readonly claim: { readonly in: boolean };
@@ -174,6 +183,15 @@ interface Data {
   readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
   /** A preview has the student's `name`, and `in`: whether the link is their token already. */
   readonly signIn: Joined & { readonly in?: boolean };
+  /** The browser keeps `flow`, and goes to `url`. */
+  readonly beginSignIn: { readonly url: string; readonly flow: string };
+  /** `proof` shows for an hour who has signed in, and `label` names that account to its user. */
+  readonly finishSignIn: { readonly to: string; readonly proof: string; readonly label: string };
+  /** Null while the account waits for the instructor. */
+  readonly accountLink: { readonly link: string | null };
+  readonly accountClasses: { readonly classes: readonly TiedClass[] };
+  readonly tieAccount: { readonly labels: readonly string[] };
+  readonly waitingAccounts: { readonly accounts: readonly WaitingView[] };
   readonly nudge: object;
   readonly hint: object;
   readonly session: {

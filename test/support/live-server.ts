@@ -32,6 +32,7 @@ export interface LiveOptions {
   readonly judge?: ApplicationOptions['judge'];
   readonly log?: Logger;
   readonly classPassword?: string;
+  readonly signIn?: ApplicationOptions['config']['signIn'];
   readonly base?: string;
   readonly metrics?: 'local' | 'all';
   /** The folder of the built client. */
@@ -78,6 +79,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
       origins,
       metrics: options.metrics ?? 'local',
       classPassword,
+      signIn: options.signIn,
       trustsProxy: trustedProxies(trustProxy),
     },
     store,

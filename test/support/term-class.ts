@@ -13,7 +13,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
-import { startServer, type LiveServer } from './live-server.ts';
+import { startServer, type LiveOptions, type LiveServer } from './live-server.ts';
 
 export const DAY = 86_400_000;
 export const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
@@ -38,6 +38,8 @@ export class TermClass {
   #server?: LiveServer;
   #instructor?: LiveInstructor;
   #phone?: LiveStudent;
+  /** They apply from the next restart. */
+  options: LiveOptions = {};
 
   static async open(store?: Store): Promise<TermClass> {
     const term = new TermClass();
@@ -63,7 +65,13 @@ export class TermClass {
 
   async #start(): Promise<void> {
     const log = pino({ level: 'warn' }, { write: (line) => this.logged.push(JSON.parse(line)) });
-    this.#server = await startServer({ log, store: this.store, wallTime: () => this.now, limits: LIMITS });
+    this.#server = await startServer({
+      log,
+      store: this.store,
+      wallTime: () => this.now,
+      limits: LIMITS,
+      ...this.options,
+    });
     this.#instructor = instructorAt(this.#server);
     this.#phone = new LiveStudent(this.#server.origin, `phone-${newToken().slice(0, 8)}`);
   }

@@ -144,6 +144,8 @@ const REFUSAL_PARAMS: Partial<Record<OwnRefusal, readonly string[]>> = {
   'team-full': ['most'],
   'short-passphrase': ['least'],
   'not-on-roster': ['name'],
+  'foreign-return': ['address'],
+  'not-a-teacher': ['label'],
   'not-a-record': ['line', 'reason'],
   'pictures-full': ['limit'],
   'not-playable': ['line'],

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { withBase } from '../../platform/browser/base.ts';
+  import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../../shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../../platform/net/credentials.ts';
@@ -9,6 +9,7 @@
   import Page from '../../ui/parts/Page.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
   import { adoptLink, recallOwnClass, recoverDesk } from '../../platform/net/instructor-credentials.ts';
+  import SignedIn from './SignedIn.svelte';
 
   /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
   interface Props {
@@ -55,6 +56,7 @@
   <section class="stack-4">
     <h1 class="heading-6">{heading}</h1>
     {@render children()}
+    {#if HAS_SIGN_IN}<SignedIn {code} />{/if}
     <form class="slip stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
       <TextField
         id="code"

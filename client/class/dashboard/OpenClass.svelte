@@ -7,6 +7,7 @@
   import type { Reply } from '../../platform/net/response.ts';
   import TextField from '../../ui/parts/TextField.svelte';
   import { goToDesk } from '../../platform/browser/navigation.ts';
+  import SignInToTeach from '../material/SignInToTeach.svelte';
 
   interface Props {
     /** The reader is watching a demo, so none is offered. */
@@ -70,6 +71,7 @@
         {refusalWords(refusal)}
       </span>{/if}
   </p>
+  <SignInToTeach {refusal} />
 </form>
 
 <style>

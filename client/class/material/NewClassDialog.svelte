@@ -19,6 +19,7 @@
   import { classLinksIn, type ClassLink } from './class-links.ts';
   import { dayOf, firstDay, firstMeeting, isDay, noonOn, startingOn, suggestedDay } from '../meetings/dates.ts';
   import { openClassWith } from './new-class.ts';
+  import SignInToTeach from './SignInToTeach.svelte';
 
   /** Asks for a name, a start date and a passphrase, and opens a class with this material. */
   interface Props {
@@ -173,6 +174,7 @@
     {#if refusal !== null}<p class="fault-text" role="alert">
         {m.material_failed({ reason: refusalWords(refusal) })}
       </p>{/if}
+    <SignInToTeach {refusal} />
     <p class="line-3">
       <button class="button primary" aria-disabled={progress !== null}>
         {isWarned && passphrase === '' ? m.material_create_unsecured() : m.material_create()}

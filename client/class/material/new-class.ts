@@ -1,6 +1,7 @@
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { Pictures } from '../../../shared/class/plan-file.ts';
 import { askToPersist } from '../../platform/browser/storage.ts';
+import { noteStarted, proofField } from '../../platform/net/campus-account.ts';
 import { rememberOwnClass } from '../../platform/net/instructor-credentials.ts';
 import { once } from '../../platform/net/join-requests.ts';
 import { newToken } from '../../platform/net/new-token.ts';
@@ -20,7 +21,9 @@ export async function openClassWith(
   onprogress: (share: number) => void,
 ): Promise<Reply<'openClass'>> {
   const token = newToken();
-  const opened = await once((line) => line.request('openClass', { token, ...(password !== '' && { password }) }));
+  const opened = await once((line) =>
+    line.request('openClass', { token, ...proofField(), ...(password !== '' && { password }) }),
+  );
   if (!opened.ok) return opened;
   const place = { code: opened.code, token };
   const refusal = await once(
@@ -36,5 +39,6 @@ export async function openClassWith(
   if (refusal !== null) return refusal;
   askToPersist();
   rememberOwnClass(place);
+  if (opened.tied) noteStarted(place);
   return opened;
 }

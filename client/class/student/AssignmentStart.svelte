@@ -4,7 +4,7 @@
   import { sameName } from '../../../shared/engine/room/names.ts';
   import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
-  import { withBase } from '../../platform/browser/base.ts';
+  import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import LessonIntro from '../../learning/lessons/LessonIntro.svelte';
   import RoleChoice from '../../learning/lessons/RoleChoice.svelte';
@@ -16,6 +16,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { tabMemory } from '../../platform/browser/storage.ts';
   import Page from '../../ui/parts/Page.svelte';
+  import SignInButton from '../../ui/parts/SignInButton.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import JoinQuestion from '../../game/room/joining/JoinQuestion.svelte';
@@ -136,13 +137,16 @@
       {/if}
     </div>
   {/if}
+  {#if !(hasLink && as !== null) && card.linksOnly !== true}<SignInButton purpose={{ kind: 'study', code }} />{/if}
   {#if card.notAssigned}
     <p class="item-line bold" role="status"><Icon name="person" />{m.refusal_not_assigned()}</p>
   {:else if !card.open && (as !== null || card.extended !== true)}
     <p class="item-line bold" role="status"><Icon name="close" />{m.refusal_assignment_closed()}</p>
     {#if before !== null}<p>{m.assignment_finish()}</p>{/if}
   {:else if card.linksOnly === true && as === null}
-    <p class="item-line bold" role="status"><Icon name="person" />{m.assignment_link_needed()}</p>
+    <p class="item-line bold" role="status">
+      <Icon name="person" />{HAS_SIGN_IN ? m.sign_in_needed() : m.assignment_link_needed()}
+    </p>
   {:else}
     {#if !card.open && !card.deadlines?.length}<p class="bold">{m.assignment_extended_only()}</p>{/if}
     {#if 'seats' in card}<RoleChoice of={card.lesson} seats={card.seats} bind:role />{/if}
@@ -195,6 +199,7 @@
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>
     </form>
   {/if}
+  {#if as === null && card.linksOnly === true}<SignInButton purpose={{ kind: 'study', code }} primary />{/if}
   {#if before !== null}<a class="button" href={withBase(`/room/${before}`)}>{m.assignment_before()}</a>{/if}
   {#if as !== null}<p><a class="button" href={withBase(`/class/${code}`)}>{m.assignment_class()}</a></p>{/if}
 {/snippet}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { goHome } from '../../platform/browser/navigation.ts';
+  import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
@@ -48,7 +49,7 @@
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={onsignout}>{m.class_sign_out()}</SureButton>
-      <p class="quiet small" id={uid}>{m.class_sign_out_words()}</p>
+      <p class="quiet small" id={uid}>{HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words()}</p>
       <div class="leave stack-1">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
         <label class="option small">

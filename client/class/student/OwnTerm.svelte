@@ -2,9 +2,11 @@
   import { untrack } from 'svelte';
   import { averageOf } from '../../../shared/class/marks/gradebook.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
+  import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Reply } from '../../platform/net/response.ts';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
+  import SignInButton from '../../ui/parts/SignInButton.svelte';
   import { markWords } from '../../ui/words/marks.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
@@ -29,6 +31,11 @@
 
 {#if reply === null}
   <p class="quiet" role="status">{m.keep_coming()}</p>
+{:else if !reply.ok && reply.code === 'link-required' && HAS_SIGN_IN}
+  <div class="stack-3">
+    <p role="alert">{m.sign_in_needed()}</p>
+    <SignInButton purpose={{ kind: 'study', code: view.code }} primary />
+  </div>
 {:else if !reply.ok}
   <p role="alert">{refusalWords(reply)}</p>
   {#if reply.code !== 'link-required'}

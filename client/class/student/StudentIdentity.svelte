@@ -16,6 +16,7 @@
   import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
   import { onStored } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { expectSomebodyElse } from '../../platform/net/campus-account.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';
   import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
@@ -52,10 +53,12 @@
     },
     refresh,
     release: () => {
+      expectSomebodyElse();
       classCredentials.release(code);
       refresh();
     },
     signOut: () => {
+      expectSomebodyElse();
       if (place !== null) signOut(place);
       refresh();
     },

@@ -2,7 +2,7 @@
 import { tick, type Component } from 'svelte';
 import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
 import { repairAddress } from '../../../shared/wire/altered-links.ts';
-import type { PageAddress } from '../../../shared/wire/page-addresses.ts';
+import type { PageAddress, SIGN_IN_PAGE } from '../../../shared/wire/page-addresses.ts';
 import { BASE } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';
@@ -12,7 +12,7 @@ import { latePage } from './late-page.svelte.ts';
 type LazyPage = () => Promise<{ readonly default: Component }>;
 
 /** `*`: any other address. */
-export type Pages = Record<PageAddress | '*', LazyPage>;
+export type Pages = Record<PageAddress | typeof SIGN_IN_PAGE | '*', LazyPage>;
 
 let router: RouterApi<Pages>;
 /** The path of the page that is shown. */

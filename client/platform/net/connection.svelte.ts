@@ -42,6 +42,7 @@ interface Waiting {
 const RESENT: ReadonlySet<RequestName> = new Set([
   ...(['look', 'join', 'attend', 'signIn', 'openClass'] as const),
   ...(['assignment', 'attempt', 'beginWorksheet', 'worksheet'] as const),
+  ...(['beginSignIn', 'accountLink', 'accountClasses'] as const),
 ]);
 
 /** How long a request waits for a lost connection. A slow one has no limit, because the pings find out if it is dead. */

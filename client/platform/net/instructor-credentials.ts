@@ -3,6 +3,7 @@ import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
+import { noteStarted, noteUntied, proofField, recallAccount } from './campus-account.ts';
 import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
@@ -10,7 +11,7 @@ import { tryTokens } from './link-secrets.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
-import { noteVisit } from './recent-places.ts';
+import { forgetVisit, noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
@@ -24,28 +25,50 @@ const tried = new Map<string, string>();
 const MOST = 12;
 
 export function recallOwnClass(code: string): Credential | null {
-  const token = tried.get(code) ?? recall(`desk/${code}`);
+  const token = tried.get(code) ?? recall(`desk/${code}`) ?? tiedToken(code);
   return token === null ? null : { code, token };
+}
+
+function tiedToken(code: string): string | null {
+  return recallAccount()?.classes.find((one) => one.code === code)?.token ?? null;
+}
+
+/** Deletes a token that the server has refused, if it hides one that signing in has brought. */
+export function preferTiedToken({ code, token }: Credential): void {
+  if (tiedToken(code) !== null && recall(`desk/${code}`) === token) forget(`desk/${code}`);
+}
+
+/** Deletes the class from this browser, unless its token has changed. */
+export function dropOwnClass({ code, token }: Credential): void {
+  if ((recall(`desk/${code}`) ?? token) !== token) return;
+  for (const key of ['desk', 'desk-saved']) forget(`${key}/${code}`);
+  forgetOwnClass(code);
+  forgetVisit(code);
 }
 
 export function rememberOwnClass({ code, token }: Credential): void {
   tried.delete(code);
   remember(`desk/${code}`, token, { kind: 'link', download: () => downloadLink({ code, token }) });
-  remember('desks', [code, ...ownClasses().filter((one) => one !== code)].slice(0, MOST).join(' '));
+  remember('desks', [code, ...ledHere().filter((one) => one !== code)].slice(0, MOST).join(' '));
   noteVisit('desk', code);
 }
 
-/** Codes of the classes that were led from here, the latest first. */
+/** Codes of the classes that were led from here, the latest first, and then of those that signing in has brought. */
 export function ownClasses(): readonly string[] {
+  return [...new Set([...ledHere(), ...(recallAccount()?.classes ?? []).map(({ code }) => code)])];
+}
+
+function ledHere(): readonly string[] {
   return (recall('desks') ?? '').split(' ').filter((code) => code !== '');
 }
 
 /** Removes a class that no longer exists from the list. */
 export function forgetOwnClass(code: string): void {
   forgetClassNote(code);
+  noteUntied(code);
   remember(
     'desks',
-    ownClasses()
+    ledHere()
       .filter((one) => one !== code)
       .join(' '),
   );
@@ -102,12 +125,13 @@ export async function openClass(
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
   const reply = await once((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets }),
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...proofField() }),
   );
   if (!reply.ok) return reply;
   unanswered = null;
   askToPersist();
   rememberOwnClass(reply);
+  if (reply.tied) noteStarted(reply);
   return reply;
 }
 

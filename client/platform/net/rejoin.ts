@@ -29,6 +29,7 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   ...(['record', 'ending', 'debrief', 'session', 'deeds', 'discussion', 'shortlist', 'puzzleAttempts'] as const),
   ...(['marks', 'evidence', 'attemptEvidence', 'gradebook', 'ownTerm', 'results', 'markHistory', 'sheets'] as const),
   ...(['records', 'links', 'meeting', 'lesson', 'draft', 'material', 'stuck', 'ticketAnswers'] as const),
+  'waitingAccounts',
 ]);
 
 export class Rejoin<Name extends EnterRequest> {

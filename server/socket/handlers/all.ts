@@ -8,6 +8,7 @@ import { INSTRUCTOR_ONLY } from './instructor.ts';
 import { JOIN } from './join.ts';
 import { MARKS } from './marks.ts';
 import { RECORDS } from './records.ts';
+import { SIGN_IN } from './sign-in.ts';
 import { ROOM } from '../../../shared/host/requests/room-requests.ts';
 import type { BaseProtocols } from '../../../shared/full-protocol.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
@@ -22,6 +23,7 @@ export const HANDLERS: Handlers = {
   ...ASSIGNMENT,
   ...MARKS,
   ...RECORDS,
+  ...SIGN_IN,
   ...DEBRIEF,
 };
 

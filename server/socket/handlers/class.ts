@@ -10,12 +10,15 @@ import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
+import { founderOf, tieOwner } from './sign-in.ts';
 import { teacherWith } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
 export const CLASS = {
-  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, rehearsal }) => {
+  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, proof, rehearsal }) => {
     const { classes, classPassword } = deps;
+    const founder = await founderOf(proof, deps);
+    if (founder !== null && 'ok' in founder) return founder;
     if (classPassword !== null) {
       const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));
       const refusal = await throttle.unlock('', isRight, refused('wrong-password'));
@@ -27,7 +30,10 @@ export const CLASS = {
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
       const opened = await classes.open(hashOf(token), hashed, settings, plan, rehearsal);
-      return 'ok' in opened ? opened : { ok: true, code: opened.code, token };
+      if ('ok' in opened) return opened;
+      const answer = { ok: true, code: opened.code, token } as const;
+      if (founder === null || rehearsal === true) return answer;
+      return (await tieOwner(opened, founder, hashOf(token))) ?? { ...answer, tied: true };
     });
   },
 

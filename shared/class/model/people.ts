@@ -33,3 +33,14 @@ export function tidyPassphrase(words: string): string {
 export function isLongPassphrase(words: string): boolean {
   return [...tidyPassphrase(words)].length >= LEAST_PASSPHRASE;
 }
+
+/** Somebody who has signed in with a campus account. */
+export interface Account {
+  /** A hash of the issuer and the `sub`. */
+  readonly person: string;
+  /** Users can often choose these two, so they are only shown. `label` is an email address or a username, if there is one. */
+  readonly name: string;
+  readonly label: string;
+  /** What the provider or the operator vouches for. Without a `field`, it may be in any of the roster's. */
+  readonly identifiers: readonly { readonly value: string; readonly field?: 'id' | 'email' | 'username' }[];
+}

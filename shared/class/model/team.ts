@@ -27,6 +27,8 @@ export interface Colleague extends Teacher {
   readonly role: (typeof COLLEAGUE_ROLES)[number];
   /** The hash of their token. */
   readonly link: string;
+  /** The hashes of the tokens that their campus accounts yield. They end with `link`. */
+  readonly addedLinks?: readonly string[] | undefined;
   readonly revoked: boolean;
 }
 

@@ -126,7 +126,7 @@ function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value,
 /** The member of the teaching team whose token has this hash. */
 export function teacherWith({ link, addedLinks = [], team = [] }: ClassState, tokenHash: string): Teacher | null {
   if (tokenHash === link || addedLinks.includes(tokenHash)) return OWNER;
-  return team.find((one) => one.link === tokenHash && !one.revoked) ?? null;
+  return team.find((one) => !one.revoked && (one.link === tokenHash || one.addedLinks?.includes(tokenHash))) ?? null;
 }
 
 /** The student, present or absent, whose token has this hash. */

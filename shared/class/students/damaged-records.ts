@@ -3,7 +3,7 @@
  * believed. It only helps to say whose it was, and is kept for the instructor to read.
  */
 import { recordOf, withRecords, type NameOf, type Register, type StoredRecord } from './records.ts';
-import { COUNTER, PREFIX, recordsInRows, registerIn } from './stored-records.ts';
+import { COUNTER, PREFIX, recordsInRows, registerIn, WAITING } from './stored-records.ts';
 import { COLLEAGUE_ID } from '../model/team.ts';
 
 export interface CheckedRows {
@@ -41,8 +41,8 @@ export function salvagedRegister(
     else register = withRecords(register, [{ ...record, damaged: `${record.damaged ?? ''} ${damaged}`.trim() }]);
   };
 
-  // The counter is recomputed from the ids.
-  const rows = [...roster.damaged].filter(([row]) => row !== COUNTER);
+  // The counter is recomputed from the ids, and an account that waits can sign in again.
+  const rows = [...roster.damaged].filter(([row]) => row !== COUNTER && !row.startsWith(WAITING));
   for (const [row, text] of rows) {
     const owner = hasRecords ? null : recordOf(register, row.split('.')[0] ?? '');
     const own = [...strays].filter((who) => rows.length === 1 || text.includes(`"${who}"`));

@@ -4,6 +4,7 @@
  */
 import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
+import { hasAccount } from './accounts.ts';
 import { clashesBetween } from './adjustments.ts';
 import {
   dormantIn,
@@ -162,7 +163,8 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
   const roster = indexRoster(rosterOf(register));
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
-    if (own.entry !== undefined || own.apart) return [];
+    // A name must not lead a campus account to somebody's line on the roster.
+    if (own.entry !== undefined || own.apart || hasAccount(record)) return [];
     const names = record.pseudonyms.flatMap((who) => nameOf(who) ?? []);
     const [entry, ...others] = new Set(names.flatMap((name) => roster.only(name) ?? []));
     if (entry === undefined || others.length > 0) return [];

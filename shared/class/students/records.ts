@@ -6,7 +6,7 @@ import type { Activity } from '../model/evidence.ts';
 import { sameName } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
-import type { RecordId } from '../model/people.ts';
+import type { Account, RecordId } from '../model/people.ts';
 import {
   changed,
   combined,
@@ -38,6 +38,10 @@ export interface StoredRecord extends Holder {
   readonly apart?: true | undefined;
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
+  /** The campus account for which signing in yields that link. */
+  readonly account?: Pick<Account, 'person' | 'label'> | undefined;
+  /** An account was tied to an earlier link, so only the instructor can tie the next. */
+  readonly untied?: true | undefined;
   readonly uploaded?: Uploaded | undefined;
   readonly points?: Points | undefined;
   readonly history?: MarkHistory | undefined;
@@ -49,6 +53,8 @@ export interface Register {
   readonly stored: ReadonlyMap<RecordId, StoredRecord>;
   /** How many numbered ids have been used. An id is never reused, because a dashboard may still show its old owner. */
   readonly numbered: number;
+  /** The campus accounts that wait for the instructor to say who they are. */
+  readonly waiting?: readonly Account[];
 }
 
 /** A student: one stored record, together with those that were merged into it. */
@@ -81,6 +87,8 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
   readonly merged: readonly { readonly record: RecordId; readonly name: string | null }[];
   readonly asksDeletion?: true;
+  /** The labels of their campus accounts. A merged record may have several. */
+  readonly accounts?: readonly string[];
   /** Overrides may have been lost, so computed marks are withheld. */
   readonly damaged?: true;
   /** Only in the answer to `records`. A gradebook has them in its cells. */
@@ -237,6 +245,7 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
   const { records, roster } = indexOf(register);
   return records.map((record) => {
     const { id, listed, pseudonyms, parts } = record;
+    const accounts = parts.flatMap(({ account }) => account?.label ?? []);
     return {
       record: id,
       ...(listed === null
@@ -249,6 +258,7 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
         .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
         .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
       ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
+      ...(accounts.length > 0 && { accounts }),
       ...(isDamaged(record) && { damaged: true as const }),
     };
   });
@@ -344,10 +354,14 @@ function withHistory(parts: readonly StoredRecord[], column: ColumnId, change: M
   return parts.map((part, i) => (i === 0 ? { ...part, history: withChange(part.history, column, change) } : part));
 }
 
-/** Gives each of these students a new link, and cancels their earlier ones. */
+/** Gives each of these students a new link, and cancels their earlier ones with the accounts that were tied to them. */
 export function withNewLinks(register: Register, records: readonly StudentRecord[], newLink: () => string): Register {
   const parts = records.flatMap((record) =>
-    record.parts.map((part) => ({ ...part, link: part.id === record.id ? newLink() : undefined })),
+    record.parts.map((part) => ({
+      ...part,
+      link: part.id === record.id ? newLink() : undefined,
+      ...(part.account && { account: undefined, untied: true as const }),
+    })),
   );
   return withRecords(register, parts);
 }

@@ -1,7 +1,7 @@
 /** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
 import { nameKey, sameName } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
-import type { RecordId } from '../model/people.ts';
+import type { Account, RecordId } from '../model/people.ts';
 import { indexRoster } from './identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
 import { IDENTIFIERS, keysOf, type RosterEntry, type StudentKey } from './roster.ts';
@@ -10,17 +10,19 @@ type Rows = ReadonlyMap<string, string>;
 
 export const COUNTER = 'records';
 export const PREFIX = 'record ';
+export const WAITING = 'waiting ';
 
 /** A record is never changed in place, so it is serialised only once. */
 const TEXTS = new WeakMap<StoredRecord, string>();
 
-export function rowsOf({ stored, numbered }: Register): Rows {
+export function rowsOf({ stored, numbered, waiting = [] }: Register): Rows {
   const rows = new Map(numbered === 0 ? [] : [[COUNTER, String(numbered)]]);
   for (const part of stored.values()) {
     const text = TEXTS.get(part) ?? JSON.stringify(part);
     TEXTS.set(part, text);
     rows.set(PREFIX + part.id, text);
   }
+  for (const account of waiting) rows.set(WAITING + account.person, JSON.stringify(account));
   return rows;
 }
 
@@ -59,7 +61,12 @@ export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: Nam
     stored.set(id, { ...part, pseudonyms: [...part.pseudonyms, who] });
   }
   const numbers = known.map(({ id }) => Number(id.slice(1)) || 0);
-  return { stored, numbered: Math.max(Number(rows.get(COUNTER) ?? 0), ...numbers) };
+  const waiting = [...rows].flatMap(([row, text]) => (row.startsWith(WAITING) ? [JSON.parse(text) as Account] : []));
+  return {
+    stored,
+    numbered: Math.max(Number(rows.get(COUNTER) ?? 0), ...numbers),
+    ...(waiting.length > 0 && { waiting }),
+  };
 }
 
 /** Up to 0.3.0, the row `r1` was a name, and `r1.id`, `r1.email` and `r1.username` belonged to it. */

@@ -4,6 +4,9 @@ export const roomStream = (code: string): string => `room/${code}`;
 export const classStream = (code: string): string => `class/${code}`;
 /** An instructor's roster. Like all names, it is stored apart from the log. */
 export const rosterStream = (code: string): string => `roster/${code}`;
+/** The campus accounts of a class's teaching team, and the classes of one such account. Both have only names. */
+export const tiesStream = (code: string): string => `ties/${code}`;
+export const personStream = (person: string): string => `person/${person}`;
 export const pictureStream = (id: string): string => `picture/${id}`;
 /** The list of a class's pictures. It has only names. */
 export const albumStream = (code: string): string => `album/${code}`;

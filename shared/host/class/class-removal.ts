@@ -7,11 +7,13 @@ import { inSteps } from '../base/time-slicing.ts';
 import type { ClassDeps } from './deps.ts';
 import { removeCaches } from './snapshots.ts';
 import { releasePictures } from './class-pictures.ts';
+import { removeTies } from './team-accounts.ts';
 
 /** Removes everything but its rooms and games. `scopes`: each may have a shelf. */
 export async function removeClass(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
-  // The pictures and caches go first, because only the class's log leads to them.
+  // The pictures, ties and caches go first, because only the class's log leads to them.
   await releasePictures(store, code);
+  await removeTies(store, code, () => false);
   await removeCaches(store, code, scopes);
   await store.remove(classStream(code));
   await store.remove(rosterStream(code));

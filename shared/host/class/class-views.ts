@@ -137,6 +137,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...((names.sections.length > 0 || state.sections) && { sections: names.sections }),
     roster: names.roster,
     records: { changes: names.changes + (state.sections?.changes ?? 0), requests: askingIn(state).size, unlisted },
+    ...(names.register.waiting?.length && { waitingAccounts: names.register.waiting.length }),
     linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',

@@ -19,6 +19,9 @@ import type { Pass } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
 import type { Answer } from '../base/stream-writer.ts';
+import { NewerStream } from '../base/log-version.ts';
+import { DamagedStream } from '../base/store.ts';
+import { codesOf } from './team-accounts.ts';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -76,6 +79,19 @@ export class Classes extends Registry<Classroom> {
     return classroom?.team.passFor(room.code, tokenHash) ?? { key: tokenHash };
   }
 
+  /** The classes in which this person may be tied to the teaching team. One that can't be read doesn't hide the others. */
+  async tiedTo(person: string): Promise<readonly Classroom[]> {
+    const found: Classroom[] = [];
+    for (const code of await codesOf(this.#deps.store, person)) {
+      const classroom = await this.#latest(code).catch((error: unknown) => {
+        if (error instanceof DamagedStream || error instanceof NewerStream) return null;
+        throw error;
+      });
+      if (classroom !== null) found.push(classroom);
+    }
+    return found;
+  }
+
   /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
   async #latest(code: string): Promise<Classroom | null> {
     const known = this.running(code);
@@ -104,7 +120,7 @@ export class Classes extends Registry<Classroom> {
     for (const one of running) one.close(null);
     try {
       await Promise.all(running.map((one) => one.settled()));
-      await Promise.all([archive.settled(), names.close()]);
+      await Promise.all([archive.settled(), names.close(), classroom.teamAccounts.prune()]);
       for (const stream of new Set([...games, ...(await streamsUsedBy(this.#deps, code))])) await store.remove(stream);
       await removeClass(store, code, scopesOf(classroom.state));
       answer(null);

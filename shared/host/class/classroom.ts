@@ -41,6 +41,8 @@ import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
 import { Teaching } from './teaching.ts';
 import { Team } from './team.ts';
+import { TeamAccounts } from './team-accounts.ts';
+import { StudentAccounts } from './student-accounts.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
 import { ClassPictures } from './class-pictures.ts';
@@ -67,6 +69,8 @@ export class Classroom implements Running {
   readonly enrolment: Enrolment;
   readonly uploads: Uploads;
   readonly team: Team;
+  readonly teamAccounts: TeamAccounts;
+  readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
   readonly term: TermKeeper;
   readonly claims: AdmissionRequests<Student>;
@@ -110,6 +114,8 @@ export class Classroom implements Running {
     this.enrolment = new Enrolment(log, this.names, this.rooms, deps);
     this.uploads = new Uploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
+    this.teamAccounts = new TeamAccounts(log, deps.store);
+    this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
@@ -344,6 +350,11 @@ export class Classroom implements Running {
     });
     if (state.attempts !== before.attempts) this.attempts.revoke(before);
     this.team.follow(before);
+    if (before.link !== '' && (state.link !== before.link || state.team !== before.team)) {
+      this.teamAccounts.prune().catch((error: unknown) => {
+        this.deps.log.error({ error, class: this.code }, 'failed to delete an untied account');
+      });
+    }
     if (state.link !== before.link) this.attempts.rekey(state.link);
     this.rooms
       .settleAll(before)

@@ -25,6 +25,7 @@ export function colleagueView(whole: DeskView, teacher: Teacher, { state, names,
     damaged: [],
     // An assistant can't act on these.
     records: { ...view.records, requests: 0, unlisted: 0 },
+    waitingAccounts: undefined,
     ...(sections && { sections: names.sections.filter((one) => sections.includes(one)) }),
     students: view.students.filter(isOwn),
     absent: view.absent.filter(isOwn),

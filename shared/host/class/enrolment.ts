@@ -5,6 +5,7 @@
 import { peopleIn } from '../../class/state/assignments.ts';
 import type { InternalClassCommand } from '../../class/model/commands.ts';
 import type { Student, RecordId } from '../../class/model/people.ts';
+import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
 import { digestOf } from '../../class/plan-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
@@ -179,13 +180,13 @@ export class Enrolment {
     if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
   }
 
-  /** Takes a pseudonym's student off the roster, and deletes their identifiers. */
+  /** Takes a pseudonym's student off the roster, and deletes their identifiers and their account. */
   unlist(who: string): Promise<void> {
     return this.#names.change((register) => {
       const parts = recordOf(register, who)?.parts ?? [];
       return withRecords(
         register,
-        parts.map((part) => ({ ...part, entry: undefined, line: undefined })),
+        parts.map((part) => ({ ...part, entry: undefined, line: undefined, account: undefined })),
       );
     });
   }
@@ -198,7 +199,7 @@ export class Enrolment {
     if (target === undefined) return own?.listed === null ? null : this.#separate(who);
     if (own === null || own.id === target.id) return null;
     if (own.listed === null) return this.#merge(own.id, target.id);
-    return this.#edit((register) => withPseudonym(register, who, target.id));
+    return this.edit((register) => withPseudonym(register, who, target.id));
   }
 
   /** What an upload would make of the register. Nothing is stored. */
@@ -218,7 +219,7 @@ export class Enrolment {
       else if (seen !== undefined && seen !== tried.digest) refusal = refused('changed-meanwhile');
       return tried.ok && refusal === null ? tried.next : register;
     };
-    return (await this.#edit(edit)) ?? refusal;
+    return (await this.edit(edit)) ?? refusal;
   }
 
   /** Everyone's personal link. A student gets one the first time that this is called. */
@@ -229,7 +230,7 @@ export class Enrolment {
     const isComplete = lacking(this.#names.register).length === 0;
     const refusal = isComplete
       ? null
-      : await this.#edit((register) => withNewLinks(register, lacking(register), newLink));
+      : await this.edit((register) => withNewLinks(register, lacking(register), newLink));
     return (
       refusal ??
       recordsIn(this.#names.register).flatMap((record) => {
@@ -247,7 +248,7 @@ export class Enrolment {
     if (record === null) return refused('unknown-student');
     const { id, pseudonyms } = record;
     const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
-      this.#edit(
+      this.edit(
         (register) => {
           const current = recordOf(register, id);
           return current === null ? register : edit(register, current);
@@ -284,16 +285,19 @@ export class Enrolment {
       case 'split':
         if (record.listed === null && pseudonyms.length === 1) return null;
         return (await this.#split(record, command.who)) ?? sign(id, 'separate');
-      case 'replace-link': {
-        const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
-        const refusal = await change((register, current) => withNewLinks(register, [current], newLink), signOut());
-        // The old link worked until the new one was stored.
-        return refusal ?? this.#log.record(signOut());
-      }
+      case 'replace-link':
+        return this.replaceLink(id, newLink);
       case 'delete':
         // A stale page must not delete the student into whom this record has since been merged.
         return id === command.record ? this.#delete(record) : refused('unknown-student');
     }
+  }
+
+  async replaceLink(id: RecordId, newLink: () => string): Promise<Refused | null> {
+    const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
+    const edit: Edit = (register) => withNewLinks(register, [recordOf(register, id) ?? []].flat(), newLink);
+    // The old link worked until the new one was stored.
+    return (await this.edit(edit, signOut())) ?? this.#log.record(signOut());
   }
 
   async #excuse(
@@ -310,7 +314,7 @@ export class Enrolment {
     if ((workIn(state.portfolio, scope).get(who)?.excused?.[activity] ?? false) === on) return null;
     const column = `meeting_${meeting}${hasLegacyGrades(state, { meeting }) ? '_continued' : ''}`;
     const change = { ...author, action: on ? 'excuse' : 'unexcuse' } as const;
-    return this.#edit((register) => signed(register, record.id, column, change), event);
+    return this.edit((register) => signed(register, record.id, column, change), event);
   }
 
   /** An edit without `seen` overwrites whatever is there. */
@@ -332,7 +336,7 @@ export class Enrolment {
       if (record === null || hasConflict) refusal = refused(record === null ? 'unknown-student' : 'changed-meanwhile');
       return record === null || refusal !== null ? register : adjusted(register, record, cells, author);
     };
-    return (await this.#edit(edit)) ?? refusal;
+    return (await this.edit(edit)) ?? refusal;
   }
 
   /** Nothing says which device opened a worksheet or an attempt, so all of the student's are signed out. */
@@ -351,17 +355,17 @@ export class Enrolment {
       const record = recordOf(register, who);
       return record === null ? register : separated(register, record, who);
     };
-    return this.#edit(edit, ...first);
+    return this.edit(edit, ...first);
   }
 
-  async #delete({ parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
+  async #delete({ id: own, parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
     const ids = parts.map(({ id }) => id);
     const all = new Set(pseudonyms);
     const edit: Edit = (register) => {
       for (const who of ids.flatMap((id) => register.stored.get(id)?.pseudonyms ?? [])) all.add(who);
-      return withRecords(register, [], ids);
+      return withRecords(withoutWaitingFor(register, own), [], ids);
     };
-    const refusal = await this.#edit(edit, { type: 'deleted', who: pseudonyms });
+    const refusal = await this.edit(edit, { type: 'deleted', who: pseudonyms });
     if (refusal !== null) return refusal;
     // The student may have arrived or begun homework while the deletion was being stored.
     const { decided } = this.#log;
@@ -378,14 +382,14 @@ export class Enrolment {
     };
     const tried = outcome(this.#names.register);
     if (typeof tried === 'string') return refused(tried);
-    return this.#edit((register) => {
+    return this.edit((register) => {
       const next = outcome(register);
       return typeof next === 'string' ? register : next;
     });
   }
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
-  async #edit(edit: Edit, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
+  async edit(edit: Edit, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
     const before = this.#names.register;
     const commands = [...first, ...this.#revocations(before, edit(before))];
     const refusal = await this.#record(commands.length > 0 ? commands : [{ type: 'visited' }]);

@@ -160,11 +160,13 @@ export class Team {
     switch (command.type) {
       case 'change':
         return { ...current, role: command.role, sections: command.sections };
-      case 'relink':
-        return { ...current, link: tokenHash(command.token), revoked: false };
+      case 'relink': {
+        const link = tokenHash(command.token);
+        return { ...current, link, revoked: false, ...(link !== current.link && { addedLinks: undefined }) };
+      }
       case 'revoke':
       case 'forget':
-        return { ...current, revoked: true };
+        return { ...current, revoked: true, addedLinks: undefined };
     }
   }
 }

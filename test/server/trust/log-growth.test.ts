@@ -384,6 +384,8 @@ describe('in a class', () => {
       passphrase: null,
       // It adds what `relink` adds, and both pay together.
       recover: null,
+      // Each needs an account at the provider, and logs a line only when that account is tied, waits or is answered.
+      ...{ tieAccount: null, accountLink: null, waitingAccounts: null },
       // One line for each game that somebody has paid for.
       deleteSession: null,
       // They add to no log.
@@ -391,6 +393,7 @@ describe('in a class', () => {
       ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null, sheets: null },
       ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null, ownTerm: null },
       ...{ markHistory: null, meeting: null, draft: null, material: null, deleteClass: null },
+      ...{ beginSignIn: null, finishSignIn: null, accountClasses: null },
       team: (i) =>
         instructor.request('team', {
           command:

@@ -9,6 +9,7 @@
   import TextField from '../../../ui/parts/TextField.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
+  import SignInToTeach from '../../material/SignInToTeach.svelte';
   import { openRehearsal, rehearsalOf } from './rehearsal.ts';
 
   let { view, offersDemo = true }: { view: DeskView; offersDemo?: boolean } = $props();
@@ -62,6 +63,7 @@
     </button>
     <p class="small muted" id="{uid}-words">{m.rehearsal_start_words()}</p>
     {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    <SignInToTeach {refusal} />
   </form>
 {/if}
 

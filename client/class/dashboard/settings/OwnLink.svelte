@@ -4,6 +4,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
+  import { isTiedHere, noteUntied } from '../../../platform/net/campus-account.ts';
   import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import {
@@ -36,7 +37,7 @@
   const host = $derived(chosenHost(hostsFor(location, view.lan)));
   const link = $derived(linkOf(place, host));
   let isSaved = $derived(isLinkSaved(place));
-  const isSecure = $derived(isSaved || view.recoverable);
+  const isSecure = $derived(isSaved || view.recoverable || isTiedHere(place));
   /** Whether the QR code is shown. Students who see the screen could scan the link. */
   let pictured = $state(false);
   let passphrase = $state('');
@@ -68,7 +69,9 @@
   async function replace(): Promise<void> {
     const done = (await model.ask('relink', { token: nextToken(place.code) })) === null;
     const next = done ? takeNext(place.code) : null;
-    if (next !== null) onplace(next);
+    if (next === null) return;
+    noteUntied(next.code);
+    onplace(next);
   }
 </script>
 
@@ -78,7 +81,13 @@
   </span>
 </p>
 <p class="readable">
-  {view.recoverable ? m.desk_link_recoverable() : isSaved ? m.desk_link_saved() : m.desk_link_lost()}
+  {view.recoverable
+    ? m.desk_link_recoverable()
+    : isSaved
+      ? m.desk_link_saved()
+      : isSecure
+        ? m.account_recoverable()
+        : m.desk_link_lost()}
 </p>
 <form class="wrap-2" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->

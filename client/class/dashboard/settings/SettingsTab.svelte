@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -9,6 +10,7 @@
   import TeamCard from '../team/TeamCard.svelte';
   import NameField from '../term/NameField.svelte';
   import DeleteClass from './DeleteClass.svelte';
+  import OwnAccount from './OwnAccount.svelte';
   import OwnLink from './OwnLink.svelte';
   import Retention from './Retention.svelte';
 
@@ -45,6 +47,7 @@
   <p class="small muted">{m.settings_name_words()}</p>
 {/snippet}
 {#snippet link()}<OwnLink {place} {view} {model} {onplace} />{/snippet}
+{#snippet account()}<OwnAccount {model} {place} />{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
 {#snippet retention()}<Retention {model} {view} />{/snippet}
 {#snippet deletion()}<DeleteClass {model} code={view.code} />{/snippet}
@@ -52,6 +55,7 @@
 <div class="settings stack-3">
   {#if view.you}{@render part(m.settings_role(), role)}{/if}
   {#if model.may('co-instructor')}{@render part(m.settings_name(), name)}{/if}
+  {#if HAS_SIGN_IN && rehearsalOf(view) === undefined}{@render part(m.sign_in_title(), account)}{/if}
   {#if owns}
     {@render part(m.desk_access(), link)}
     {@render part(m.team_heading(), team)}

@@ -14,6 +14,7 @@
   import { deadlineWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
   import { markWords } from '../../../ui/words/marks.ts';
+  import { listed } from '../../../ui/words/text.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import SeatActions from './SeatActions.svelte';
   import PickForm from './PickForm.svelte';
@@ -206,6 +207,7 @@
 
       <section class="stack-2">
         <h4 class="heading-3">{m.student_link()}</h4>
+        {#if student.accounts}<p class="breaks">{m.student_account({ labels: listed(student.accounts) })}</p>{/if}
         {#key record}
           <StudentLink
             {model}

@@ -11,6 +11,7 @@
   import { JoinBackoff } from '../../../platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '../../../ui/parts/JoinRetryNotice.svelte';
   import Page from '../../../ui/parts/Page.svelte';
+  import SignInButton from '../../../ui/parts/SignInButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import CodePlate from './CodePlate.svelte';
@@ -145,6 +146,7 @@
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
         {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="state">{locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+        {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} />{/if}
       {/if}
       <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
@@ -202,7 +204,8 @@
   form {
     padding: 1rem 1.1rem 1.15rem;
   }
-  .button {
+  .button,
+  section > :global(.button) {
     min-height: 3rem;
   }
   form .button {

@@ -12,6 +12,7 @@ const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-sectio
 /** By what they need. A command is named `request type`. Student `n` is their target, and those that destroy come last. */
 function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
   const [student, record, column, on] = [`s${n}`, `r${n}`, 'meeting_1', false];
+  const person = hashOf('somebody');
   const steps = [{ kind: 'arrive', minutes: 3 }];
   const stranger = { code: 'BBBBBB', token: newToken() };
   return {
@@ -24,6 +25,10 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       openClass: { token: newToken() },
       attend: { code, token: newToken(), name: '' },
       signIn: { code, link: newToken() },
+      beginSignIn: { to: 'http://127.0.0.1/' },
+      finishSignIn: { flow: 'forged', response: '' },
+      accountLink: { code, proof: 'forged' },
+      accountClasses: { proof: 'forged' },
       enterClass: stranger,
       recover: { code, token: newToken(), passphrase: 'a wrong guess' },
       assignment: { code, assignment: 1 },
@@ -43,6 +48,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     read: {
       records: {},
       gradebook: {},
+      tieAccount: {},
       meeting: { meeting: 1 },
       marks: { scope: { meeting: 1 } },
       results: { assignment: 1 },
@@ -102,6 +108,10 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
     },
     manage: {
       links: {},
+      waitingAccounts: {},
+      'waitingAccounts match': { person, record },
+      'waitingAccounts add': { person },
+      'waitingAccounts decline': { person },
       sheets: {},
       nameStudent: { student, name: 'Eve' },
       deleteSession: { session },
@@ -173,7 +183,7 @@ function send(sender, label, fields) {
 test('the cases cover every request, and every command of the teaching team', () => {
   const schemas = allSchemas(PROTOCOLS);
   const labels = Object.values(requests({})).flatMap((group) => Object.keys(group));
-  const commands = ['teach', 'records', 'uploads', 'team'].flatMap((name) => {
+  const commands = ['teach', 'records', 'uploads', 'team', 'waitingAccounts'].flatMap((name) => {
     const { command } = schemas[name].entries;
     const types = (command.wrapped ?? command).options.flatMap(({ entries: { type } }) => type.options ?? type.literal);
     return types.map((type) => `${name} ${type}`);

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { recallAccount } from '../../platform/net/campus-account.ts';
+  import { signOutAccount } from '../../platform/net/sign-in.ts';
+  import SignInButton from '../../ui/parts/SignInButton.svelte';
+
+  /** An instructor's campus sign-in, which brings their classes to this browser. `code`: the class that they are missing. */
+  let { code }: { code: string } = $props();
+
+  const account = recallAccount();
+
+  function signOut(): void {
+    signOutAccount();
+    location.reload();
+  }
+</script>
+
+<div class="card pad-4-5 stack-2">
+  {#if account === null}
+    <p>{m.account_find()}</p>
+    <div class="wrap-2"><SignInButton purpose={{ kind: 'teach' }} /></div>
+  {:else}
+    <p class="bold breaks">{m.sign_in_as({ label: account.label })}</p>
+    {#if code !== '' || account.classes.length + account.started.length === 0}<p>{m.account_not_tied()}</p>{/if}
+    <div class="wrap-2">
+      <SignInButton purpose={{ kind: 'teach' }} label={m.account_refresh()} />
+      <button class="button" onclick={signOut}>{m.sign_in_out()}</button>
+    </div>
+    <p class="small quiet">{m.account_out_words()}</p>
+  {/if}
+</div>

@@ -1,0 +1,39 @@
+<script lang="ts">
+  import { withBase } from '../../../platform/browser/base.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { noteUntied, recallAccount } from '../../../platform/net/campus-account.ts';
+  import type { Credential } from '../../../platform/net/credentials.ts';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import SignInButton from '../../../ui/parts/SignInButton.svelte';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { listed } from '../../../ui/words/text.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+
+  /** Ties the class to the campus account of this member of the team. */
+  let { model, place }: { model: ClassModel; place: Credential } = $props();
+
+  const tied = new Fetched(
+    () => model.request('tieAccount', {}),
+    () => (model.status.state === 'online' ? place.token : null),
+  );
+  const labels = $derived(tied.answer?.labels);
+
+  // The link may have been replaced from another device, or by the operator.
+  $effect(() => {
+    if (labels?.length === 0 && model.may('owner')) noteUntied(place.code);
+  });
+</script>
+
+{#if labels === undefined}
+  <p class="muted" role="status">{tied.refusal === null ? m.keep_coming() : refusalWords(tied.refusal)}</p>
+{:else if labels.length === 0}
+  <p class="readable">{m.account_tie_words()}</p>
+  <div class="wrap-2"><SignInButton purpose={{ kind: 'tie', ...place }} label={m.account_tie()} /></div>
+{:else}
+  <p class="bold breaks">{m.account_tied({ labels: listed(labels) })}</p>
+  <p class="readable">{m.account_tied_words()}</p>
+  <div class="wrap-2">
+    <SignInButton purpose={{ kind: 'tie', ...place }} label={m.account_tie_another()} another />
+    {#if recallAccount() !== null}<a class="button" href={withBase('/desk')}>{m.account_to_sign_out()}</a>{/if}
+  </div>
+{/if}

@@ -1,0 +1,70 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { m } from '../platform/i18n/generated/messages.js';
+  import { expectSomebodyElse } from '../platform/net/campus-account.ts';
+  import type { Refusal } from '../platform/net/retry-when-busy.ts';
+  import { continueSignIn, endVisit, recallVisit, takeResponse } from '../platform/net/sign-in.ts';
+  import Page from '../ui/parts/Page.svelte';
+  import RoomNote from '../ui/parts/RoomNote.svelte';
+  import SignInButton from '../ui/parts/SignInButton.svelte';
+  import { refusalWords } from '../ui/words/refusals.ts';
+
+  /** The provider sends people back here. A student whom the roster doesn't match stays until the instructor has. */
+  const ASK_AGAIN_MS = 4000;
+  const WRONG_ACCOUNT: ReadonlySet<string> = new Set(['other-tenant', 'account-declined']);
+
+  takeResponse();
+  let visit = $state.raw(recallVisit());
+  let outcome = $state.raw<'waits' | Refusal | null>(null);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isClosed = false;
+
+  /** The next person at this computer must not find the sign-in. */
+  function leave(): void {
+    endVisit();
+    if (visit !== null) location.replace(visit.to);
+  }
+
+  function giveUp(): void {
+    if (visit?.signedIn !== undefined) expectSomebodyElse();
+    leave();
+  }
+
+  async function advance(): Promise<void> {
+    const next = await continueSignIn();
+    if (isClosed) return endVisit();
+    visit = recallVisit() ?? visit;
+    if (next === 'done') return leave();
+    // A lost connection doesn't end the wait.
+    outcome = next !== 'waits' && next.code === 'offline' && visit?.waits === true ? 'waits' : next;
+    if (outcome === 'waits') timer = setTimeout(() => void advance(), ASK_AGAIN_MS);
+  }
+
+  onMount(() => {
+    void advance();
+    return () => {
+      isClosed = true;
+      clearTimeout(timer);
+      endVisit();
+    };
+  });
+</script>
+
+<Page title={m.sign_in_title()}>
+  {#if outcome === null}
+    <p class="muted waiting-note" role="status">{m.sign_in_checking()}</p>
+  {:else}
+    {@const label = visit?.signedIn?.label ?? ''}
+    {@const waits = outcome === 'waits'}
+    <RoomNote
+      heading={waits ? m.sign_in_waits() : m.sign_in_failed()}
+      words={outcome === 'waits' ? m.sign_in_waits_words({ label }) : refusalWords(outcome)}
+    >
+      {#if visit !== null}
+        {@const another = outcome === 'waits' || WRONG_ACCOUNT.has(outcome.code)}
+        <SignInButton purpose={visit.purpose} to={visit.to} {another} primary={!waits} />
+        <button class="button" onclick={giveUp}>{waits ? m.sign_in_out() : m.sign_in_back()}</button>
+      {/if}
+    </RoomNote>
+  {/if}
+</Page>

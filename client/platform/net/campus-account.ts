@@ -1,0 +1,61 @@
+/** What campus sign-in leaves in this browser. A student's leaves only their personal link. */
+import type { TiedClass } from '../../../shared/wire/wire.ts';
+import { HAS_SIGN_IN } from '../browser/base.ts';
+import { forget, recall, remember } from '../browser/storage.ts';
+import type { Credential } from './credentials.ts';
+
+/** The instructor who has signed in here. */
+export interface CampusAccount {
+  readonly label: string;
+  /** It expires after an hour, but the tokens don't. */
+  readonly proof: string;
+  readonly classes: readonly TiedClass[];
+  /** The classes that were started here with this account. Signing in brings them back, so signing out deletes their tokens. */
+  readonly started: readonly Credential[];
+}
+
+export function recallAccount(): CampusAccount | null {
+  try {
+    return JSON.parse(recall('account') ?? 'null') as CampusAccount | null;
+  } catch {
+    return null;
+  }
+}
+
+export function rememberAccount(account: CampusAccount | null): void {
+  if (account === null) forget('account');
+  else remember('account', JSON.stringify(account));
+}
+
+/** The provider still knows whoever was here before, so the next sign-in tells it to ask. */
+export function expectSomebodyElse(isExpected = true): void {
+  if (isExpected && HAS_SIGN_IN) remember('sign-in-afresh', 'on');
+  else forget('sign-in-afresh');
+}
+
+export const expectsSomebodyElse = (): boolean => recall('sign-in-afresh') !== null;
+
+/** For `openClass`. */
+export function proofField(): { readonly proof?: string } {
+  const account = HAS_SIGN_IN ? recallAccount() : null;
+  return account === null ? {} : { proof: account.proof };
+}
+
+export function noteStarted({ code, token }: Credential): void {
+  const account = recallAccount();
+  if (account !== null) rememberAccount({ ...account, started: [...account.started, { code, token }] });
+}
+
+/** Whether this browser knows that signing in brings the class back. */
+export function isTiedHere({ code }: Credential): boolean {
+  const { classes = [], started = [] } = recallAccount() ?? {};
+  return [...classes, ...started].some((one) => one.code === code);
+}
+
+/** The class is gone, or its link was replaced. */
+export function noteUntied(code: string): void {
+  const account = recallAccount();
+  if (account === null) return;
+  const isOther = (one: Credential): boolean => one.code !== code;
+  rememberAccount({ ...account, classes: account.classes.filter(isOther), started: account.started.filter(isOther) });
+}

@@ -1,0 +1,119 @@
+/** Campus sign-in: the way to the provider, and what this tab does when it is back. */
+import { forgetClassNote } from './class-notes.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
+import { askToPersist, tabMemory } from '../browser/storage.ts';
+import { expectSomebodyElse, expectsSomebodyElse, recallAccount, rememberAccount } from './campus-account.ts';
+import type { Credential } from './credentials.ts';
+import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
+import { once } from './join-requests.ts';
+import { askAbout } from './kept-connections.ts';
+import { openSocket } from './open-socket.ts';
+import { withRetry, type Refusal } from './retry-when-busy.ts';
+import { signIn } from './student-requests.ts';
+
+/** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
+export type Purpose =
+  | { readonly kind: 'study'; readonly code: string }
+  | ({ readonly kind: 'tie' } & Credential)
+  | { readonly kind: 'teach' };
+
+/** A sign-in under way. Only the tab that began it has this, so nobody can plant their own sign-in with a link. */
+export interface Visit {
+  readonly purpose: Purpose;
+  /** The page to return to. */
+  readonly to: string;
+  readonly flow: string;
+  /** The provider's, until the server has answered it. */
+  readonly response?: string;
+  readonly signedIn?: { readonly proof: string; readonly label: string };
+  /** The student's account waits for the instructor. */
+  readonly waits?: true;
+}
+
+const KEY = 'sign-in';
+const keep = (visit: Visit): boolean => tabMemory.remember(KEY, JSON.stringify(visit));
+export const recallVisit = (): Visit | null => JSON.parse(tabMemory.recall(KEY) ?? 'null') as Visit | null;
+export const endVisit = (): void => tabMemory.forget(KEY);
+
+/** Leaves for the provider, unless it is refused. */
+export async function beginSignIn(purpose: Purpose, to = location.href.replace(/#.*/s, '')): Promise<Refusal | null> {
+  const reply = await once(({ request }) => request('beginSignIn', { to, fresh: expectsSomebodyElse() }));
+  if (!reply.ok) return reply;
+  keep({ purpose, to, flow: reply.flow });
+  location.assign(reply.url);
+  return null;
+}
+
+/** Takes the provider's response out of the address bar and the history. */
+export function takeResponse(): void {
+  const [visit, response] = [recallVisit(), location.search];
+  if (response === '') return;
+  history.replaceState(history.state, '', location.pathname);
+  if (visit !== null) keep({ purpose: visit.purpose, to: visit.to, flow: visit.flow, response });
+}
+
+/** Takes the sign-in as far as it goes. After a reload or a lost connection, it goes on where it stopped. */
+export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
+  const visit = recallVisit();
+  if (visit === null) return refused('sign-in-expired');
+  const { purpose, flow, response, signedIn, waits = false } = visit;
+  if (signedIn === undefined) {
+    if (response === undefined) return refused('sign-in-expired');
+    const reply = await withRetry(() => once(({ request }) => request('finishSignIn', { flow, response })));
+    if (!reply.ok) return reply;
+    expectSomebodyElse(false);
+    keep({ purpose, flow, to: reply.to, signedIn: { proof: reply.proof, label: reply.label } });
+    return continueSignIn();
+  }
+  const { proof } = signedIn;
+  if (purpose.kind !== 'study') {
+    const refusal = purpose.kind === 'tie' ? await tie(purpose, proof) : null;
+    return refusal ?? (await findClasses(signedIn)) ?? 'done';
+  }
+  const { code } = purpose;
+  const reply = await withRetry(() => askAbout(code)('accountLink', { code, proof, again: waits }));
+  if (!reply.ok) return reply;
+  const { link } = reply;
+  if (link === null) {
+    keep({ ...visit, waits: true });
+    return 'waits';
+  }
+  const entered = await withRetry(() => signIn(code, link));
+  return entered.ok ? 'done' : entered;
+}
+
+async function tie({ code, token }: Credential, proof: string): Promise<Refusal | null> {
+  const reply = await withRetry(() =>
+    once(
+      async ({ request }) => {
+        const entered = await request('enterClass', { code, token, attended: 0 });
+        return entered.ok ? request('tieAccount', { proof }) : entered;
+      },
+      openSocket(code, true),
+    ),
+  );
+  return reply.ok ? null : reply;
+}
+
+async function findClasses({ proof, label }: NonNullable<Visit['signedIn']>): Promise<Refusal | null> {
+  const reply = await withRetry(() => once(({ request }) => request('accountClasses', { proof })));
+  if (!reply.ok) return reply;
+  if (recallAccount()?.label !== label) forgetAccount();
+  rememberAccount({ label, proof, classes: reply.classes, started: recallAccount()?.started ?? [] });
+  askToPersist();
+  return null;
+}
+
+/** A class that was opened here with its link or passphrase stays, because this may be the only copy of its token. */
+function forgetAccount(): void {
+  const { classes = [], started = [] } = recallAccount() ?? {};
+  rememberAccount(null);
+  for (const place of started) dropOwnClass(place);
+  for (const { code } of classes) if (recallOwnClass(code) === null) forgetClassNote(code);
+}
+
+/** Signs the instructor out of this browser. Neither the server nor the provider is told. */
+export function signOutAccount(): void {
+  forgetAccount();
+  expectSomebodyElse();
+}

@@ -1,0 +1,45 @@
+<script lang="ts">
+  import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { expectSomebodyElse } from '../../platform/net/campus-account.ts';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Purpose } from '../../platform/net/sign-in.ts';
+  import { refusalWords } from '../words/refusals.ts';
+
+  /** Begins campus sign-in, and says why if it can't. A server without campus sign-in shows nothing. */
+  interface Props {
+    purpose: Purpose;
+    label?: string;
+    /** The page to return to, if not this one. */
+    to?: string;
+    /** The account that signed in last won't do. */
+    another?: boolean;
+    primary?: boolean;
+  }
+  let { purpose, label, to, another = false, primary = false }: Props = $props();
+
+  let isBusy = $state(false);
+  let refusal = $state.raw<Refusal | null>(null);
+
+  async function begin(): Promise<void> {
+    if (isBusy) return;
+    [isBusy, refusal] = [true, null];
+    if (another) expectSomebodyElse();
+    const { beginSignIn } = await import('../../platform/net/sign-in.ts');
+    refusal = await beginSignIn(purpose, to);
+    isBusy = false;
+  }
+</script>
+
+{#if HAS_SIGN_IN}
+  <button type="button" class={['button', { primary }]} aria-disabled={isBusy} onclick={() => void begin()}>
+    {label ?? (another ? m.sign_in_another() : m.sign_in_button())}
+  </button>
+  {#if refusal !== null}<p class="fault-text breaks" role="alert">{refusalWords(refusal)}</p>{/if}
+{/if}
+
+<style>
+  p {
+    flex-basis: 100%;
+  }
+</style>

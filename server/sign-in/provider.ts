@@ -1,0 +1,135 @@
+/** The authorization code flow with one OpenID provider. Failures are thrown, and `explain` sorts them. */
+import * as oidc from 'openid-client';
+import { combined, isIncomplete, type Claims } from './claims.ts';
+import type { ProviderSettings } from './settings.ts';
+
+/** What ties the provider's response to the browser that asked for it. */
+export interface Checks {
+  readonly state: string;
+  readonly nonce: string;
+  readonly verifier: string;
+}
+
+export class Provider {
+  readonly #settings: ProviderSettings;
+  readonly #seconds: number;
+  #discovering: Promise<oidc.ServerMetadata> | null = null;
+
+  constructor(settings: ProviderSettings, timeoutMs: number) {
+    this.#settings = settings;
+    this.#seconds = timeoutMs / 1000;
+  }
+
+  /**
+   * Callers share a request that is under way, but its result isn't kept. So nobody is sent to a provider that is down, and
+   * one that is back, or has new keys, works at once.
+   */
+  discover(): Promise<oidc.ServerMetadata> {
+    const { issuer, clientId } = this.#settings;
+    this.#discovering ??= oidc
+      .discovery(issuer, clientId, undefined, undefined, { timeout: this.#seconds, execute: this.#extensions })
+      .then((config) => {
+        const metadata: oidc.ServerMetadata = config.serverMetadata();
+        // For Entra, openid-client would accept the tokens of every tenant.
+        if (metadata.issuer.includes('{tenantid}')) throw new Error('OIDC_ISSUER must name a single tenant');
+        return metadata;
+      })
+      .finally(() => (this.#discovering = null));
+    return this.#discovering;
+  }
+
+  /** `fresh`: asks the provider not to reuse the session that this browser has with it. */
+  async begin(fresh: boolean): Promise<{ readonly url: string; readonly checks: Checks }> {
+    const { redirectUri, scope } = this.#settings;
+    const checks = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
+    const url = oidc.buildAuthorizationUrl(this.#client(await this.discover(), oidc.ClientSecretPost), {
+      redirect_uri: redirectUri.href,
+      scope,
+      state: checks.state,
+      nonce: checks.nonce,
+      code_challenge: await oidc.calculatePKCECodeChallenge(checks.verifier),
+      code_challenge_method: 'S256',
+      ...(fresh && { prompt: 'login' }),
+    });
+    return { url: url.href, checks };
+  }
+
+  /** `response`: the query with which the provider sent the browser back. */
+  async finish(response: string, { state, nonce, verifier }: Checks): Promise<Claims> {
+    const metadata = await this.discover();
+    const url = Object.assign(new URL(this.#settings.redirectUri), { search: response });
+    const exchange = async (method: typeof oidc.ClientSecretPost): Promise<Claims> => {
+      const client = this.#client(metadata, method);
+      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
+      const tokens = await oidc.authorizationCodeGrant(client, url, checks);
+      const idToken = tokens.claims();
+      if (idToken === undefined) throw new Error('the provider sent no ID token');
+      if (metadata.userinfo_endpoint === undefined) return idToken;
+      const userInfo = await oidc.fetchUserInfo(client, tokens.access_token, idToken.sub).catch((error: unknown) => {
+        if (isIncomplete(idToken, this.#settings)) throw error;
+        return {};
+      });
+      return combined(idToken, userInfo);
+    };
+    // A provider's metadata doesn't say which method this client was registered with. The wrong one doesn't use up the code.
+    return exchange(oidc.ClientSecretPost).catch((error: unknown) => {
+      if (oauthError(error) === 'invalid_client') return exchange(oidc.ClientSecretBasic);
+      throw error;
+    });
+  }
+
+  /** The settings allow http only on loopback. */
+  get #extensions(): ((config: oidc.Configuration) => void)[] {
+    // eslint-disable-next-line @typescript-eslint/no-deprecated
+    return this.#settings.issuer.protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
+  }
+
+  #client(metadata: oidc.ServerMetadata, method: typeof oidc.ClientSecretPost): oidc.Configuration {
+    const { clientId, clientSecret } = this.#settings;
+    const client = new oidc.Configuration(metadata, clientId, undefined, method(clientSecret));
+    client.timeout = this.#seconds;
+    for (const extend of [...this.#extensions, oidc.enableNonRepudiationChecks]) extend(client);
+    return client;
+  }
+}
+
+function oauthError(error: unknown): string | null {
+  if (error instanceof oidc.ResponseBodyError || error instanceof oidc.AuthorizationResponseError) return error.error;
+  if (!(error instanceof oidc.WWWAuthenticateChallengeError)) return null;
+  const [challenge] = error.cause;
+  return challenge?.parameters.error ?? (challenge?.scheme === 'basic' ? 'invalid_client' : 'invalid_token');
+}
+
+type Failure = 'provider-down' | 'sign-in-misconfigured' | 'sign-in-denied' | 'sign-in-failed';
+
+const FAILURES: Readonly<Record<string, Failure>> = {
+  access_denied: 'sign-in-denied',
+  consent_required: 'sign-in-denied',
+  interaction_required: 'sign-in-denied',
+  login_required: 'sign-in-denied',
+  invalid_grant: 'sign-in-failed',
+  server_error: 'provider-down',
+  temporarily_unavailable: 'provider-down',
+};
+
+/** Whose fault it is, and a reason for the log. That has only messages, because an error's other fields can hold tokens. */
+export function explain(error: unknown): { readonly code: Failure; readonly reason: string } {
+  const chain: Error[] = [];
+  for (let one = error; one instanceof Error; one = one.cause) chain.push(one);
+  const cause = chain.at(-1)?.cause as { status?: number; body?: { issuer?: unknown } } | undefined;
+  const { status = cause?.status, error_description, code } = error as Partial<oidc.ResponseBodyError>;
+  const named = oauthError(error);
+  const issuer = typeof cause?.body?.issuer === 'string' && `the provider's issuer is ${cause.body.issuer}`;
+  // JSON's own error quotes the text that it couldn't read.
+  const messages = chain.flatMap((one) => (one instanceof SyntaxError ? [] : one.message));
+  const parts = [...messages, named, error_description, issuer, status !== undefined && `HTTP ${status}`];
+  const reason = parts.filter(Boolean).join(': ').slice(0, 500);
+
+  const isUnreachable =
+    chain.some(({ name, message }) => name === 'TimeoutError' || ['fetch failed', 'terminated'].includes(message)) ||
+    (status !== undefined && (status >= 500 || status === 429));
+  if (isUnreachable) return { code: 'provider-down', reason };
+  if (named !== null) return { code: FAILURES[named] ?? 'sign-in-misconfigured', reason };
+  const isForged = ['OAUTH_INVALID_RESPONSE', 'OAUTH_JWT_CLAIM_COMPARISON_FAILED'].includes(String(code));
+  return { code: isForged ? 'sign-in-failed' : 'sign-in-misconfigured', reason };
+}

@@ -1,0 +1,101 @@
+/** Reads the OIDC_ variables. A fault in them turns sign-in off with a message, but never stops the server. */
+import { IDENTIFIERS, type Identifiers } from '../../shared/class/students/roster.ts';
+import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
+
+/** Holds if this claim has this value, or is a list that contains it. */
+export interface Condition {
+  readonly claim: string;
+  readonly value: string;
+}
+
+export interface ProviderSettings {
+  readonly issuer: URL;
+  readonly clientId: string;
+  readonly clientSecret: string;
+  readonly redirectUri: URL;
+  readonly scope: string;
+  /** The claim that the operator vouches for, and the only field of the roster that it is compared with. */
+  readonly matchClaim: string | null;
+  readonly matchField: keyof Identifiers | null;
+  /** Nobody else can sign in. */
+  readonly tenant: Condition | null;
+  /** Who may start a class: identifiers, `@domain`s and conditions. Null: anyone. */
+  readonly instructors: readonly (string | Condition)[] | null;
+}
+
+export interface SignInSettings {
+  /** A sentence for the operator, if the variables can't work. */
+  readonly provider: ProviderSettings | string;
+  /** This holds in spite of a fault, so that a typo doesn't let everybody start a class. */
+  readonly limitsClasses: boolean;
+}
+
+const NAME_CLAIMS = ['name', 'given_name', 'family_name', 'middle_name', 'nickname'];
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
+
+/** Undefined unless OIDC_ISSUER is set. */
+export function signInFrom(env: NodeJS.ProcessEnv, base: string): SignInSettings | undefined {
+  const read = (name: string): string | null => env[`OIDC_${name}`]?.trim() || null;
+  if (read('ISSUER') === null) return undefined;
+  const limitsClasses = read('INSTRUCTORS') !== null;
+  try {
+    return { provider: providerFrom(read, base), limitsClasses };
+  } catch (error) {
+    return { provider: (error as Error).message, limitsClasses };
+  }
+}
+
+function providerFrom(read: (name: string) => string | null, base: string): ProviderSettings {
+  const required = (name: string): string => read(name) ?? fail(`OIDC_${name} is not set.`);
+  const address = (name: string, text: string): URL => {
+    const url = URL.canParse(text) ? new URL(text) : null;
+    const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && LOOPBACK.test(url.hostname));
+    if (url !== null && isSafe && url.search + url.hash + url.username === '') return url;
+    return fail(`OIDC_${name} must be an https:// address without a query. Only localhost may use http://.`);
+  };
+
+  // Given the document's own address, openid-client wouldn't check which issuer it describes.
+  const issuer = address('ISSUER', required('ISSUER').replace(/\/\.well-known\/.*/, ''));
+  if (MANY_TENANTS.test(issuer.href))
+    fail('OIDC_ISSUER admits every Microsoft tenant. Use your own: https://login.microsoftonline.com/TENANT-ID/v2.0');
+  const tenantText = read('TENANT');
+  const tenant = tenantText === null ? null : conditionIn(tenantText, 'TENANT');
+  if (tenant === null && issuer.hostname === 'accounts.google.com')
+    fail('Google signs in anybody, so name your domain: OIDC_TENANT=hd=example.edu');
+
+  const redirectUri = address('REDIRECT_URI', required('REDIRECT_URI'));
+  if (redirectUri.pathname !== base + SIGN_IN_PAGE)
+    fail(`OIDC_REDIRECT_URI must be ${redirectUri.origin}${base}${SIGN_IN_PAGE}, here and at the provider.`);
+
+  const matchClaim = read('MATCH_CLAIM');
+  if (NAME_CLAIMS.includes(matchClaim ?? '')) fail('OIDC_MATCH_CLAIM must be an identifier, and not a name.');
+  const matchField = IDENTIFIERS.find((field) => field === read('MATCH_FIELD')) ?? null;
+  if (matchField !== read('MATCH_FIELD')) fail(`OIDC_MATCH_FIELD must be one of ${IDENTIFIERS.join(', ')}.`);
+
+  const list = read('INSTRUCTORS');
+  // A directory's group has commas in its name.
+  const entries = list?.split(list.includes(';') ? ';' : /[,\n]/).flatMap((entry) => entry.trim() || []);
+  return {
+    issuer,
+    clientId: required('CLIENT_ID'),
+    clientSecret: required('CLIENT_SECRET'),
+    redirectUri,
+    scope: [...new Set(['openid', ...(read('SCOPES') ?? 'email profile').split(/[\s,]+/)])].join(' '),
+    matchClaim,
+    matchField,
+    tenant,
+    instructors: entries?.map((entry) => (entry.includes('=') ? conditionIn(entry, 'INSTRUCTORS') : entry)) ?? null,
+  };
+}
+
+function conditionIn(text: string, name: string): Condition {
+  const [, claim, value] = /^([^=]+?)\s*=\s*(.+)$/.exec(text) ?? [];
+  return claim === undefined || value === undefined
+    ? fail(`OIDC_${name} needs CLAIM=VALUE, and not "${text}".`)
+    : { claim, value };
+}
+
+function fail(sentence: string): never {
+  throw new Error(sentence);
+}

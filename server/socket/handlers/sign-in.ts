@@ -1,0 +1,75 @@
+/** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
+import type { ClassState } from '../../../shared/class/model/state.ts';
+import { hasRole, OWNER, type TeacherId } from '../../../shared/class/model/team.ts';
+import { waitingViews } from '../../../shared/class/students/accounts.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
+import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { TiedClass } from '../../../shared/wire/wire.ts';
+import { tokenOf, type SignedIn } from '../../sign-in/sign-in.ts';
+import { hashOf, newToken } from '../../system/random-ids.ts';
+import type { SocketDeps } from '../deps.ts';
+import type { Handlers } from '../session.ts';
+import { asInstructor, withClassCode } from './preconditions.ts';
+
+export const SIGN_IN = {
+  beginSignIn: ({ deps: { signIn } }, { to, fresh = false }) => ('ok' in signIn ? signIn : signIn.begin(to, fresh)),
+
+  finishSignIn: ({ deps: { signIn } }, { flow, response }) => ('ok' in signIn ? signIn : signIn.finish(flow, response)),
+
+  accountLink: withClassCode(async ({ studentAccounts }, { proof, again = false }, { deps }) => {
+    const who = await read(proof, deps);
+    if ('ok' in who) return who;
+    const link = await studentAccounts.linkFor(who.account, again, newToken());
+    return link === null || typeof link === 'string' ? { ok: true, link } : link;
+  }),
+
+  waitingAccounts: asInstructor(async ({ studentAccounts, names }, { command }) => {
+    const refusal = command === undefined ? null : await studentAccounts.run(command, newToken);
+    return refusal ?? { ok: true, accounts: waitingViews(names.register) };
+  }),
+
+  tieAccount: asInstructor(async (classroom, { proof }, { deps, author: { by } }) => {
+    const { state } = classroom;
+    const who = proof === undefined ? null : await read(proof, deps);
+    const refusal = who === null || 'ok' in who ? who : await tie(classroom, by, who, state);
+    if (refusal !== null) return refusal;
+    const ties = await classroom.teamAccounts.ties();
+    return { ok: true, labels: ties.filter(({ teacher }) => teacher.id === by).map(({ label }) => label) };
+  }),
+
+  accountClasses: async ({ deps }, { proof }) => {
+    const who = await read(proof, deps);
+    if ('ok' in who) return who;
+    const classes: TiedClass[] = [];
+    for (const classroom of await deps.classes.tiedTo(who.account.person)) {
+      const ties = (await classroom.teamAccounts.ties()).filter(({ person }) => person === who.account.person);
+      const best = ties.find(({ teacher }) => ties.every((other) => hasRole(teacher, other.teacher.role)));
+      const { code, name } = classroom.state;
+      if (best !== undefined) classes.push({ code, token: tokenOf(who, best.salt), ...(name && { name }) });
+    }
+    return { ok: true, classes };
+  },
+} satisfies Partial<Handlers>;
+
+function read(proof: string, { signIn }: SocketDeps): Promise<SignedIn | Refused> {
+  return 'ok' in signIn ? Promise.resolve(signIn) : signIn.read(proof);
+}
+
+function tie(classroom: Classroom, id: TeacherId, who: SignedIn, seen: ClassState): Promise<Refused | null> {
+  const salt = newToken();
+  const { person, label } = who.account;
+  return classroom.teamAccounts.tie(id, { person, label, salt, link: hashOf(tokenOf(who, salt)) }, seen);
+}
+
+/** Who starts a class, if they have signed in, or why they may not. Without a limit, a stale proof is no obstacle. */
+export async function founderOf(proof: string | undefined, deps: SocketDeps): Promise<SignedIn | Refused | null> {
+  const who = proof === undefined ? null : await read(proof, deps);
+  const signedIn = who === null || 'ok' in who ? null : who;
+  if (!deps.limitsClasses || signedIn?.mayStartClass === true) return signedIn;
+  return signedIn ? refused('not-a-teacher', { label: signedIn.account.label }) : refused('sign-in-required');
+}
+
+export function tieOwner(classroom: Classroom, who: SignedIn, link: string): Promise<Refused | null> {
+  // A repeated `openClass` finds the class, whose link may have been replaced since.
+  return tie(classroom, OWNER.id, who, { ...classroom.state, link });
+}

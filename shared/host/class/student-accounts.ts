@@ -1,0 +1,107 @@
+/** Ties campus accounts to the students of a running class, and keeps those that wait for the instructor. */
+import {
+  firstMatch,
+  hasAccount,
+  linkOfPerson,
+  waitingAs,
+  withAccount,
+  withOwnRecord,
+  withoutWaiting,
+  withWaiting,
+} from '../../class/students/accounts.ts';
+import type { Account, RecordId } from '../../class/model/people.ts';
+import { recordOf, recordWithLink, withRecords, type Register } from '../../class/students/records.ts';
+import { MOST_NAMES, tidyName } from '../../engine/room/names.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import type { Requests } from '../../wire/schemas.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassDeps } from './deps.ts';
+import type { Enrolment } from './enrolment.ts';
+
+type WaitingCommand = NonNullable<Requests['waitingAccounts']['command']>;
+
+export class StudentAccounts {
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
+  readonly #enrolment: Enrolment;
+  readonly #deps: ClassDeps;
+  /** Two instructors may answer the same account at once. */
+  readonly #inTurn = oneAtATime();
+
+  constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
+    this.#enrolment = enrolment;
+    this.#deps = deps;
+  }
+
+  /** The account's personal link, or null while it waits. `again`: it has asked before, so it may have been turned down. */
+  async linkFor(account: Account, again: boolean, newLink: string): Promise<string | null | Refused> {
+    const { person } = account;
+    const edit = (register: Register): Register => {
+      if (linkOfPerson(register, person) !== null) return register;
+      const match = firstMatch(register, account);
+      if (match !== null) return withAccount(register, match.parts[0], account, newLink);
+      const isFull = (register.waiting?.length ?? 0) >= MOST_NAMES;
+      return again || isFull || waitingAs(register, person) !== null ? register : withWaiting(register, account);
+    };
+    const refusal = edit(this.#names.register) === this.#names.register ? null : await this.#enrolment.edit(edit);
+    if (refusal !== null) return refusal;
+    const { register } = this.#names;
+    const link = linkOfPerson(register, person);
+    if (link !== null || waitingAs(register, person) !== null) return link;
+    return refused(again ? 'account-declined' : 'class-full');
+  }
+
+  /** Carries out the instructor's answer to an account that waits. */
+  run(command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
+    return this.#inTurn(async () => {
+      const account = waitingAs(this.#names.register, command.person);
+      if (account === null) return refused('changed-meanwhile');
+      switch (command.type) {
+        case 'match':
+          return this.#match(account, command.record, command.replace === true, newLink);
+        case 'add':
+          return this.#add(account, newLink());
+        case 'decline':
+          return this.#enrolment.edit((register) =>
+            withoutWaiting(register, ({ person }) => person === account.person),
+          );
+      }
+    });
+  }
+
+  /** Another account has the student's link, so replacing that account takes a new one. */
+  async #match(account: Account, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
+    const found = this.#names.recordOf(id);
+    if (found === null) return refused('unknown-student');
+    const refusal = replace && hasAccount(found) ? await this.#enrolment.replaceLink(found.id, newLink) : null;
+    if (refusal !== null) return refusal;
+    const link = newLink();
+    const unstored = await this.#enrolment.edit((register) => {
+      const record = recordOf(register, id);
+      const isFree = record !== null && !hasAccount(record) && waitingAs(register, account.person) !== null;
+      return isFree ? withAccount(register, record.parts[0], account, link) : register;
+    });
+    const isTied = this.#names.recordOf(id)?.parts[0].account?.person === account.person;
+    return unstored ?? (isTied ? null : refused('changed-meanwhile'));
+  }
+
+  /** A record off the roster is listed only once its student has arrived. */
+  async #add(account: Account, link: string): Promise<Refused | null> {
+    const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
+    if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
+    const refusal = await this.#enrolment.edit((register) =>
+      waitingAs(register, account.person) === null ? register : withOwnRecord(register, account, link),
+    );
+    const record = recordWithLink(this.#names.register, link);
+    if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
+    const student = await this.#enrolment.arrive({ name, record }, this.#deps.ids.tokenHash(link), { isInvited: true });
+    if (typeof student === 'string') return null;
+    // Otherwise the account would be stored where no instructor can see it.
+    await this.#enrolment.edit((register) => withWaiting(withRecords(register, [], [record.id]), account));
+    return student;
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Ties campus accounts to members of the teaching team (ADR 56). A tie is one more token of that member, which the log drops
+ * together with their link. The rows here only lead to it, so a row whose token is gone means nothing.
+ */
+import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { teacherWith } from '../../class/state/students.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
+import type { Store } from '../base/store.ts';
+import { personStream, tiesStream } from '../base/stream-names.ts';
+import type { ClassLog } from './class-log.ts';
+
+export interface Tie {
+  readonly person: string;
+  readonly label: string;
+  /** The token is derived from this and the account, so the store doesn't hold it. */
+  readonly salt: string;
+  /** The hash of the token. */
+  readonly link: string;
+}
+
+export class TeamAccounts {
+  readonly #log: ClassLog;
+  readonly #store: Store;
+  /** A row is written before its token, and must not be taken for a stale one in between. */
+  readonly #inTurn = oneAtATime();
+
+  constructor(log: ClassLog, store: Store) {
+    this.#log = log;
+    this.#store = store;
+  }
+
+  async ties(): Promise<readonly (Tie & { readonly teacher: Teacher })[]> {
+    return (await tiesIn(this.#store, this.#log.code)).flatMap((tie) => {
+      const teacher = teacherWith(this.#log.state, tie.link);
+      return teacher === null ? [] : [{ ...tie, teacher }];
+    });
+  }
+
+  /** Has no effect if this person is tied to this member already. `seen`: a state in which the sender was that member. */
+  tie(id: TeacherId, tie: Tie, seen: ClassState): Promise<Refused | null> {
+    const { code } = this.#log;
+    return this.#inTurn(async () => {
+      if ((await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person)) return null;
+      await this.#store.setName(tiesStream(code), tie.link, JSON.stringify(tie));
+      await this.#store.setName(personStream(tie.person), code, code);
+      // A link that was withdrawn meanwhile must not leave a way in.
+      const { decided } = this.#log;
+      if (linkOf(decided, id) !== linkOf(seen, id)) return refused('bad-token');
+      const colleague = decided.team?.find((one) => one.id === id);
+      if (colleague === undefined) return this.#log.record({ type: 'add-link', link: tie.link });
+      const addedLinks = [...(colleague.addedLinks ?? []), tie.link];
+      return this.#log.record({ type: 'colleague-set', colleague: { ...colleague, addedLinks } });
+    });
+  }
+
+  /** Deletes the rows whose tokens are gone. Call it only after a write, which shows that this copy of the class is current. */
+  prune(): Promise<void> {
+    const isLive = ({ link }: Tie): boolean => teacherWith(this.#log.decided, link) !== null;
+    return this.#inTurn(() => removeTies(this.#store, this.#log.code, isLive));
+  }
+}
+
+function linkOf({ link, team }: ClassState, id: TeacherId): string | undefined {
+  return id === OWNER.id ? link : team?.find((one) => one.id === id && !one.revoked)?.link;
+}
+
+async function tiesIn(store: Store, code: string): Promise<readonly Tie[]> {
+  return [...(await store.names(tiesStream(code))).values()].map((text) => JSON.parse(text) as Tie);
+}
+
+export async function removeTies(store: Store, code: string, isKept: (tie: Tie) => boolean): Promise<void> {
+  const ties = await tiesIn(store, code);
+  const kept = ties.filter(isKept);
+  for (const { person, link } of ties.filter((tie) => !kept.includes(tie))) {
+    if (!kept.some((tie) => tie.person === person)) await store.forgetName(personStream(person), code);
+    await store.forgetName(tiesStream(code), link);
+  }
+}
+
+/** The classes in which this person may be tied. */
+export async function codesOf(store: Store, person: string): Promise<readonly string[]> {
+  return [...(await store.names(personStream(person))).keys()];
+}
