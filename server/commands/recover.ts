@@ -53,6 +53,7 @@ Options:
         url === undefined && `Replace ${site} with your site's public address, if it has one.`,
         'The link gives full control of the class, so send it only to its instructor.',
         "The old link and the passphrase no longer work, and the instructor's devices are signed out.",
+        config.signIn !== undefined && "The instructor's campus account is untied, and can be tied again.",
         `Marks and students' links are unchanged. Colleagues keep their own links (this class has ${details?.colleagues || 'none'}).`,
         'On the Settings tab, the instructor can set a new passphrase and review the teaching team.',
       ];

@@ -176,7 +176,7 @@ test('an instructor finds a class on another device, when the callback reaches a
   await press(page, 'Replace link');
   await page.getByRole('button', { name: /^Replace it/ }).click();
   await expect(laptop.getByText('Is a class missing?')).toBeVisible();
-  await press(page, 'Tie this class to my account');
+  await logIn(page, 'prof', 'Tie this class to my account');
   await expect(page.getByText('Tied to prof@staff.example.edu')).toBeVisible();
   await press(laptop, 'Look for my classes again');
   await laptop.getByRole('link', { name: 'My classes and sign-out' }).click();

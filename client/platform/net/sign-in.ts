@@ -37,7 +37,9 @@ export const endVisit = (): void => tabMemory.forget(KEY);
 
 /** Leaves for the provider, unless it is refused. */
 export async function beginSignIn(purpose: Purpose, to = location.href.replace(/#.*/s, '')): Promise<Refusal | null> {
-  const reply = await once(({ request }) => request('beginSignIn', { to, fresh: expectsSomebodyElse() }));
+  // A class must not be tied to whoever has left a session open on this computer.
+  const fresh = purpose.kind === 'tie' || expectsSomebodyElse();
+  const reply = await once(({ request }) => request('beginSignIn', { to, fresh }));
   if (!reply.ok) return reply;
   keep({ purpose, to, flow: reply.flow });
   location.assign(reply.url);
@@ -75,7 +77,7 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
   if (!reply.ok) return reply;
   const { link } = reply;
   if (link === null) {
-    keep({ ...visit, waits: true });
+    if (!waits) keep({ ...visit, waits: true });
     return 'waits';
   }
   const entered = await withRetry(() => signIn(code, link));
@@ -115,5 +117,6 @@ function forgetAccount(): void {
 /** Signs the instructor out of this browser. Neither the server nor the provider is told. */
 export function signOutAccount(): void {
   forgetAccount();
+  endVisit();
   expectSomebodyElse();
 }

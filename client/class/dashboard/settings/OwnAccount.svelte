@@ -33,7 +33,7 @@
   <p class="bold breaks">{m.account_tied({ labels: listed(labels) })}</p>
   <p class="readable">{m.account_tied_words()}</p>
   <div class="wrap-2">
-    <SignInButton purpose={{ kind: 'tie', ...place }} label={m.account_tie_another()} another />
+    <SignInButton purpose={{ kind: 'tie', ...place }} label={m.account_tie_another()} />
     {#if recallAccount() !== null}<a class="button" href={withBase('/desk')}>{m.account_to_sign_out()}</a>{/if}
   </div>
 {/if}
