@@ -33,6 +33,8 @@ function pageToJoin(of: 'room' | 'class', joined: Lazy<unknown>, code: Code): Re
 /** A class can hold games of every playable protocol. */
 const ALL = PLAYABLE.map(({ full }) => full);
 
+const NOT_FOUND = () => page(() => import('./NotFoundPage.svelte'));
+
 /** The router recognises a lazy page by the `import()` in its function's text, so that can't move into a helper. */
 export const PAGES: Pages = {
   '/': () => page(() => import('./HomePage.svelte')),
@@ -62,8 +64,8 @@ export const PAGES: Pages = {
   '/desk/:code/wall': () => page(() => import('./WallPage.svelte'), ...ALL),
   '/class/:code': () => pageToJoin('class', inClass, () => import('./ClassPage.svelte')),
   '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
-  '/sign-in': () => page(() => (HAS_SIGN_IN ? import('./SignInPage.svelte') : import('./NotFoundPage.svelte'))),
-  '*': () => page(() => import('./NotFoundPage.svelte')),
+  '/sign-in': HAS_SIGN_IN ? () => page(() => import('./SignInPage.svelte')) : NOT_FOUND,
+  '*': NOT_FOUND,
 };
 
 const NEEDS_SERVER = () => page(() => import('./NeedsServerPage.svelte'));
