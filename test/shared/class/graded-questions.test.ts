@@ -234,7 +234,7 @@ describe('a ticket that names its concepts', () => {
   }
 
   test('asks about each of them and no other, even if the plan changes after the first answer', () => {
-    const concepts = ['majorities', 'promising', 'accepting', 'reporting', 'choosing'];
+    const concepts = ['promising', 'accepting', 'choosing', 'knowing', 'unreliable', 'progress'];
     const course = courseWith({ concepts });
     const first = conceptsIn(course.answer('s1', 'rrrrrrrr'));
     expect(new Set(first)).toEqual(new Set(concepts));
