@@ -55,8 +55,8 @@
 <Page {title}>
   <section class="stack-4">
     <h1 class="heading-6">{heading}</h1>
-    {@render children()}
     {#if HAS_SIGN_IN}<SignedIn {code} />{/if}
+    {@render children()}
     <form class="slip stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
       <TextField
         id="code"

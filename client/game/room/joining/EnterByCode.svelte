@@ -2,6 +2,7 @@
   import { onDestroy, onMount, tick, untrack } from 'svelte';
   import { findProtocol } from '../../../../shared/engine/game/protocol-id.ts';
   import type { RoomCard } from '../../../../shared/wire/room-view.ts';
+  import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
   import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { recallName, formatCode, type OwnPlace } from '../../../platform/net/credentials.ts';
@@ -53,6 +54,7 @@
     },
   };
 
+  const lockedWords = HAS_SIGN_IN ? m.class_locked_sign_in : m.class_is_locked;
   const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
 
   const protocols = offeredProtocols();
@@ -145,7 +147,7 @@
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
         {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
-        {#if locked || rehearsal === undefined}<p class="state">{locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+        {#if locked || rehearsal === undefined}<p class="state">{locked ? lockedWords() : m.class_open()}</p>{/if}
         {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} />{/if}
       {/if}
       <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
