@@ -41,6 +41,7 @@ export const COMPAT_USERS = [
   // They plug it in.
   ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/alone/alone-host.worker.ts'],
   ...['index.ts', 'march/index.ts', 'march/table.ts'].map((file) => `client/protocols/paxos/${file}`),
+  'server/commands/recover.ts',
   // They show a version-1 lesson, or a night of the march's first edition.
   ...[
     'desk/Desk.svelte',

@@ -76,7 +76,7 @@ export const OLDER_PROGRAMS = {
 
   act: (session, request) => {
     const night = newerNightIn(session.places.in(request.room)?.room, session);
-    const { type } = request.command as { readonly type: string };
+    const { type } = request.command;
     // A program can still be at such a seat, with the token of a page that took it.
     if (night?.night === 'turncoat' && (type === 'accuse' || type === 'ambush'))
       return refused('old-version', { advice: NIGHT_ADVICE });
