@@ -34,8 +34,8 @@ export const OLDER_MARKS = {
     return { ...answer, records };
   },
 
-  markHistory: async (session, request) => {
-    const answer = await RECORDS.markHistory(session, request);
+  markHistory: (session, request) => {
+    const answer = RECORDS.markHistory(session, request);
     if (!answer.ok || session.version >= BONUS_SINCE) return answer;
     const changes = answer.changes.map((one) => (one.uploaded ? { ...one, uploaded: withBonus(one.uploaded) } : one));
     return { ...answer, changes };
