@@ -52,7 +52,7 @@ export const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const note = v.pipe(
   v.string(),
   v.maxLength(4 * LONGEST_NOTE),
-  v.transform((raw) => tidyText(raw.replaceAll(/\s+/g, ' '), LONGEST_NOTE)),
+  v.transform((raw) => tidyText(raw, LONGEST_NOTE)),
   v.string(),
 );
 

@@ -12,8 +12,8 @@ export function tidyName(raw: string): string | null {
 
 /** Like `tidyName`, for any line of text that others will read. `longest` is in characters. */
 export function tidyText(raw: string, longest: number): string | null {
-  const name = withoutInvisible(raw.normalize('NFC'))
-    .replaceAll(/\p{Zs}+/gu, ' ')
+  const name = withoutInvisible(raw.normalize('NFC').replaceAll(/\p{White_Space}/gu, ' '))
+    .replaceAll(/ +/g, ' ')
     // Stacked combining marks would overlap nearby lines. Some scripts need four or five marks on one letter.
     .replaceAll(/(\p{M})\1+/gu, '$1')
     .replaceAll(/((?:[\u0300-\u036F]|[\u1AB0-\u1AFF]|[\u1DC0-\u1DFF]|[\u20D0-\u20FF]){2})\p{M}+/gu, '$1')

@@ -86,3 +86,10 @@ describe('names that look alike', () => {
     expect(sameName(a, b)).toBe(false);
   });
 });
+
+test.each(['\t', '\n', '\r\n', '\v', '\f', '\u0085', '\u2028', '\u3000', ' \u200B\t'])(
+  'the white space %j separates words',
+  (gap) => {
+    expect(tidyName(`${gap}Distributed${gap}Systems${gap}`)).toBe('Distributed Systems');
+  },
+);
