@@ -12,6 +12,12 @@ export function firstLanguage(remembered: string | null, preferred: readonly str
   return known ?? 'en';
 }
 
+/** The first regional form of the language that the browser lists, such as en-GB. `Intl` would throw on a malformed one. */
+export function regionalTag(locale: Locale, preferred: readonly string[]): string {
+  const regional = new RegExp(`^${locale}(-[a-z]{4})?-([a-z]{2}|\\d{3})\\b`, 'i');
+  return preferred.map((tag) => regional.exec(tag)?.[0]).find(Boolean) ?? TAGS[locale];
+}
+
 class Language {
   #locale = $state<Locale>(firstLanguage(recallSetting('language'), navigator.languages));
   /** The most recently chosen language. It may still be loading. */
@@ -30,6 +36,11 @@ class Language {
 
   get tag(): string {
     return TAGS[this.#locale];
+  }
+
+  /** The tag for formatting dates and times. */
+  get regional(): string {
+    return regionalTag(this.#locale, navigator.languages);
   }
 
   /** The page keeps its language until the catalogue has arrived. */

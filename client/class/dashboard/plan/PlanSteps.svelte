@@ -2,8 +2,8 @@
   import type { Snippet } from 'svelte';
   import { keyOf } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { language } from '../../../platform/i18n/language.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
+  import { timeWords } from '../../../ui/words/dates.ts';
   import { startTimes } from '../../model/step-times.ts';
   import { titleOf, viewsOf } from '../../steps/table.ts';
   import { pressTo, type Meeting } from './next-press.ts';
@@ -23,7 +23,6 @@
 
   const { view, protocol } = $derived(meeting);
   const { steps, at, finished, gamesAt } = $derived(view.agenda);
-  const hours = $derived(new Intl.DateTimeFormat(language.locale, { timeStyle: 'short', hourCycle: 'h23' }));
   const starts = $derived(startTimes(view.agenda, since, Date.now()));
 
   /** The button of the step that offers to go there. The offer closes when the class moves. */
@@ -82,7 +81,7 @@
           <p class="spread line-2">
             <b class="heading-3"><bdi>{titleOf(step)}</bdi></b>
             <span class="small muted">
-              {[start && hours.format(start), step.minutes && m.lesson_minutes({ minutes: step.minutes })]
+              {[start && timeWords(start), step.minutes && m.lesson_minutes({ minutes: step.minutes })]
                 .filter(Boolean)
                 .join(' · ')}
             </span>

@@ -1,5 +1,6 @@
-import { afterEach, expect, test } from 'vitest';
-import { firstLanguage, language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { dateWords, timeWords } from '../../../../client/ui/words/dates.ts';
+import { firstLanguage, language, regionalTag } from '../../../../client/platform/i18n/language.svelte.ts';
 import { recordErrorWords } from '../../../../client/ui/words/by-id.ts';
 import { eventsWords } from '../../../../client/ui/words/events.ts';
 import { seatLabel } from '../../../../client/ui/words/seats.ts';
@@ -44,4 +45,23 @@ test.each([
   [null, [], 'en'],
 ] as const)('remembered %s, preferred %s: %s', (remembered, preferred, expected) => {
   expect(firstLanguage(remembered, preferred)).toBe(expected);
+});
+
+test.each([
+  ['en', ['en', 'en-AU'], 'en-AU'],
+  ['en', ['zh-CN', 'en-GB', 'en-US'], 'en-GB'],
+  ['en', ['de-DE'], 'en'],
+  ['en', ['en-US@posix'], 'en-US'],
+  ['zh', ['en-GB'], 'zh-CN'],
+  ['zh', ['zh-Hans-SG'], 'zh-Hans-SG'],
+] as const)('dates on a page in %s, in a browser that prefers %s, follow %s', (locale, preferred, expected) => {
+  expect(regionalTag(locale, preferred)).toBe(expected);
+});
+
+test('a British browser gets British dates and times', () => {
+  const languages = vi.spyOn(navigator, 'languages', 'get').mockReturnValue(['en-GB']);
+  const at = new Date(2027, 2, 4, 17, 30).getTime();
+  const words = [dateWords(at), timeWords(at)];
+  languages.mockRestore();
+  expect(words).toEqual(['4 Mar 2027, 17:30', '17:30']);
 });
