@@ -89,8 +89,16 @@ test('on a landscape phone, nothing covers a class question, the dashboard, a le
 
   await besideDesk(page, (instructor) => instructor.rule({ type: 'step', from: 1, to: 2 }));
   const option = phone.getByRole('list', { name: 'Answers' }).getByRole('button').last();
+  await phone.setViewportSize({ width: 568, height: 320 });
+  await expect(option).toBeInViewport({ ratio: 0.9 });
   await option.click();
   await expect(option).toHaveAttribute('aria-pressed', 'true');
+  const letter = option.locator('.letter');
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await phone.emulateMedia({ forcedColors: 'active', colorScheme });
+    expect(await styleOf(letter, 'color')).toBe(await styleOf(phone.getByRole('heading', { level: 1 }), 'color'));
+    expect(await styleOf(letter, 'background-color')).toMatch(/^rgb\(/);
+  }
   expect(await pinnedIn(phone.getByRole('main'))).toEqual([]);
 
   await page.setViewportSize(LANDSCAPE);

@@ -109,4 +109,9 @@
     grid-template-columns: minmax(0, 1fr);
     max-width: 36rem;
   }
+  @media (max-height: 30rem) {
+    .ticket {
+      max-width: 56rem;
+    }
+  }
 </style>

@@ -5,6 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';
+  import AnswersInView from '../../learning/questions/AnswersInView.svelte';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -70,13 +71,16 @@
         {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br
           />{m.marks_graded_rule()}{/if}
       </p>
-      <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
-      {#if wasAnsweredElsewhere}<p class="bold" role="alert">{m.quiz_answered_elsewhere()}</p>{/if}
-      <QuestionCard
-        question={current.question}
-        answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
-        onanswer={(option: string) => pick(current.id, option)}
-      />
+      <AnswersInView isAnswered={current.answer !== null}>
+        <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
+        {#if wasAnsweredElsewhere}<p class="bold" role="alert">{m.quiz_answered_elsewhere()}</p>{/if}
+        <QuestionCard
+          question={current.question}
+          answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
+          onanswer={(option: string) => pick(current.id, option)}
+          fillsPage
+        />
+      </AnswersInView>
     {/key}
   {/if}
   {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
@@ -105,7 +109,7 @@
     position: sticky;
     bottom: var(--s-2);
   }
-  .quiz > :global(.question > .result) {
+  .quiz :global(.question > .result) {
     scroll-margin-bottom: calc(var(--touch) + var(--s-4));
   }
 </style>

@@ -49,6 +49,7 @@
         <QuestionCard
           {question}
           {answer}
+          fillsPage
           onanswer={(id) => {
             answers = [...answers, id];
             progress.answered(question.concept, id === question.key);

@@ -8,10 +8,19 @@
   /** It changes when the question's position has loaded. */
   let height = $state(0);
 
+  /** Notices that are pinned to the top of the page would cover the question. */
+  function noticesHeight(): number {
+    const notices = document.querySelector('.sticky-top');
+    return notices !== null && getComputedStyle(notices).position === 'sticky' ? notices.clientHeight : 0;
+  }
+
   $effect(() => {
     if (height === 0 || isAnswered) return undefined;
     // A new screen scrolls to its top first.
-    const frame = requestAnimationFrame(() => whole?.scrollIntoView({ block: 'nearest' }));
+    const frame = requestAnimationFrame(() => {
+      whole?.style.setProperty('scroll-margin-top', `${noticesHeight()}px`);
+      whole?.scrollIntoView({ block: 'nearest' });
+    });
     return () => cancelAnimationFrame(frame);
   });
 </script>

@@ -153,4 +153,18 @@
     right: -0.4rem;
     padding: 2px;
   }
+  @media (forced-colors: active) {
+    /* The letter overhangs the stamp, so it needs colours of its own, even on a stamp that is filled. */
+    .letter {
+      outline: 1px solid;
+      background: Canvas !important;
+      color: CanvasText !important;
+    }
+    li :global(.stamp > .icon) {
+      outline: 1px solid;
+    }
+    li > :global(.stamp.key[aria-disabled='true']) {
+      border-width: 4px;
+    }
+  }
 </style>

@@ -4,7 +4,7 @@
   import { offeredProtocols } from '../../protocol.ts';
   import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';
-  import PositionView from './PositionView.svelte';
+  import PositionAndOptions from './PositionAndOptions.svelte';
   import WitnessGames from './WitnessGames.svelte';
   import AnswerText from './AnswerText.svelte';
   import { sentenceGap } from '../../ui/words/text.ts';
@@ -17,9 +17,11 @@
     answer: string | null;
     /** The position is from the game on screen. */
     own?: boolean;
+    /** It has the page's whole width. */
+    fillsPage?: boolean;
     onanswer: (id: string) => void;
   }
-  let { question, answer: selected, own = false, onanswer }: Props = $props();
+  let { question, answer: selected, own = false, fillsPage = false, onanswer }: Props = $props();
 
   const protocols = offeredProtocols();
   let result = $state<HTMLElement>();
@@ -45,14 +47,15 @@
 </script>
 
 <div class="question stack-2">
-  <PositionView {question} {own} />
-  <OptionStamps
-    {question}
-    picked={selected}
-    key={rights[0]}
-    alsoRight={rights.slice(1)}
-    onpick={answer === null ? pick : undefined}
-  />
+  <PositionAndOptions {question} {own} {fillsPage}>
+    <OptionStamps
+      {question}
+      picked={selected}
+      key={rights[0]}
+      alsoRight={rights.slice(1)}
+      onpick={answer === null ? pick : undefined}
+    />
+  </PositionAndOptions>
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>

@@ -2,7 +2,8 @@
   import { roundOf } from '../../../../shared/class/state/discussion.ts';
   import type { StudentDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import PositionView from '../../../learning/questions/PositionView.svelte';
+  import AnswersInView from '../../../learning/questions/AnswersInView.svelte';
+  import PositionAndOptions from '../../../learning/questions/PositionAndOptions.svelte';
   import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
   import WitnessGames from '../../../learning/questions/WitnessGames.svelte';
   import { originWords, sourceWords, stageWords } from '../../../ui/words/discussion.ts';
@@ -57,12 +58,17 @@
         text={answerWords(protocols, outcome.question)}
       />{/if}
   </p>
-  <header>
-    <p class="eyebrow">{sourceWords(discussion)}</p>
-    <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
-  </header>
-  <PositionView {question} />
-  <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
+  {#key `${number} ${stage}`}
+    <AnswersInView isAnswered={round === null || vote !== null}>
+      <header>
+        <p class="eyebrow">{sourceWords(discussion)}</p>
+        <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
+      </header>
+      <PositionAndOptions {question} fillsPage>
+        <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
+      </PositionAndOptions>
+    </AnswersInView>
+  {/key}
   <p class="muted" role="status">{receipt}</p>
   {#if outcome !== null}
     {#if belief !== undefined}<p class="muted">
@@ -81,6 +87,15 @@
     max-width: 34rem;
     margin: 0 auto;
     padding: var(--s-4);
+  }
+  @media (max-height: 30rem) {
+    section {
+      max-width: 56rem;
+      padding-block: var(--s-2);
+    }
+    h1 {
+      font-size: var(--text-3);
+    }
   }
   .stage {
     padding: var(--s-2) var(--s-3);

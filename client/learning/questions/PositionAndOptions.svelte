@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PosedClassQuestion } from '../../../shared/class/model/questions.ts';
+  import PositionView from './PositionView.svelte';
+
+  /** A question's position above its options. On a phone held sideways, they stand side by side if they have the page's width. */
+  interface Props {
+    question: PosedClassQuestion;
+    own?: boolean;
+    fillsPage: boolean;
+    /** The options. */
+    children: Snippet;
+  }
+  let { question, own = false, fillsPage, children }: Props = $props();
+</script>
+
+<div class="stack-3" class:fills={fillsPage}><PositionView {question} {own} />{@render children()}</div>
+
+<style>
+  div {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  @media (max-height: 30rem) and (min-width: 35rem) {
+    .fills {
+      /* Five camps need this much, and the page's margins too. */
+      grid-template-columns: minmax(21.5rem, 3fr) minmax(0, 2fr);
+      align-items: start;
+      gap: var(--s-2);
+      margin-inline: -0.5rem;
+    }
+    .fills > :global(:only-child) {
+      grid-column: 1 / -1;
+    }
+    .fills > :global(ul:not(.written)) {
+      grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
+    }
+    .fills > :global(ul.written:only-child) {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>
