@@ -10,7 +10,11 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { groupingOf, NO_CHOICES } from './roster-groups.ts';
   import RosterGroups from './RosterGroups.svelte';
-  import { parseRoster } from './roster.ts';
+  import { leaversOn, withoutLeavers } from './roster-leavers.ts';
+  import { parseRoster, type FlaggedRows } from './roster.ts';
+  import RowsChoice from './RowsChoice.svelte';
+  import { withIdentifier } from '../../../ui/words/identities.ts';
+  import type { RosterEntry } from '../../../../shared/class/students/roster.ts';
   import RosterRemarks from './RosterRemarks.svelte';
   import SheetInput from './SheetInput.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
@@ -29,6 +33,10 @@
   let chosen = $state.raw<ReadonlyMap<number, Role>>(new Map());
   let choices = $state.raw(NO_CHOICES);
   let byName = $state(false);
+  let hidden = $state.raw<readonly number[]>([]);
+  let leavesOut = $state.raw<ReadonlyMap<FlaggedRows['status'], boolean>>(new Map());
+  /** A student who has dropped out of this list's section may be in another, so adding removes nobody unasked. */
+  let removesLeavers = $state(false);
   let isSending = $state(false);
   let input = $state<SheetInput>();
   /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
@@ -37,19 +45,20 @@
   let replaces = $state(false);
   let sent = $state(false);
 
-  const roster = $derived(parseRoster(text, chosen, byName));
+  const roster = $derived(parseRoster(text, { chosen, byName, hidden, leavesOut }));
   const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
   const mode: 'add' | 'replace' = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
   /** The view is replaced far more often than these change, and reading the groups takes a while. */
   const stored = $derived(JSON.stringify({ roster: view.roster, sections: view.sections }));
-  const grouping = $derived(
-    groupingOf(
-      roster.tooMany ? { students: [], groupCells: [] } : roster,
-      JSON.parse(stored) as Pick<DeskView, 'roster' | 'sections'>,
-      choices,
-    ),
+  const current = $derived(JSON.parse(stored) as Pick<DeskView, 'roster' | 'sections'>);
+  const grouping = $derived(groupingOf(roster.tooMany ? { students: [], groupCells: [] } : roster, current, choices));
+  const leavers = $derived(mode === 'add' && !roster.tooMany ? leaversOn(current.roster, roster) : []);
+  const upload = $derived(
+    removesLeavers && leavers.length > 0 && grouping.students !== null
+      ? { students: [...withoutLeavers(current.roster, grouping.students, leavers)], mode: 'replace' as const }
+      : { students: [...(grouping.students ?? [])], mode },
   );
-  const upload = $derived({ students: [...(grouping.students ?? [])], mode });
+  const found = $derived(roster.students.length + roster.leftOut.length);
   const uploadText = $derived(JSON.stringify(upload));
   const isTooLarge = $derived(new Blob([uploadText]).size > MOST_BYTES);
   const isComplete = $derived(upload.students.length > 0 && !isTooLarge);
@@ -83,18 +92,24 @@
     username: m.roster_role_username,
     canvasId: m.roster_role_canvas_id,
     section: m.roster_role_section,
+    status: m.roster_role_status,
     none: m.roster_role_none,
   };
 
-  /** Sets a column's role. No two columns have the same role. */
+  /** Sets a column's role. No two columns have the same role, except for statuses. */
   function setRole(column: number, role: Role): void {
-    chosen = new Map([...[...chosen].filter(([other, its]) => other !== column && its !== role), [column, role]]);
+    chosen = new Map([
+      ...[...chosen].filter(([other, its]) => other !== column && (its !== role || role === 'status')),
+      [column, role],
+    ]);
   }
 
   function read(next: string, isNew: boolean): void {
     [text, sent] = [next, false];
-    if (isNew) [chosen, choices, byName] = [new Map(), NO_CHOICES, false];
+    if (isNew) [chosen, choices, byName, leavesOut, removesLeavers] = [new Map(), NO_CHOICES, false, new Map(), false];
   }
+
+  const labelOf = (entry: RosterEntry): string => withIdentifier(entry.name, entry);
 
   async function handIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -123,7 +138,13 @@
   {/if}
   <form class:filled={roster.roles.length > 0} onsubmit={(event) => void handIn(event)}>
     <div class="stack-2">
-      <SheetInput bind:this={input} label={m.desk_roster_paste()} rows={6} onchange={read} />
+      <SheetInput
+        bind:this={input}
+        label={m.desk_roster_paste()}
+        rows={6}
+        onchange={read}
+        onhidden={(lines: readonly number[]) => (hidden = lines)}
+      />
       {#if roster.roles.length > 1}
         <p class="muted small">{m.roster_columns()}</p>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
@@ -165,7 +186,7 @@
           </table>
         </div>
       {/if}
-      {#if view.roster.length > 0 && roster.students.length > 0}
+      {#if view.roster.length > 0 && found > 0}
         <Choice
           legend={m.roster_mode()}
           options={[
@@ -183,13 +204,36 @@
       {/if}
     </div>
     <div class="stack-3">
+      {#each roster.flagged as { status, entries, isLeftOut } (status)}
+        {@const count = entries.length}
+        <RowsChoice
+          label={status === null ? m.roster_leave_out_hidden({ count }) : m.roster_leave_out({ count, status })}
+          names={entries.map(labelOf)}
+          checked={isLeftOut}
+          onchange={(checked: boolean) => (leavesOut = new Map([...leavesOut, [status, checked]]))}
+        />
+      {/each}
+      {#if leavers.length > 0}
+        <RowsChoice
+          label={m.roster_remove_leavers({ count: leavers.length })}
+          names={leavers.map(labelOf)}
+          checked={removesLeavers}
+          onchange={(checked: boolean) => (removesLeavers = checked)}
+        />
+      {/if}
       {#if grouping.groups.length > 0}<RosterGroups {grouping} bind:choices />{/if}
       <div class="stack-2 no-gap" class:ruled={grouping.groups.length > 0} role="status">
         {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
         {#if roster.tooMany}
           <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
         {:else if roster.roles.length > 0}
-          <p>{m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}</p>
+          {#if roster.students.length === 0 && found > 0}<p>{m.roster_all_left_out()}</p>
+          {:else}<p>
+              {m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}
+            </p>{/if}
+          {#if leavers.length > 0 && !removesLeavers}<p class="bold">
+              {m.roster_leavers_stay({ count: leavers.length })}
+            </p>{/if}
           <RosterRemarks {roster} {grouping} change={shown?.effect ?? null} />
           {#if grouping.students === null}
             <p class="bold">{grouping.needsTicks ? m.roster_needs_ticks() : m.roster_needs_picks()}</p>

@@ -2,9 +2,17 @@
   import { FILE_LIMITS } from '../../../../shared/files/text-file.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
-  import { checkedSheet, LONGEST_LINE, MOST_ROWS, type RosterRefusal, type Sheet } from './roster-table.ts';
+  import {
+    checkedSheet,
+    linesAfterEdit,
+    LONGEST_LINE,
+    MOST_ROWS,
+    type RosterRefusal,
+    type Sheet,
+  } from './roster-table.ts';
   import { openRoster } from './roster-file.ts';
   import { likeliestSheet } from './roster.ts';
+  import RowsChoice from './RowsChoice.svelte';
 
   /** A table of students, pasted or read from a file. */
   interface Props {
@@ -12,8 +20,10 @@
     rows: number;
     /** `isNew`: it is another table rather than an edit, so choices about its columns no longer apply. */
     onchange: (text: string, isNew: boolean) => void;
+    /** Takes the lines that a workbook hides. Without it, this component offers to leave them out of the text. */
+    onhidden?: (lines: readonly number[]) => void;
   }
-  let { label, rows, onchange }: Props = $props();
+  let { label, rows, onchange, onhidden }: Props = $props();
 
   interface OpenFile {
     readonly blob: File;
@@ -28,6 +38,8 @@
   /** The file that the text was read from, until the text is edited. */
   let file = $state.raw<OpenFile | null>(null);
   let refusal = $state.raw<RosterRefusal | null>(null);
+  let hidden = $state.raw<readonly number[]>([]);
+  let skipsHidden = $state(false);
   /** The menu of encodings is folded unless the encoding is a guess, or doesn't fit every character. */
   let showsEncoding = $state(false);
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
@@ -58,7 +70,22 @@
   function take(sheet: Sheet | undefined, isNew: boolean): void {
     text = sheet?.text ?? '';
     refusal = sheet?.refused === undefined ? null : { refused: sheet.refused };
-    onchange(text, isNew);
+    hidden = sheet?.hidden ?? [];
+    skipsHidden &&= !isNew;
+    report(isNew);
+  }
+
+  function report(isNew: boolean): void {
+    onhidden?.(hidden);
+    // The other lines keep their numbers.
+    const shown = (line: string, i: number): string => (hidden.includes(i + 1) ? '' : line);
+    onchange(skipsHidden ? text.split('\n').map(shown).join('\n') : text, isNew);
+  }
+
+  /** The first cells of a row usually say whose it is. */
+  function hiddenWords(): readonly string[] {
+    const lines = text.split('\n');
+    return hidden.map((line) => (lines[line - 1] ?? '').trim().split('\t', 2).join(' '));
   }
 
   export function clear(): void {
@@ -69,7 +96,7 @@
     changes += 1;
     file = null;
     const sheet = checkedSheet('', next);
-    take(sheet, sheet.text === '');
+    take({ ...sheet, hidden: linesAfterEdit(hidden, text, sheet.text) }, sheet.text === '');
   }
 
   /** Checks pasted or dropped text before the browser inserts it. */
@@ -145,6 +172,17 @@
         {#each shown.sheets as { name }, i (i)}<option value={i}>{name}</option>{/each}
       </select>
     {/if}
+  {/if}
+  {#if onhidden === undefined && hidden.length > 0}
+    <RowsChoice
+      label={m.roster_leave_out_hidden({ count: hidden.length })}
+      names={hiddenWords()}
+      checked={skipsHidden}
+      onchange={(checked: boolean) => {
+        skipsHidden = checked;
+        report(false);
+      }}
+    />
   {/if}
   {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
 </div>

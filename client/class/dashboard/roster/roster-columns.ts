@@ -1,6 +1,17 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
 
-export const ROLES = ['name', 'first', 'last', 'id', 'email', 'username', 'canvasId', 'section', 'none'] as const;
+export const ROLES = [
+  'name',
+  'first',
+  'last',
+  'id',
+  'email',
+  'username',
+  'canvasId',
+  'section',
+  'status',
+  'none',
+] as const;
 
 /** The likeliest first. Moodle calls sections groups. */
 const SECTION_HEADINGS = 'section sections 分班 教学班 groups group 小组 分组 gruppen groupes grupos'.split(' ');
@@ -9,7 +20,7 @@ export type Role = (typeof ROLES)[number];
 export type Cells = readonly string[];
 
 /** Ignores case, width, accents, spaces and punctuation, so "Student_ID" and "学 号" are recognised. */
-const keyOf = (heading: string): string =>
+export const keyOf = (heading: string): string =>
   heading
     .normalize('NFKD')
     .toLowerCase()
@@ -86,7 +97,7 @@ export function headingsIn(cells: Cells): number {
 }
 
 const filled = (cells: Cells): Cells => cells.filter((cell) => cell !== '');
-const columnOf = (rows: readonly Cells[], i: number): Cells => filled(rows.map((row) => row[i] ?? ''));
+export const columnOf = (rows: readonly Cells[], i: number): Cells => filled(rows.map((row) => row[i] ?? ''));
 export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boolean =>
   all.filter(is).length > all.length / 2;
 
@@ -236,8 +247,9 @@ export interface Layout {
  * role also keeps its own, because an import would not find the student by it under another heading.
  */
 export function layoutOf(head: Cells | null, guessed: readonly Role[], chosen: ReadonlyMap<number, Role>): Layout {
-  // A role chosen for one column is not guessed for another. Canvas's numbers can only come from its own column.
-  const isTaken = (role: Role): boolean => role !== 'canvasId' && [...chosen.values()].includes(role);
+  // A role chosen for one column is not guessed for another, except for statuses. Canvas's numbers can only come from its own column.
+  const isTaken = (role: Role): boolean =>
+    role !== 'canvasId' && role !== 'status' && [...chosen.values()].includes(role);
   const roles = guessed.map((role, i) => chosen.get(i) ?? (isTaken(role) ? 'none' : role));
   const columnFor = (role: Role): number => {
     const own = guessed.indexOf(role);

@@ -3,10 +3,13 @@ import Papa from 'papaparse';
 import { sizeFault } from '../../../../shared/files/text-file.ts';
 import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
 import { headingsIn, isCjk, isId, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
+import { isStatusColumn, isStatusHeading } from './roster-status.ts';
 
 export interface Sheet {
   readonly name: string;
   readonly text: string;
+  /** The lines, from 1, whose rows the workbook hides or filters out. Missing if there are none. */
+  readonly hidden?: readonly number[];
   /** Why the text is left empty. The file's other sheets can still be used. */
   readonly refused?: Oversize;
 }
@@ -62,6 +65,19 @@ export function checkedSheet(name: string, whole: string): Sheet {
   return lines.length > MOST_ROWS && splitText(text).length > MOST_ROWS ? refuse('too-long') : { name, text };
 }
 
+/** Where these lines, counted from 1, are after an edit. One that was deleted or replaced with others is left out. */
+export function linesAfterEdit(lines: readonly number[], before: string, after: string): readonly number[] {
+  if (lines.length === 0) return lines;
+  const [old, next] = [before.split('\n'), after.split('\n')];
+  const shift = next.length - old.length;
+  const first = old.findIndex((line, i) => line !== next[i]) + 1 || Infinity;
+  const last = old.findLastIndex((line, i) => line !== next[i + shift]) + 1;
+  return lines.flatMap((line) => {
+    if (line < first || (shift === 0 && first === last)) return [line];
+    return line > last && line + shift >= first ? [line + shift] : [];
+  });
+}
+
 /** A spreadsheet may save a million empty rows below its table. A few stay, because somebody may be typing there. */
 function withoutEmptyEnd(text: string): string {
   let end = text.length;
@@ -91,6 +107,7 @@ class TooManyRows extends Error {}
 /** Writes the sheets of one file as they would be pasted: a line for each row, with tabs between the cells. */
 export class SheetWriter {
   #rows = new Map<number, string[]>();
+  #hidden: number[] = [];
   #height = 0;
   #width = 0;
   /** What the finished sheets span. */
@@ -114,11 +131,16 @@ export class SheetWriter {
     if (this.#rows.size > MOST_ROWS) throw new TooManyRows();
   }
 
+  hide(row: number): void {
+    this.#hidden.push(row);
+  }
+
   /** The sheet whose cells `fill` puts. It is interrupted at the first row too many. */
   sheet(name: string, fill: () => void): Sheet {
     try {
       fill();
-      return checkedSheet(name, this.#finish());
+      const hidden = this.#hidden.filter((row) => this.#rows.has(row)).map((row) => row + 1);
+      return { ...checkedSheet(name, this.#finish()), ...(hidden.length > 0 && { hidden }) };
     } catch (error) {
       if (!(error instanceof TooManyRows)) throw error;
       this.#finish();
@@ -134,7 +156,7 @@ export class SheetWriter {
       return cells.length === 0 ? '' : quoted.join('\t') + '\t'.repeat(this.#width - cells.length);
     });
     this.#cells += this.#height * this.#width;
-    [this.#rows, this.#height, this.#width] = [new Map<number, string[]>(), 0, 0];
+    [this.#rows, this.#hidden, this.#height, this.#width] = [new Map<number, string[]>(), [], 0, 0];
     return lines.join('\n');
   }
 }
@@ -187,7 +209,8 @@ function recipientsIn(lines: readonly string[]): readonly Row[] {
 /** Null if the text has a single column, or only spaces between its columns. */
 function separatorOf(lines: readonly string[]): string | null {
   const present = SEPARATORS.filter((one) => lines.some((line) => line.includes(one)));
-  const known = (cells: Cells): number => headingsIn(cells) + Number(cells.some(isSectionHeading));
+  const known = (cells: Cells): number =>
+    headingsIn(cells) + Number(cells.some((cell) => isSectionHeading(cell) || isStatusHeading(cell)));
   const headings = present.map((one) => Math.max(...lines.map((line) => known(line.split(one, MOST_COLUMNS)))));
   const most = Math.max(...headings);
   if (most > 1) return present[headings.indexOf(most)] ?? null;
@@ -230,7 +253,7 @@ function splitAtSpaces(whole: string): Cells {
   const cells: string[] = [];
   for (const word of words) {
     const last = cells.at(-1);
-    if (last !== undefined && isWords(last.slice(0, LONGEST_CELL)) && isWords(word))
+    if (last !== undefined && isWords(last.slice(0, LONGEST_CELL)) && isWords(word) && !isStatusColumn('', [word]))
       cells[cells.length - 1] = `${last} ${word}`;
     else cells.push(word);
   }

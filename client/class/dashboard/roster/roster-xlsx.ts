@@ -84,6 +84,7 @@ function readCells(
   walk(sheet, {
     open: (tag, attribute) => {
       if (tag === 'row') [row, column] = [Number(attribute('r') || row + 2) - 1, -1];
+      if (tag === 'row' && (/^(1|true)$/.test(attribute('hidden')) || attribute('ht') === '0')) writer.hide(row);
       if (tag !== 'c') return;
       const [, letters, digits] = /^\$?([A-Z]{1,3})\$?(\d+)$/i.exec(attribute('r')) ?? [];
       column = letters === undefined ? column + 1 : columnOf(letters);

@@ -5,10 +5,12 @@ import {
   LONGEST_ID,
   type RosterEntry,
 } from '../../../../shared/class/students/roster.ts';
+import { grouped } from '../../../../shared/class/collections.ts';
 import { LONGEST_SECTION } from '../../../../shared/class/model/sections.ts';
 import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '../../../../shared/engine/room/names.ts';
 import { familyName } from '../../model/by-name.ts';
 import {
+  columnOf,
   findHeadings,
   guessRoles,
   headingsIn,
@@ -24,6 +26,7 @@ import {
 } from './roster-columns.ts';
 import { isReadable } from './roster-groups.ts';
 import { FIELDS, isIdentified, jointEntry, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
+import { flagsIn, isStatusColumn, mentionsLeaving, type Flag } from './roster-status.ts';
 import { MOST_ROWS, splitText, type Row, type Sheet } from './roster-table.ts';
 
 /** Why a row was skipped. */
@@ -50,11 +53,34 @@ export interface RosterRemark<What = Skip | Doubt> {
   readonly first: number;
 }
 
+/** Rows that may not belong on the roster, because they are hidden or because of one status. */
+export interface FlaggedRows {
+  /** Null for the hidden rows. */
+  readonly status: string | null;
+  readonly entries: readonly RosterEntry[];
+  readonly isLeftOut: boolean;
+}
+
+/** What the text alone doesn't say. */
+export interface RosterOptions {
+  /** The roles that the user chose, by column. The other roles are guessed. */
+  readonly chosen?: ReadonlyMap<number, Role>;
+  /** See `rowsByStudent`. */
+  readonly byName?: boolean;
+  /** The lines that the workbook hides. */
+  readonly hidden?: readonly number[];
+  /** Whether to leave out flagged rows. By default, only a status that plainly says so leaves a student out. */
+  readonly leavesOut?: ReadonlyMap<FlaggedRows['status'], boolean>;
+}
+
 export interface Roster {
   /** The entries, before their sections are chosen. */
   readonly students: readonly RosterEntry[];
   /** For each of them, the different cells that their rows have in the column of sections. */
   readonly groupCells: readonly Cells[];
+  readonly flagged: readonly FlaggedRows[];
+  /** The students of the flagged rows that are left out. Another row may still put one of them in `students`. */
+  readonly leftOut: readonly RosterEntry[];
   /** The rows that were skipped. */
   readonly remarks: readonly RosterRemark<Skip>[];
   readonly doubts: readonly RosterRemark<Doubt>[];
@@ -72,22 +98,28 @@ const ROWS_SHOWN = 3;
 /** A workbook may have thousands of sheets. The user can still choose a later one. */
 const SHEETS_COMPARED = 20;
 
-/** `chosen`: the roles that the user chose, by column. The other roles are guessed. `byName`: see `rowsByStudent`. */
-export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = new Map(), byName = false): Roster {
+export function parseRoster(text: string, options: RosterOptions = {}): Roster {
+  const { chosen = new Map<number, Role>(), byName = false } = options;
   const whole = splitText(text);
   const all = whole.slice(0, MOST_ROWS);
   const at = findHeadings(all.map(({ cells }) => cells));
   const [head, body] = stacked(all[at]?.cells ?? null, all.slice(at + 1));
   // Notes and totals would mislead the guess.
   const typical = body.map(({ cells }) => cells).filter((cells) => !isSummary(cells.find((cell) => cell !== '') ?? ''));
-  const layout = layoutOf(
-    head,
-    guessRoles(head, head === null ? withoutRepeats(typical) : typical, text.includes('\t')),
-    chosen,
-  );
+  const layout = layoutOf(head, rolesWithStatuses(head, typical, text.includes('\t')), chosen);
   const { roles } = layout;
+  const readers = roles.map((role, i) => {
+    if (role !== 'status') return null;
+    const [heading, cells] = [head?.[i] ?? '', typical.map((row) => row[i] ?? '')];
+    return flagsIn(heading, cells, !chosen.has(i) && !isStatusColumn(heading, columnOf(typical, i)));
+  });
+  const { listed, skipped } = screened(
+    body.map((row) => flaggedLine(row, layout, readers)),
+    head,
+  );
+  const { flagged, out } = flaggedAmong(listed, options);
   const { kept, remarks, doubts } = sorted(
-    body.map((row) => lineOf(row, layout)),
+    listed.filter((row) => !out.has(row)),
     head,
     byName,
   );
@@ -97,7 +129,9 @@ export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = ne
   return {
     students: kept.map(({ entry }) => entry),
     groupCells: kept.map(({ groupCells }) => groupCells),
-    remarks: [...titles, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
+    flagged,
+    leftOut: rowsByStudent([...out], byName).students.map((rows) => jointEntry(rows).entry),
+    remarks: [...titles, ...skipped, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
     doubts,
     tooMany: kept.length > MOST_NAMES || whole.length > MOST_ROWS,
     roles,
@@ -112,10 +146,23 @@ export function likeliestSheet(sheets: readonly Sheet[]): number {
   const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text, refused }) => {
     // A cover sheet must not hide that the list itself was refused.
     if (refused !== undefined) return MOST_ROWS;
-    const { head, students } = parseRoster(text);
-    return students.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
+    const { head, students, leftOut } = parseRoster(text);
+    return students.length + leftOut.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
   });
   return scores.indexOf(Math.max(...scores));
+}
+
+/** Statuses are found first, or they could be taken for names. Any spare column that mentions leaving is one too. */
+function rolesWithStatuses(head: Cells | null, grid: readonly Cells[], isSheet: boolean): readonly Role[] {
+  const width = Math.max(0, ...grid.map(({ length }) => length));
+  const isStatus = Array.from({ length: width }, (_, i) => {
+    const heading = head?.[i] ?? '';
+    return width > 1 && headingsIn([heading]) === 0 && isStatusColumn(heading, columnOf(grid, i));
+  });
+  const rest = grid.map((cells) => cells.map((cell, i) => (isStatus[i] ? '' : cell)));
+  return guessRoles(head, head === null ? withoutRepeats(rest) : rest, isSheet).map((role, i) =>
+    role === 'none' && (isStatus[i] || columnOf(grid, i).some(mentionsLeaving)) ? 'status' : role,
+  );
 }
 
 const remark = <What>(line: number, what: What, name: string, first = line): RosterRemark<What> => ({
@@ -185,6 +232,23 @@ export function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line
   return { line, cells, name, family: parts[1] ?? '', id, email, username, canvasId, section };
 }
 
+interface FlaggedLine extends Line {
+  readonly flags: readonly Flag[];
+}
+
+/** A status may also follow the name, as in "Bo Lee (dropped)". `readers` flag the cells of each column of statuses. */
+function flaggedLine(row: Row, layout: Layout, readers: readonly (ReturnType<typeof flagsIn> | null)[]): FlaggedLine {
+  const flags = readers.flatMap((read, i) => read?.(row.cells[i] ?? '') ?? []);
+  const cells = row.cells.map((cell, i) => {
+    if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '')) return cell;
+    const [, name = '', note = ''] = /^(.+?) ?[(（[]([^()（）]+)[)）\]]$/.exec(cell) ?? [];
+    const flag = flagsIn('', [], true)(note);
+    if (flag !== null) flags.push(flag);
+    return flag === null ? cell : name;
+  });
+  return { ...lineOf({ ...row, cells }, layout), flags };
+}
+
 /** Undoes a spreadsheet's number format where no digit was lost: 20240041.0, 20,240,041 and 2.0240041E+07. */
 function plainNumber(id: string): string {
   const [, whole = '', fraction = '', power] = /^(\d)[.,](\d+)E\+(\d+)$/i.exec(id) ?? [];
@@ -233,7 +297,7 @@ function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | n
   return notesStandOut && NOTE.test(texts.length === 1 ? textOf(texts) : name);
 }
 
-interface Listed extends Line {
+interface Listed extends FlaggedLine {
   readonly entry: RosterEntry;
   /** Blocks that stand side by side share their lines. */
   readonly position: number;
@@ -245,11 +309,11 @@ interface Kept extends Listed {
   readonly isDisputed: boolean;
 }
 
-function sorted(
-  lines: readonly Line[],
+/** Separates the rows of students from all others. */
+function screened(
+  lines: readonly FlaggedLine[],
   head: Cells | null,
-  byName: boolean,
-): Pick<Roster, 'remarks' | 'doubts'> & { kept: readonly Kept[] } {
+): { listed: readonly Listed[]; skipped: Roster['remarks'] } {
   const listed: Listed[] = [];
   const remarks: RosterRemark<Skip>[] = [];
   // If most names have digits, such as "Player 101", a digit does not make a note.
@@ -265,11 +329,43 @@ function sorted(
       remarks.push(remark(line, 'test-student', name));
     else listed.push({ ...one, entry: entryOf(one, name), position: listed.length });
   }
+  return { listed, skipped: remarks };
+}
+
+/** `out`: the rows that are left out for any of their flags. */
+function flaggedAmong(
+  listed: readonly Listed[],
+  { hidden = [], leavesOut }: RosterOptions,
+): { flagged: Roster['flagged']; out: ReadonlySet<Listed> } {
+  const standings = new Map(listed.flatMap(({ flags }) => flags.map(({ label, standing }) => [label, standing])));
+  const isLeftOut = (status: string | null): boolean =>
+    leavesOut?.get(status) ?? (status !== null && standings.get(status) === 'left');
+  const groups = [
+    ...grouped(listed, ({ line, flags }) => [
+      ...flags.map(({ label }) => label),
+      ...(hidden.includes(line) ? [null] : []),
+    ]),
+  ];
+  return {
+    flagged: groups.map(([status, rows]) => ({
+      status,
+      entries: rows.map(({ entry }) => entry),
+      isLeftOut: isLeftOut(status),
+    })),
+    out: new Set(groups.flatMap(([status, rows]) => (isLeftOut(status) ? rows : []))),
+  };
+}
+
+function sorted(
+  listed: readonly Listed[],
+  head: Cells | null,
+  byName: boolean,
+): Pick<Roster, 'remarks' | 'doubts'> & { kept: readonly Kept[] } {
   const { students, unclear } = rowsByStudent(listed, byName);
-  remarks.push(
+  const remarks = [
     ...unclear.map(({ line, entry }) => remark(line, 'unclear' as const, entry.name)),
     ...students.flatMap(duplicatesIn),
-  );
+  ];
   const kept = students.map(keptOf).sort(byPosition);
   return { kept, remarks, doubts: kept.length > MOST_NAMES ? [] : doubtsAbout(kept, head) };
 }

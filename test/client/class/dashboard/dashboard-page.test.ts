@@ -148,6 +148,26 @@ test('an upload names who will be added and changed, and who will be removed if 
   expect(request).toHaveBeenCalledWith('roster', expect.objectContaining({ mode: 'replace', seen: 'digest' }));
 });
 
+test('a student who has dropped is left out, and comes off the roster only on request', async () => {
+  const view = deskView({ roster: listed('Ann', 'Bob', 'Zoe') });
+  const { model, request } = previewing(view);
+  render(RosterCard, { view, model });
+  const value = 'Name,Status\nAnn,Enrolled\nBob,Dropped\nCem,Dropped\nDua,Audit';
+  await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value } });
+  const boxes = screen.getAllByRole<HTMLInputElement>('checkbox', { name: /^Leave out|^Also remove/ });
+  expect(boxes.map((box) => [box.checked, box.closest('div').textContent.trim()])).toEqual([
+    [true, 'Leave out 2 students marked “Status: Dropped” Bob, Cem'],
+    [false, 'Leave out 1 student marked “Status: Audit” Dua'],
+    [false, 'Also remove the student who is already on the roster Bob'],
+  ]);
+  await screen.findByText('The roster will have 4 students.');
+  await fireEvent.click(boxes[2]);
+  expect((await screen.findByRole('list', { name: /taken off/ })).textContent).toBe('Bob');
+  await upload();
+  const students = listed('Ann', 'Zoe', 'Dua');
+  expect(request).toHaveBeenLastCalledWith('roster', { students, only: false, seen: 'digest', mode: 'replace' });
+});
+
 test('a file’s columns are shown as they are taken, and may be taken for something else', async () => {
   const { model, request } = previewing(deskView());
   render(RosterCard, { view: deskView(), model });
@@ -259,7 +279,7 @@ test('a link that was not replaced stays, and the same new one is asked for agai
 
 test('the projector shows who has come', () => {
   render(WallCode, { view: deskView() });
-  expect(screen.getByText(`${STUDENTS.length} students have joined`)).toBeTruthy();
+  expect(screen.getByText(`${STUDENTS.length} students are online`)).toBeTruthy();
   expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);
 });
 

@@ -148,7 +148,7 @@ describe('after the role of a roster’s column is changed', () => {
   const CANVAS = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Lee, Bo",4410,20240041,blee,Lab A';
   const MOODLE = 'First name,Last name,ID number,Email address\nBo,Lee,20240041,bo@x.edu';
   const rowsOf = (text: string, column: number, role: Role) =>
-    parseRoster(text, new Map([[column, role]])).students.map((entry) => row(entry.name, entry));
+    parseRoster(text, { chosen: new Map([[column, role]]) }).students.map((entry) => row(entry.name, entry));
 
   test.each([
     [1, 'id', 'Bo Lee,4410,,blee,Lab A,50'],

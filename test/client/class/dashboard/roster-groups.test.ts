@@ -53,7 +53,7 @@ test('a student in two ticked groups needs a choice, which the next upload remem
 
 test.each(['Name,ID,Section\n', ''])('a row for each enrolment gives a student all their groups, under %j', (head) => {
   const rows = 'Ada Holt,5001,Lecture\nAda Holt,5001,Lab A\nBo Lee,5002,Lab B\nBo Lee,5002,Lecture';
-  expect(parseRoster(head + rows, new Map([[2, 'section']]))).toMatchObject({
+  expect(parseRoster(head + rows, { chosen: new Map([[2, 'section']]) })).toMatchObject({
     students: [
       { name: 'Ada Holt', id: '5001' },
       { name: 'Bo Lee', id: '5002' },
@@ -69,7 +69,7 @@ test.each(['Name,ID,Section\n', ''])('a row for each enrolment gives a student a
 test('rows without identifiers are one student only if the instructor says so', () => {
   const file = 'Name,Groups\nAda Holt,"A; B"\nAda Holt,"C; D"';
   expect(parseRoster(file).groupCells).toEqual([['A; B'], ['C; D']]);
-  expect(parseRoster(file, new Map(), true).groupCells).toEqual([['A; B', 'C; D']]);
+  expect(parseRoster(file, { byName: true }).groupCells).toEqual([['A; B', 'C; D']]);
 });
 
 test('whatever is left out of a student’s rows gets a remark', () => {

@@ -121,7 +121,7 @@ describe('columns', () => {
   test('another choice counts, and what was taken for the same before is not used', () => {
     const text = 'Name,Nick,No\nAnn Smith,Ann,7001';
     expect(parseRoster(text).roles).toEqual(['name', 'none', 'id']);
-    const { roles, students } = parseRoster(text, new Map([[1, 'name']]));
+    const { roles, students } = parseRoster(text, { chosen: new Map([[1, 'name']]) });
     expect(roles).toEqual(['none', 'name', 'id']);
     expect(students).toEqual([{ name: 'Ann', id: '7001', email: null, username: null }]);
   });

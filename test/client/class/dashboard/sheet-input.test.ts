@@ -63,3 +63,24 @@ test.each([
   await fireEvent.change(input);
   expect((await screen.findByLabelText(/another encoding/)).closest('details').open).toBe(isOpen);
 });
+
+test('a workbook’s hidden rows are named, and stay so while the text is edited', async () => {
+  const { field, onchange } = show();
+  const rows = ROW + ROW.replace('<row', '<row hidden="1"').replace('Ann', 'Bo') + ROW.replace('Ann', 'Cy');
+  const input = screen.getByLabelText(/^Choose a file/);
+  Object.defineProperty(input, 'files', { value: [new File([workbookOf([rows])], 'list.xlsx')] });
+  await fireEvent.change(input);
+  const box = await screen.findByRole('checkbox', { name: /^Leave out 1 row that is hidden/ });
+  expect(box.closest('div').textContent).toMatch(/Bo$/);
+  expect(onchange).toHaveBeenLastCalledWith('Ann\nBo\nCy', true);
+  await fireEvent.click(box);
+  expect(onchange).toHaveBeenLastCalledWith('Ann\n\nCy', false);
+  for (const [value, read] of [
+    ['Bo\nCy', '\nCy'],
+    ['Bob\nCy', '\nCy'],
+    ['Cy', 'Cy'],
+  ]) {
+    await fireEvent.input(field, { target: { value } });
+    expect(onchange).toHaveBeenLastCalledWith(read, false);
+  }
+});

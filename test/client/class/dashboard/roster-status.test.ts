@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { leaversOn } from '../../../../client/class/dashboard/roster/roster-leavers.ts';
+import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
+
+const names = (entries) => entries.map(({ name }) => name);
+
+function read(text: string, options = {}) {
+  const { students, flagged } = parseRoster(text, options);
+  return {
+    students: names(students),
+    flagged: flagged.map(({ status, entries, isLeftOut }) => [status, names(entries).join(), isLeftOut]),
+  };
+}
+
+const table = (heading: string, ann: string, bo: string): string =>
+  `Name,ID,${heading}\nAnn Wu,7001,${ann}\nBo Lee,7002,${bo}\nCy Ray,7003,${ann}`;
+
+test.each([
+  ['Status', 'Enrolled', 'Withdrawn'],
+  ['Status', 'Active', 'Not current'],
+  ['Status', 'Enrolled', 'Wait-listed'],
+  ['enrollment_state', 'active', 'inactive'],
+  ['Registration Status', '**Web Registered**', 'Drop/Delete'],
+  ['RSTS_CODE', 'RW', 'DD'],
+  ['STDNT_ENRL_STATUS', 'E', 'W'],
+  ['Status Note', '', 'Withdrawn'],
+  ['Availability', 'Yes', 'No'],
+  ['Is Active', 'TRUE', 'FALSE'],
+  ['suspended', '0', '1'],
+  ['选课状态', '已选', '已退课'],
+  ['学籍状态', '在读', '休学'],
+  ['是否退课', '否', '是'],
+  ['备注', '班长', '休学'],
+  ['Comments', 'Sits in front', 'dropped the course'],
+])('under %s, %j stays and %j is left out', (heading, ann, bo) => {
+  const { students, flagged } = read(table(heading, ann, bo));
+  expect(students).toEqual(['Ann Wu', 'Cy Ray']);
+  expect(flagged).toEqual([[expect.stringContaining(heading), 'Bo Lee', true]]);
+});
+
+test.each(['Audit', 'invited', 'XQ', '旁听', '休学后复学', 'Withdrawal not approved', ''])(
+  'the status %j is named, and the student stays',
+  (status) => {
+    expect(read(table('Status', 'Enrolled', status))).toEqual({
+      students: ['Ann Wu', 'Bo Lee', 'Cy Ray'],
+      flagged: [[`Status: ${status || '—'}`, 'Bo Lee', false]],
+    });
+  },
+);
+
+test.each([
+  ['State', 'Ohio', 'Iowa'],
+  ['Grade', 'E', 'D'],
+  ['Enrolled', '2026-09-01', '2026-09-02'],
+  ['Marital status', 'Single', 'Married'],
+])('%s is no status', (heading, ann, bo) => {
+  expect(read(table(heading, ann, bo)).flagged).toEqual([]);
+});
+
+test.each([
+  'Ann Wu,Enrolled\nBo Lee,Dropped\nCy Ray,Enrolled',
+  'Name, Status\nAnn Wu, Enrolled\nBo Lee, Dropped\nCy Ray, Enrolled',
+  '7001 Ann Wu Enrolled\n7002 Bo Lee Dropped\n7003 Cy Ray Enrolled',
+  'Ann Wu\nBo Lee (dropped)\nCy Ray',
+  table('Drop Date', '', '2026-09-12'),
+])('a status is found in %j', (text) => {
+  expect(read(text)).toEqual({ students: ['Ann Wu', 'Cy Ray'], flagged: [[expect.any(String), 'Bo Lee', true]] });
+});
+
+test('the instructor can keep those who left, and leave out hidden rows', () => {
+  const text = table('Status', 'Enrolled', 'Dropped');
+  expect(read(text, { hidden: [4] }).students).toEqual(['Ann Wu', 'Cy Ray']);
+  const leavesOut = new Map([
+    ['Status: Dropped', false],
+    [null, true],
+  ]);
+  expect(read(text, { hidden: [4], leavesOut }).students).toEqual(['Ann Wu', 'Bo Lee']);
+});
+
+test('a student who dropped one section for another stays, in the new one', () => {
+  const before = parseRoster('Name,ID\nAnn Wu,7001\nBo Lee,7002\nBo Lee,7003').students;
+  const list = parseRoster(
+    'Name,ID,Section,Status\nAnn Wu,7001,A,Dropped\nAnn Wu,7001,B,Enrolled\nBo Lee,7003,A,Dropped',
+  );
+  expect(list.students).toMatchObject([{ name: 'Ann Wu', section: 'B' }]);
+  expect(leaversOn(before, list)).toEqual([before[2]]);
+});
