@@ -5,6 +5,7 @@
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { provideClassReplays } from '../class/model/replays.ts';
+  import { withRosterNames } from '../class/model/roster-names.ts';
   import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
   import { leadsWithOffers } from '../class/dashboard/plan/just-play.ts';
   import PlanBar from '../class/dashboard/plan/PlanBar.svelte';
@@ -72,7 +73,7 @@
 
   let filter = $state<Filter>('all');
 
-  const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
   const title = $derived(view?.name ?? m.desk_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
@@ -202,7 +203,7 @@
       {/if}
       <ClaimList {model} {view} />
       <WaitingAccounts {model} {view} />
-      <RecordNotices {view} onreview={review} />
+      <RecordNotices {model} {view} onreview={review} />
       <div
         class={['panel no-outline', !isPresenting && 'padded']}
         id="{uid}-panel"

@@ -49,6 +49,8 @@ export interface StudentOfClass {
   readonly record: RecordId;
   /** The key of their roster entry, or `none`. Missing if there is no roster. */
   readonly key?: StudentKey;
+  /** The name of their record, if it is off the roster and a merge has given it another name. */
+  readonly recordName?: string;
   readonly place: SeatPlace | null;
   readonly is: Whereabouts;
   /** Seconds away when this view was sent. 0 if the student is here. */
@@ -244,7 +246,7 @@ export interface DeskView {
   /** The current meeting, counted from 1. */
   readonly meeting: number;
   /** The students of earlier meetings who have not come to this one. They are not in `students`. */
-  readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
+  readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key' | 'recordName'>[];
   /** Until the meeting begins: the concepts that the class found hardest last time. */
   readonly revisit: readonly Concept[];
   readonly locked: boolean;

@@ -201,7 +201,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
 
   const [ann] = await enterByName(origin, code);
   if (!ann) throw new Error('nobody came');
-  await onWall('code', '3 students have joined');
+  await onWall('code', '3 students are online');
   await lookAround(page, 'class-now-arrive', LOOKS);
 
   await press(page, /Next: Start games|下一步：开始对局/);

@@ -59,9 +59,9 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   if (first === undefined) throw new Error('nobody came');
 
   await test.step('everybody is on the wall', async () => {
-    await expect(wall.getByRole('heading', { name: '42 students have joined' })).toBeVisible();
+    await expect(wall.getByRole('heading', { name: '42 students are online' })).toBeVisible();
     await lookAtWall(wall, '1-code');
-    await expect(desk.getByRole('heading', { name: '42 students are here' })).toBeVisible();
+    await expect(desk.getByRole('heading', { name: '42 students are online' })).toBeVisible();
   });
 
   await test.step('the phone starts all games, and the laptop puts the seats on the wall', async () => {

@@ -82,7 +82,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await phone.keyboard.press('Enter');
     await phone.getByRole('button', { name: 'That’s me, let me back in' }).click();
     await instructor.button('Let them in').click();
-    await expect(page.getByRole('heading', { name: '1 of 2 present' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: '1 of 2 online' })).toBeVisible();
     await look(page, 'term-second', 'laptop');
     await runMeeting(phone);
   });

@@ -1,9 +1,45 @@
-import type { DeskView } from '../../../shared/wire/class-view.ts';
-import { rollOf } from '../../ui/words/identities.ts';
+/** The dashboard calls a student by the name on their record, whatever they typed. Games and the projector keep the typed one. */
+import type { ClassView, DeskView } from '../../../shared/wire/class-view.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
+import { allStudents, rosterLabels } from '../../ui/words/identities.ts';
 
-/** The meeting's students under their names on the roster, whatever they typed. Rooms and the projector keep the typed ones. */
-export function withRosterNames(view: Pick<DeskView, 'roster' | 'students'>): DeskView['students'] {
-  const names = new Map(rollOf(view).flatMap(({ label, students }) => students.map((one) => [one, label] as const)));
-  // A name that was deleted stays deleted.
-  return view.students.map((one) => (one.name === null ? one : { ...one, name: names.get(one) ?? one.name }));
+/** By typed name, which no two students of a class share. It has only the names that differ. */
+export type RosterNames = ReadonlyMap<string | null, string>;
+
+/** `view` must be the model's own, which has the typed names. A name that was deleted stays deleted. */
+export function rosterNames(view: ClassView | null): RosterNames {
+  if (view?.role !== 'instructor') return new Map();
+  const labels = rosterLabels(view.roster);
+  return new Map(
+    allStudents(view).flatMap(({ name, key, recordName }) => {
+      const label = labels.get(key) ?? recordName ?? name;
+      return name === null || label === null || label === name ? [] : [[name, label] as const];
+    }),
+  );
+}
+
+function renamed<One extends { readonly name: string | null }>(one: One, names: RosterNames): One {
+  const name = names.get(one.name);
+  return name === undefined ? one : { ...one, name };
+}
+
+export function withRosterNames(view: DeskView): DeskView {
+  const names = rosterNames(view);
+  if (names.size === 0) return view;
+  return {
+    ...view,
+    students: view.students.map((one) => renamed(one, names)),
+    absent: view.absent.map((one) => renamed(one, names)),
+  };
+}
+
+export function roomWithNames(room: RoomView, names: RosterNames): RoomView {
+  if (names.size === 0) return room;
+  const all = (people: RoomView['watchers']): RoomView['watchers'] => people.map((one) => renamed(one, names));
+  return {
+    ...room,
+    seats: room.seats.map((seat) => ({ ...renamed(seat, names), partners: all(seat.partners) })),
+    red: room.red && renamed(room.red, names),
+    watchers: all(room.watchers),
+  };
 }

@@ -38,8 +38,7 @@
   const protocols = offeredProtocols();
   const replays = replaysHere();
 
-  const { number, summary, review } = $derived(card);
-  const { view } = $derived(card.model);
+  const { number, summary, review, view } = $derived(card);
   provideCast(() => summary ?? {});
 
   let failure = $state<string | null>(null);

@@ -74,13 +74,14 @@
       </div>
     </header>
     {#if room.refusal !== null}<p class="fault-text" role="alert">{refusalWords(room.refusal)}</p>{/if}
-    {#if room.view !== null}
-      {#if room.view.phase !== 'playing'}<div class="readable"><SeatChips view={room.view} /></div>{/if}
-      {#if room.view.phase === 'over' && room.verdict !== null}
-        <RecordButtons model={room} view={room.view} {onlead} />
+    {#if card.view !== null}
+      {@const { view } = card}
+      {#if view.phase !== 'playing'}<div class="readable"><SeatChips {view} /></div>{/if}
+      {#if view.phase === 'over' && room.verdict !== null}
+        <RecordButtons model={room} {view} {onlead} />
       {/if}
-      {#if room.watch !== null && room.view.phase !== 'lobby'}
-        {@const { view, watch } = room}
+      {#if room.watch !== null && view.phase !== 'lobby'}
+        {@const { watch } = room}
         <div>
           <WithProtocol of={watch.header} full>
             <WatchRoom model={room} {view} {watch} within>

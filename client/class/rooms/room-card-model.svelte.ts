@@ -12,6 +12,7 @@ import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { seatingAt } from '../../../shared/engine/replay/account.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
 import type { Holding, Sight } from '../model/protocol-parts.ts';
@@ -66,6 +67,9 @@ export class RoomCardModel {
   #judged: object | null = null;
   /** Changes whenever the card has read more of the log. */
   #read = $state.raw<string>();
+  #names = $state.raw<RosterNames>(new Map());
+  /** The room, with its students under their names on the roster. */
+  readonly view = $derived.by(() => this.model.view && roomWithNames(this.model.view, this.#names));
   /** These times come from performance.now(). */
   #gone: readonly (readonly [student: string, since: number])[] = [];
 
@@ -91,7 +95,7 @@ export class RoomCardModel {
   get outcomeWords(): string {
     const { summary, review, breachWords } = this;
     if (breachWords !== undefined) return breachWords;
-    const { view } = this.model;
+    const { view } = this;
     if (review && view) return review.story({ people: peopleIn(view), red: commanderOf(view) }).headline.words;
     if (summary === null) return m.board_entering();
     if (summary.phase === 'lobby') return m.board_lobby();
@@ -129,6 +133,10 @@ export class RoomCardModel {
   sights(seat: Seat, who: (seat: Seat) => string): readonly Sight[] {
     void this.#read;
     return this.#trace.reader?.sights(seat, who) ?? [];
+  }
+
+  rename(names: RosterNames): void {
+    if ([...names].join() !== [...this.#names].join()) this.#names = names;
   }
 
   look(desk: DeskView): void {
@@ -206,7 +214,7 @@ const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
 export function watchRooms(
   protocols: PlayedProtocols,
-  of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView },
+  of: () => { readonly model: Pick<ClassModel, 'rooms' | 'view'>; readonly view: DeskView },
 ) {
   let cards = $state.raw<readonly RoomCardModel[]>([]);
   $effect.pre(() => {
@@ -219,7 +227,11 @@ export function watchRooms(
     function look(): void {
       for (const card of cards) card.look(view);
     }
-    untrack(look);
+    untrack(() => {
+      const names = rosterNames(model.view);
+      for (const card of cards) card.rename(names);
+      look();
+    });
     const timer = setInterval(look, LOOK_MS);
     return () => clearInterval(timer);
   });

@@ -1,6 +1,6 @@
 /** Tells students apart on the dashboard, by their identifiers on the roster. */
 import type { RecordView } from '../../../shared/class/students/records.ts';
-import { grouped } from '../../../shared/class/collections.ts';
+import { grouped, memo } from '../../../shared/class/collections.ts';
 import { identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../../shared/class/students/roster.ts';
 import { plainKey } from '../../../shared/engine/room/names.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -21,9 +21,19 @@ export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string 
   return new Map(roster.map((entry, i) => [keys[i], entry]));
 }
 
+const LABELS = memo<ReadonlyMap<string | undefined, string>>();
+
+/** Each entry's name by its key, with an identifier if the roster has a namesake. */
+export function rosterLabels(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, string> {
+  return LABELS([roster], () => {
+    const called = grouped(roster, ({ name }) => [plainKey(name)]);
+    const labelOf = (entry: RosterEntry): string =>
+      called.get(plainKey(entry.name))?.length === 1 ? entry.name : withIdentifier(entry.name, entry);
+    return new Map([...rosterByKey(roster)].map(([key, entry]) => [key, labelOf(entry)]));
+  });
+}
+
 interface RollEntry {
-  readonly entry: RosterEntry;
-  /** The name, with an identifier if the roster has a namesake. */
   readonly label: string;
   /** Empty if they have not come to this meeting. A merged record may have come twice. */
   readonly students: DeskView['students'];
@@ -32,11 +42,7 @@ interface RollEntry {
 /** The roster, with the students who have come for each entry. */
 export function rollOf({ roster, students }: Pick<DeskView, 'roster' | 'students'>): readonly RollEntry[] {
   const come = grouped(students, ({ key }) => [key]);
-  const called = grouped(roster, ({ name }) => [plainKey(name)]);
-  return [...rosterByKey(roster)].map(([key, entry]) => {
-    const isAlone = called.get(plainKey(entry.name))?.length === 1;
-    return { entry, label: isAlone ? entry.name : withIdentifier(entry.name, entry), students: come.get(key) ?? [] };
-  });
+  return [...rosterLabels(roster)].map(([key, label]) => ({ label, students: come.get(key) ?? [] }));
 }
 
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */

@@ -49,6 +49,12 @@ const REVISIT = memo<DeskView['revisit']>();
 const CORRECTIONS = memo<StudentView['corrections']>();
 const OWN_MARKS = memo<StudentView['marks']>();
 
+function recordNameField(names: ViewedClass['names'], student: string): { readonly recordName?: string } {
+  const record = names.recordOf(student);
+  const recordName = record?.listed === null && record.parts.length > 1 ? nameIn(record, names.of) : null;
+  return recordName === null || recordName === names.of(student) ? {} : { recordName };
+}
+
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, protocols, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
@@ -85,7 +91,11 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {
       sittings: sittingViews(state, names),
     }),
-    absent: [...state.absent.keys()].map((student) => ({ student, ...names.participant(student) })),
+    absent: [...state.absent.keys()].map((student) => ({
+      student,
+      ...names.participant(student),
+      ...recordNameField(names, student),
+    })),
     revisit:
       state.plan.since === null
         ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 }), state.sittings], () =>
@@ -107,6 +117,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
           ...('hint' in presence.hints.fieldFor(state, student) && { hinted: true as const }),
         },
         names.participant(student),
+        recordNameField(names, student),
         presence.whereabouts(student),
         presence.stuckOn(student),
       ),

@@ -10,6 +10,7 @@ import { openSocket } from '../../../platform/net/open-socket.ts';
 import { withRetry } from '../../../platform/net/retry-when-busy.ts';
 import { TEMPORARY } from '../../../replay/library/room-games.ts';
 import type { Names } from '../../../ui/words/named-cast.ts';
+import { rosterNames } from '../../model/roster-names.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
 import { shortGameWords } from './session-words.ts';
 
@@ -39,7 +40,9 @@ export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetc
     if (game === undefined) return null;
     const seated = hidden.names ? [] : reply.review.names;
     // A seat that changed hands has every player's name, so that nobody is blamed for another's move.
-    const namesAt = (seat: string) => new Set(seated.filter((one) => one.seat === seat).map(({ name }) => name));
+    const onRoster = rosterNames(view);
+    const namesAt = (seat: string) =>
+      new Set(seated.filter((one) => one.seat === seat).map(({ name }) => onRoster.get(name) ?? name));
     const names = new Map(seated.map(({ seat }) => [seat, [...namesAt(seat)].join(' / ')]));
     return { title: shortGameWords(game, view), names, blocked: reply.review.blocked };
   }

@@ -23,10 +23,11 @@
       <ul class="stack-2">
         {#each view.claims as one (one.claim)}
           {@const student = studentOf(one)}
+          {@const entry = entries.get(student?.key)}
           <li class="line-1-2">
             <p class="words" id="{uid}-{one.claim}">
               {m.desk_claim({
-                name: withIdentifier(student?.name ?? m.room_nameless(), entries.get(student?.key)),
+                name: withIdentifier(entry?.name ?? student?.name ?? m.room_nameless(), entry),
               })}{sentenceGap()}<span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
             </p>
             <div class="row-2">

@@ -1,19 +1,48 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
+  import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { recall, remember } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Notice from '../../../game/room/notices/Notice.svelte';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import { watchRecords } from '../../model/records.svelte.ts';
+  import { nameWords } from '../../rooms/seat-options.ts';
+  import MergeButtons from './MergeButtons.svelte';
+  import { suggestionsAmong } from './suggested-merges.ts';
 
-  /** Counts deletion requests and students off the roster. It names nobody, because students may see the screen. */
-  let { view, onreview }: { view: DeskView; onreview: () => void } = $props();
+  /**
+   * Reports deletion requests and students off the roster, and offers to merge those whom the roster seems to have. Students
+   * may see the screen, so it never says who has asked for deletion, and names nobody while names are hidden.
+   */
+  let { model, view, onreview }: { model: ClassModel; view: DeskView; onreview: () => void } = $props();
 
+  /** The others follow as these are dealt with, so that the notices never fill the screen. */
+  const MOST_OFFERS = 2;
+
+  const uid = $props.id();
   const key = untrack(() => `unlisted-seen/${view.code}`);
 
   /** A guest may stay off the roster all term, so the instructor can dismiss the notice until there are more. */
   let seen = $state(Number(recall(key)));
+  /** The last merge, which can be undone here. */
+  let merged = $state.raw<{ readonly from: RecordView; readonly into: RecordView } | null>(null);
+  let undoButton = $state<HTMLElement>();
+  let isBusy = false;
 
   const { requests, unlisted } = $derived(view.records);
+  const suggests = $derived(unlisted > seen && !hidden.names);
+  const records = untrack(() => watchRecords(model, () => suggests));
+  const offers = $derived.by(() => {
+    if (!suggests || records.all === null) return [];
+    const candidatesFor = suggestionsAmong(records.all, view);
+    return records.all
+      .map((from) => ({ from, candidates: candidatesFor(from) }))
+      .filter(({ candidates }) => candidates.length > 0)
+      .slice(0, MOST_OFFERS);
+  });
+  const hasOthers = $derived(unlisted > seen && unlisted > offers.length);
 
   function see(count: number): void {
     seen = count;
@@ -23,19 +52,61 @@
   $effect(() => {
     if (unlisted < seen) see(unlisted);
   });
+
+  async function run(command: RecordCommand, outcome: typeof merged): Promise<void> {
+    if (isBusy) return;
+    isBusy = true;
+    const refusal = await records.run(command);
+    [isBusy, model.refusal] = [false, refusal];
+    if (refusal !== null) return;
+    merged = outcome;
+    await tick();
+    undoButton?.focus();
+  }
+
+  function merge(from: RecordView, into: RecordView): void {
+    void run({ type: 'merge', from: from.record, into: into.record }, { from, into });
+  }
 </script>
 
 <div role="status">
-  {#if requests > 0 || unlisted > seen}
-    <Notice icon="person">
-      {#if requests > 0}{m.students_notice_requests({ count: requests })}{/if}
-      {#if unlisted > seen}{m.students_notice_unlisted({ count: unlisted })}{/if}
+  {#if merged !== null && !hidden.names}
+    {@const { from, into } = merged}
+    <Notice icon="check" onclose={() => (merged = null)}>
+      {m.students_notice_merged({ typed: nameWords(from), name: nameWords(into) })}
       {#snippet action()}
-        <button class="button" onclick={onreview}>{m.students_review()}</button>
-        {#if requests === 0}<button class="button plain" onclick={() => see(unlisted)}>
-            {m.students_dismiss()}
-          </button>{/if}
+        <button
+          class="button"
+          bind:this={undoButton}
+          onclick={({ detail }) => detail <= 1 && void run({ type: 'unmerge', record: from.record }, null)}
+        >
+          {m.student_unmerge()}
+        </button>
       {/snippet}
     </Notice>
   {/if}
+  {#each offers as { from, candidates }, i (from.record)}
+    <Notice icon="person">
+      <span class="breaks" id="{uid}-{from.record}">{m.students_notice_stranger({ name: nameWords(from) })}</span>
+      {#snippet action()}
+        <MergeButtons
+          {candidates}
+          describedby="{uid}-{from.record}"
+          onmerge={(into: RecordView) => merge(from, into)}
+        />
+        {#if requests === 0 && !hasOthers && i === offers.length - 1}{@render choices()}{/if}
+      {/snippet}
+    </Notice>
+  {/each}
+  {#if requests > 0 || hasOthers}
+    <Notice icon="person" action={choices}>
+      {#if requests > 0}{m.students_notice_requests({ count: requests })}{/if}
+      {#if hasOthers}{m.students_notice_unlisted({ count: unlisted })}{/if}
+    </Notice>
+  {/if}
 </div>
+
+{#snippet choices()}
+  <button class="button" onclick={onreview}>{m.students_review()}</button>
+  {#if requests === 0}<button class="button plain" onclick={() => see(unlisted)}>{m.students_dismiss()}</button>{/if}
+{/snippet}

@@ -17,15 +17,17 @@
     model: ClassModel;
     view: DeskView;
     one: StudentOfClass;
+    /** Their name in games and on the projector. */
+    typed: string;
     /** Runs an action and reports its outcome. Without `words`, the list shows it. */
     run: (action: () => Promise<Refusal | null>, words?: () => string) => unknown;
   }
-  let { model, view, one, run }: Props = $props();
+  let { model, view, one, typed, run }: Props = $props();
 
   const uid = $props.id();
   const cast = castHere();
 
-  let name = $state(untrack(() => one.name ?? ''));
+  let name = $state(untrack(() => typed));
 
   const { student } = $derived(one);
   const teach = (command: ClassCommand): unknown => run(() => model.teach(command));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { clashesBetween, type Clash } from '../../../../shared/class/students/adjustments.ts';
-  import type { RecordCommand } from '../../../../shared/class/students/records.ts';
+  import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import { identifiersOf } from '../../../../shared/class/students/roster.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -21,6 +21,9 @@
   import { watchRecords } from '../../model/records.svelte.ts';
   import RestartHomework from './RestartHomework.svelte';
   import { mergesFor, type Merge } from './search.ts';
+  import MergeButtons from './MergeButtons.svelte';
+  import { suggestionsAmong } from './suggested-merges.ts';
+  import { withRosterNames } from '../../model/roster-names.ts';
   import StudentLink from './StudentLink.svelte';
 
   /** Everything about one student: their seat in this meeting, and their record with its names, link and deletion. */
@@ -47,7 +50,8 @@
   const student = $derived(
     records.all?.find((one) => one.record === record || one.merged.some((part) => part.record === record)),
   );
-  const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  const asTyped = $derived(model.view?.role === 'instructor' ? model.view : null);
+  const view = $derived(asTyped && withRosterNames(asTyped));
   const present = $derived(view?.students.find((one) => one.student === who));
   const name = $derived(student?.name ?? present?.name ?? m.room_nameless());
   const failure = $derived(refusal ?? records.refusal);
@@ -105,7 +109,18 @@
     {#if student.key !== undefined}
       <p class="muted breaks">{[m.student_listed(), ...identifiersOf(student)].join(' · ')}</p>
     {:else if student.unlisted !== undefined}
-      <p class="muted">{m.student_unlisted()}</p>
+      {@const from = student.record}
+      {@const candidates = view && model.may('co-instructor') ? suggestionsAmong(records.all ?? [], view)(student) : []}
+      <p class="muted" id="{uid}-unlisted">{m.student_unlisted()}</p>
+      {#if candidates.length > 0}
+        <div class="wrap-2">
+          <MergeButtons
+            {candidates}
+            describedby="{uid}-unlisted"
+            onmerge={({ record: into }: RecordView) => void run({ type: 'merge', from, into }, m.student_merge_done)}
+          />
+        </div>
+      {/if}
     {/if}
     {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
   {/if}
@@ -113,6 +128,7 @@
       {model}
       {view}
       one={present}
+      typed={asTyped?.students.find((one) => one.student === who)?.name ?? ''}
       run={attempt}
     />{/if}
   {#if student !== undefined && model.may('co-instructor')}

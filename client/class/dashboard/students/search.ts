@@ -21,9 +21,11 @@ export function fitsSearch(record: RecordView, search: string): boolean {
   return plainKey(record.section ?? '').includes(wanted) || wanted.split(' ').every((word) => text.includes(word));
 }
 
+const wordsOf = (record: RecordView): readonly string[] => wordsIn(textsOf(record).join(' '));
+
 /** Each Chinese character is a word. A whole class shares its e-mail domain, so that is left out. */
-function wordsOf(record: RecordView): readonly string[] {
-  const text = textsOf(record).join(' ').replaceAll(/@\S*/g, '');
+export function wordsIn(whole: string): readonly string[] {
+  const text = whole.replaceAll(/@\S*|'/g, '');
   return [...new Set(text.match(/\p{Script=Han}|(?:(?!\p{Script=Han})[\p{L}\p{M}])+|\p{N}+/gu))];
 }
 

@@ -53,7 +53,15 @@ export function rowsOf(
   const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): Row => {
     const stored = byId.get(record);
     const hasNamesake = (called.get(plainKey(stored?.name ?? ''))?.length ?? 0) > 1;
-    return { id, record, stored, name: withIdentifier(nameWords({ name }), hasNamesake ? stored : undefined) };
+    return {
+      id,
+      record,
+      stored,
+      name: withIdentifier(
+        nameWords(name === null ? { name } : (stored ?? { name })),
+        hasNamesake ? stored : undefined,
+      ),
+    };
   };
   return [
     ...students.map((one, i) => ({
@@ -83,10 +91,12 @@ export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[])
     const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };
     return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };
   });
+  // Nobody is absent while the class is still arriving.
+  const hasBegun = view.agenda.elapsed !== null && view.agenda.at > 0;
   return [
     { heading: hasSeats(outline) ? m.desk_waiting_room() : m.students_joined(), rows: at.get('waiting') ?? [] },
     ...rooms,
-    { heading: m.students_absent(), rows: at.get('absent') ?? [] },
+    { heading: hasBegun ? m.students_absent() : m.students_expected(), rows: at.get('absent') ?? [] },
     ...(at.has('other') ? [{ heading: m.section_others(), rows: at.get('other') ?? [] }] : []),
   ];
 }

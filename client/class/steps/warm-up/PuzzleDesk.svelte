@@ -12,7 +12,6 @@
   import { byName } from '../../model/by-name.ts';
   import { hidden, hide } from '../../model/hidden.svelte.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { withRosterNames } from '../../model/roster-names.ts';
   import { peopleOf, type Person } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
@@ -40,7 +39,7 @@
   /** The student whose attempt is shown in full. */
   let opened = $state.raw<Person | null>(null);
 
-  const students = $derived(withRosterNames(view));
+  const { students } = $derived(view);
   const attempts = watchAttempts(() => ({ model, students }));
   const rows = $derived(
     students

@@ -70,13 +70,23 @@ test('everyone is listed once, by room and seat, and namesakes show their identi
     ['Waiting room (1)', 'Eve'],
     ['Room 1', 'Ann · 17', 'Bob', 'Cem', 'Dua'],
     ['Room 2'],
-    ['Absent (2)', 'Ann · 42', 'Zoe'],
+    ['Not joined yet (2)', 'Ann · 42', 'Zoe'],
   ]);
   expect(screen.getByText('Free: officer 2, officer 3, general 1, general 3')).toBeTruthy();
   await fireEvent.input(screen.getByRole('searchbox'), { target: { value: '42' } });
-  expect(groups()).toEqual([['Absent (1)', 'Ann · 42']]);
+  expect(groups()).toEqual([['Not joined yet (1)', 'Ann · 42']]);
   await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'nobody' } });
   expect(screen.getByText('No students found.')).toBeTruthy();
+});
+
+test('students are absent only once the meeting has begun, and are called as their record is', async () => {
+  const view = deskView({ students: [student('s1', 'eva')], rooms: [] });
+  const records = [record('rs1', 'Eva García López'), record('r9', 'Zoe')];
+  await board({ ...view, agenda: { ...view.agenda, at: 1, elapsed: 0 } }, records);
+  expect(groups()).toEqual([
+    ['Waiting room (1)', 'Eva García López'],
+    ['Absent (1)', 'Zoe'],
+  ]);
 });
 
 test('seating and locking take one press, and only waiting students can be seated', async () => {
@@ -162,7 +172,7 @@ test('the dialog reminds and renames, and stays open to explain a refusal', asyn
   const dialog = within(screen.getByRole('dialog', { name: 'Ann' }));
   await press('Remind');
   await dialog.findByText('Reminder sent to Ann');
-  await fireEvent.input(dialog.getByLabelText('Name'), { target: { value: 'Anna' } });
+  await fireEvent.input(dialog.getByLabelText(/^Name in games/), { target: { value: 'Anna' } });
   await press('Rename');
   await dialog.findByText('Name changed.');
   expect(request).toHaveBeenCalledWith('nudge', { student: 's1' });

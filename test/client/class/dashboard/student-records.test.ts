@@ -5,12 +5,14 @@ import DamagedRecords from '../../../../client/class/dashboard/students/DamagedR
 import PersonalLinks from '../../../../client/class/dashboard/students/PersonalLinks.svelte';
 import RecordNotices from '../../../../client/class/dashboard/students/RecordNotices.svelte';
 import { likelyMatches } from '../../../../client/class/dashboard/students/search.ts';
+import { suggestionsAmong } from '../../../../client/class/dashboard/students/suggested-merges.ts';
+import { roomWithNames, rosterNames, withRosterNames } from '../../../../client/class/model/roster-names.ts';
 import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { listed } from '../../../support/listed.ts';
-import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 
 afterEach(() => {
   cleanup();
@@ -122,7 +124,7 @@ test('the list shows each student’s section, and the search finds a section', 
 test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
   const onreview = vi.fn();
   const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
-  const { rerender } = render(RecordNotices, { view: counts(0, 2), onreview });
+  const { rerender } = render(RecordNotices, { model: desk().model, view: counts(0, 2), onreview });
   const notice = screen.getByRole('status');
   await press('Ignore');
   expect(notice.textContent.trim()).toBe('');
@@ -131,6 +133,70 @@ test('students off the roster can be ignored until there are more, but a deletio
   expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
   await press('Review');
   expect(onreview).toHaveBeenCalledOnce();
+});
+
+const CLASS = ['Eva García López', 'Eva Green', 'Robert Lee', 'Ann Lee', 'Ann Lee', '欧阳小明', '王伟'].map((name, i) =>
+  record(`r${i}`, name, { key: `id:${i}`, id: `202400${i}`, email: `user${i}@example.edu` }),
+);
+const suggested = (name: string, { students = [], records = CLASS, ...rest } = {}) =>
+  suggestionsAmong(records, { students, roster: records })(record('rs1', name, { unlisted: 's1', ...rest })).map(
+    (one) => one.record,
+  );
+
+test.each([
+  ['Eva Garcia', ['r0']],
+  ['garcia-lopez, e.', ['r0']],
+  ['Eva Gracia', ['r0']],
+  ['Eva', ['r0', 'r1']],
+  ['Rob Lee', ['r2']],
+  ['Robert James Lee', ['r2']],
+  ['Ann Lee', ['r3', 'r4']],
+  ['小明', ['r5']],
+  ['王伟2024006', ['r6']],
+  ['user2', ['r2']],
+  ['Maria Garcia', []],
+  ['王芳', []],
+  ['E', []],
+  ['Robert Lee (2)', []],
+])('one press can merge %s into %j', (name, expected) => {
+  expect(suggested(name)).toEqual(expected);
+});
+
+test('no merge is suggested for two who are both online, or whose marks disagree', () => {
+  const students = [student('s1', 'Eva Garcia'), student('s2', 'Eva García López', null, { record: 'r0' })];
+  expect(suggested('Eva Garcia', { students })).toEqual([]);
+  const records = [{ ...CLASS[0], uploaded: { upload_1: 80 } }];
+  expect(suggested('Eva Garcia', { records, uploaded: { upload_1: 60 } })).toEqual([]);
+});
+
+test('the notice merges a likely match in one press, and undoes it in another', async () => {
+  const { model, view, request } = desk();
+  render(RecordNotices, { model, view: { ...view, records: { changes: 0, requests: 0, unlisted: 2 } } });
+  await screen.findByText('“Rob” isn’t on the roster under that name.');
+  expect(request.mock.calls).toEqual([['records', {}]]);
+  expect(screen.getByRole('status').textContent).not.toContain('Zoe');
+  request.mockResolvedValueOnce({ ok: true, records: [ANN, ROBERT, ZOE] });
+  await press('Merge with Robert Lee');
+  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await waitFor(() => expect(document.activeElement?.textContent.trim()).toBe('Undo merge'));
+  await press('Undo merge');
+  expect(request).toHaveBeenLastCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
+  await screen.findByRole('button', { name: 'Merge with Robert Lee' });
+});
+
+test('the dashboard and its rooms call each student by the name on their record', () => {
+  const view = deskView({
+    roster: listed('Eva García López'),
+    students: [student('s1', 'eva', null, { key: 'name:EVA GARCÍA LÓPEZ' }), student('s2', 'Guest')],
+    absent: [student('s3', 'Robert', null, { recordName: 'Rob' })],
+  });
+  const { students, absent } = withRosterNames(view);
+  expect([...students, ...absent].map(({ name }) => name)).toEqual(['Eva García López', 'Guest', 'Rob']);
+  const room = { seats: [{ name: 'eva', partners: [] }], red: { name: 'Robert' }, watchers: [] };
+  expect(roomWithNames(room, rosterNames(view))).toMatchObject({
+    seats: [{ name: 'Eva García López' }],
+    red: { name: 'Rob' },
+  });
 });
 
 test('exported links keep the roster’s order', async () => {

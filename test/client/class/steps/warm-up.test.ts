@@ -9,6 +9,7 @@ import raft from '../../../../client/protocols/raft/puzzles/kit.ts';
 import twoPhase from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { withRosterNames } from '../../../../client/class/model/roster-names.ts';
 import { keysOf } from '../../../../shared/class/students/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
@@ -53,7 +54,7 @@ test('the boards name a student as the roster does, whatever they typed', async 
     { student: 's1', name: 'Cara', key: keysOf(roster)[0], place: null },
     { student: 's2', name: 'Guest', key: 'none', place: null },
   ];
-  const view = deskView({ roster, students });
+  const view = withRosterNames(deskView({ roster, students }));
   const { model, request } = fakeModel(view);
   const attempts = students.map(({ student }) => ({ student, status: 'not-begun', moves: [] }));
   request.mockResolvedValue({ ok: true, revision: 1, attempts });

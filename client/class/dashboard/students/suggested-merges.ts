@@ -1,0 +1,74 @@
+/** Finds the roster entries that a student off the roster probably is. It is strict, because one press accepts a suggestion. */
+import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
+import { indexRoster } from '../../../../shared/class/students/identify.ts';
+import type { RecordView } from '../../../../shared/class/students/records.ts';
+import { identifierKey, identifiersOf } from '../../../../shared/class/students/roster.ts';
+import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { wordsIn } from './search.ts';
+
+/** With more candidates than this, the name says too little. */
+const MOST_CANDIDATES = 3;
+
+/** Whether one letter is missing, extra or wrong, or two are swapped. */
+function isTypo(a: string, b: string): boolean {
+  const at = [...a].findIndex((letter, i) => letter !== b[i]);
+  const [x, y] = [a.slice(at), b.slice(at)];
+  const isSwap = x.slice(0, 2) === `${y[1]}${y[0]}` && x.slice(2) === y.slice(2);
+  return x.slice(1) === y.slice(1) || x.slice(1) === y || x === y.slice(1) || isSwap;
+}
+
+/** A word may be shortened, as far as its initial. */
+function fits(typed: string, word: string): boolean {
+  if (/\p{N}/u.test(typed)) return typed === word;
+  if (word.startsWith(typed) || (word.length > 2 && typed.startsWith(word))) return true;
+  return Math.min(typed.length, word.length) > 3 && isTypo(typed, word);
+}
+
+/** How many of the typed words are exactly right, or -1 unless one of the two names has all the words of the other. */
+function closeness(typed: readonly string[], words: readonly string[]): number {
+  const exact = typed.filter((one) => words.includes(one));
+  const free = words.filter((word) => !typed.includes(word));
+  const near = typed.filter((one) => {
+    const at = exact.includes(one) ? -1 : free.findIndex((word) => fits(one, word));
+    return at !== -1 && free.splice(at, 1).length > 0;
+  });
+  const matched = [...exact, ...near];
+  const isWhole = matched.length === typed.length || (free.length === 0 && matched.length > 1);
+  return isWhole && (matched.join('').length > 2 || exact.length > 1 || exact.join('').length > 1) ? exact.length : -1;
+}
+
+/** Returns a function that gives a record's candidates, the likeliest first. */
+export function suggestionsAmong(
+  records: readonly RecordView[],
+  { students, roster }: Pick<DeskView, 'students' | 'roster'>,
+): (record: RecordView) => readonly RecordView[] {
+  const online = new Set(students.flatMap(({ record, is }) => (is === 'here' ? [record] : [])));
+  const index = indexRoster(roster);
+  const listed = records
+    .filter(({ key }) => key !== undefined)
+    .map((entry) => ({
+      entry,
+      words: wordsIn(plainKey(entry.name ?? '')),
+      ids: identifiersOf(entry).map(identifierKey),
+    }));
+  return (own) => {
+    const name = withoutNumber(own.name ?? '');
+    // The server matches such a name itself, unless somebody has said that this is another person.
+    if (own.unlisted === undefined || index.called(name).length === 1) return [];
+    const typed = wordsIn(plainKey(name));
+    const keys = [name, ...name.split(' '), ...typed].map(identifierKey).filter(({ length }) => length > 3);
+    const candidates = listed
+      .map(({ entry, words, ids }) => {
+        const isIdentified = ids.some((id) => keys.includes(id) || keys.includes(id.replace(/@.*/, '')));
+        return { entry, score: closeness(typed, words) + (isIdentified ? typed.length + 1 : 0) };
+      })
+      .filter(({ score }) => score >= 0)
+      .sort((a, b) => b.score - a.score)
+      .map(({ entry }) => entry);
+    // Two who are online at once are probably two people, and a merge that overrules a mark needs its warning.
+    const isSafe = (entry: RecordView): boolean =>
+      !(online.has(own.record) && online.has(entry.record)) && clashesBetween(entry, own).length === 0;
+    return candidates.length > MOST_CANDIDATES ? [] : candidates.filter(isSafe);
+  };
+}
