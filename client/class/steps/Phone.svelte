@@ -109,7 +109,7 @@
     grid-template-columns: minmax(0, 1fr);
     max-width: 36rem;
   }
-  @media (max-height: 30rem) {
+  @media (max-height: 500px) {
     .ticket {
       max-width: 56rem;
     }

@@ -88,7 +88,7 @@
     margin: 0 auto;
     padding: var(--s-4);
   }
-  @media (max-height: 30rem) {
+  @media (max-height: 500px) {
     section {
       max-width: 56rem;
       padding-block: var(--s-2);
