@@ -18,6 +18,10 @@ test('a personal link signs in on two devices, and a nickname is merged and sepa
   });
   const { page: phone } = await attend(browser, code, 'Rob', { viewport: { width: 390, height: 664 } });
 
+  await instructor.button('Merge with Robert Lee').click();
+  await expect(page.getByRole('region', { name: '1 student is online' })).toContainText('Robert Lee');
+  await instructor.button('Undo merge').click();
+
   await instructor.button('Review').click();
   await instructor.button(/^Rob\b/).click();
   await page.getByLabel('Another record of the same student').selectOption('Robert Lee · 0012');

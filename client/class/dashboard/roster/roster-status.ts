@@ -11,7 +11,7 @@ export interface Flag {
 }
 
 const STATUS_HEADING =
-  /^(student|user|course|class|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state(?<!^state))(note|code|reason|descr(iption)?)?$|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
+  /^(student|user|course|class|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state(?<!^state))(note|code|reason|descr(iption)?)?$|^status|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
 /** Headings above yes and no. */
 const ENROLLED_HEADING =
   /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|注册|选课)$/;
@@ -73,7 +73,9 @@ export function isStatusColumn(heading: string, cells: Cells): boolean {
 export function flagsIn(heading: string, all: Cells, isRemarks: boolean): (cell: string) => Flag | null {
   const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell) === 'enrolled');
   return (cell) => {
-    const standing = standingOf(heading, cell);
+    // A remark that says more, such as "lowest quiz dropped", may be about something else.
+    const saysMore = isRemarks && /\p{L}{2}/u.test(wordsOf(cell).replace(LEFT, ''));
+    const standing = saysMore ? 'unknown' : standingOf(heading, cell);
     if (standing === 'enrolled' || (isRemarks ? !mentionsLeaving(cell) : cell === '' && !isExpected)) return null;
     // Dates and places on a waiting list would give each student a label of their own.
     const value = cell === '' ? '—' : standing === 'left' ? cell.replace(/[\s(（#:：-]*\d[\d\s/.:)）-]*$/, '') : cell;

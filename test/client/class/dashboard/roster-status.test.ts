@@ -31,7 +31,7 @@ test.each([
   ['学籍状态', '在读', '休学'],
   ['是否退课', '否', '是'],
   ['备注', '班长', '休学'],
-  ['Comments', 'Sits in front', 'dropped the course'],
+  ['Comments', 'Sits in front', 'dropped 9/12'],
 ])('under %s, %j stays and %j is left out', (heading, ann, bo) => {
   const { students, flagged } = read(table(heading, ann, bo));
   expect(students).toEqual(['Ann Wu', 'Cy Ray']);
@@ -65,6 +65,12 @@ test.each([
   table('Drop Date', '', '2026-09-12'),
 ])('a status is found in %j', (text) => {
   expect(read(text)).toEqual({ students: ['Ann Wu', 'Cy Ray'], flagged: [[expect.any(String), 'Bo Lee', true]] });
+});
+
+test('a remark that only mentions dropping is named, and the student stays', () => {
+  expect(read(table('Notes', '', 'lowest quiz dropped')).flagged).toEqual([
+    ['Notes: lowest quiz dropped', 'Bo Lee', false],
+  ]);
 });
 
 test('the instructor can keep those who left, and leave out hidden rows', () => {

@@ -34,6 +34,13 @@ async function stored(): Promise<string> {
   return JSON.stringify(await Promise.all(streams.map(async (stream) => [...(await term.store.names(stream))])));
 }
 
+test('off the roster, the dashboard is told which name a merged record has', async () => {
+  await term.attend('Rob');
+  await term.attend('Robert');
+  await term.records({ type: 'merge', from: await term.recordOf('Robert'), into: await term.recordOf('Rob') });
+  expect((await term.desk()).students.map(({ recordName }) => recordName)).toEqual([undefined, 'Rob']);
+});
+
 describe('merging', () => {
   beforeEach(async () => {
     await term.upload([ROBERT, ANN]);
