@@ -26,7 +26,7 @@
       grid-template-columns: minmax(21.5rem, 3fr) minmax(0, 2fr);
       align-items: start;
       gap: var(--s-2);
-      margin-inline: -0.5rem;
+      margin: var(--s-1) -0.5rem 0;
     }
     .fills > :global(:only-child) {
       grid-column: 1 / -1;

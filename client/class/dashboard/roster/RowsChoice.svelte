@@ -23,9 +23,12 @@
 
 <style>
   .choice {
-    padding: 0 var(--s-3) var(--s-2);
+    padding: var(--s-1) var(--s-3) var(--s-2);
     border-radius: var(--r-control);
     background: var(--away-soft);
+  }
+  input {
+    flex: none;
   }
   p {
     max-height: 6rem;
