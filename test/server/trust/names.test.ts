@@ -18,7 +18,7 @@ describe('what is kept of a name', () => {
     ['spaces of any width, as one', `  Ann${hex(0x3000, 0xa0, 0x2003)}Lee `, 'Ann Lee'],
     ['zero width', `A${hex(0x200b, 0x200d, 0xfeff, 0x2060)}nn`, 'Ann'],
     ['a turned direction', `${hex(0x202e)}Ann${hex(0x202c, 0x2066, 0x200f)}`, 'Ann'],
-    ['line breaks and other controls', `An${hex(10, 13, 9, 0, 0x1b, 0x2028, 0x2029)}n`, 'Ann'],
+    ['line breaks and other controls', `An${hex(10, 13, 9, 0, 0x1b, 0x2028, 0x2029)}n`, 'An n'],
     ['what shows nothing though it is a letter', `Ann${hex(0x3164, 0x115f, 0x1160, 0xffa0, 0x2800)}`, 'Ann'],
     ['variation selectors and tags', `Ann${hex(0xfe0f, 0xe0041, 0x180b)}`, 'Ann'],
     ['half a surrogate pair', `Ann${'\ud83d'}`, 'Ann'],

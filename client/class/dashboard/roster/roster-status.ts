@@ -58,9 +58,14 @@ export function isStatusHeading(heading: string): boolean {
 /** Whether a remark, such as a note beside a name, may say that the student has left. */
 export const mentionsLeaving = (cell: string): boolean => LEFT.test(wordsOf(cell));
 
-/** `cells` are those that aren't empty. A status has a few words, and never names a person. */
+/** A cell with other words too, such as "lowest quiz dropped", may be about something else. */
+function saysMore(cell: string): boolean {
+  return /\p{L}{2}/u.test(wordsOf(cell).replace(LEFT, '').replace(ENROLLED, '').replace(NEGATED, ''));
+}
+
+/** `cells` are those that aren't empty. */
 export function isStatusColumn(heading: string, cells: Cells): boolean {
-  const isStatus = (cell: string): boolean => cell.length < 30 && standingInWords(cell) !== 'unknown';
+  const isStatus = (cell: string): boolean => standingInWords(cell) !== 'unknown' && !saysMore(cell);
   // "Enrolled" can also head the dates of enrolment.
   if (ENROLLED_HEADING.test(keyOf(heading)) && mostly(cells, (cell) => /\d\d/.test(cell))) return false;
   return isStatusHeading(heading) || mostly(cells, isStatus);
@@ -73,9 +78,7 @@ export function isStatusColumn(heading: string, cells: Cells): boolean {
 export function flagsIn(heading: string, all: Cells, isRemarks: boolean): (cell: string) => Flag | null {
   const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell) === 'enrolled');
   return (cell) => {
-    // A remark that says more, such as "lowest quiz dropped", may be about something else.
-    const saysMore = isRemarks && /\p{L}{2}/u.test(wordsOf(cell).replace(LEFT, ''));
-    const standing = saysMore ? 'unknown' : standingOf(heading, cell);
+    const standing = isRemarks && saysMore(cell) ? 'unknown' : standingOf(heading, cell);
     if (standing === 'enrolled' || (isRemarks ? !mentionsLeaving(cell) : cell === '' && !isExpected)) return null;
     // Dates and places on a waiting list would give each student a label of their own.
     const value = cell === '' ? '—' : standing === 'left' ? cell.replace(/[\s(（#:：-]*\d[\d\s/.:)）-]*$/, '') : cell;
