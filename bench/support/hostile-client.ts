@@ -229,7 +229,8 @@ export class HostileClient {
   async ask(socket: SocketIoClient, name: RequestName, payload: object): Promise<Answer> {
     if (!this.#isOn) throw new Error('It is over.');
     const answer = JSON.parse(await socket.ask(name, payload)) as Answer;
-    if (answer.ok) this.served.add(name);
+    // Without a provider, that refusal is all that a request for sign-in can achieve.
+    if (answer.ok || answer.code === 'no-sign-in') this.served.add(name);
     if (answer.code !== 'too-fast') return answer;
     await wait(TOLD_TO_WAIT_MS);
     return this.ask(socket, name, payload);
