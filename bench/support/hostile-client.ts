@@ -111,7 +111,12 @@ const teaching: Trade = async (client, socket) => {
     { type: 'assign', lesson: 'own', own: true, title: null, until: null },
     { type: 'assign', task: { kind: 'puzzles', puzzles: ['accept-everything'] }, title: null, until: null },
     { type: 'save-draft', homework: { lesson: 'own', own: true, title: null, until: null } },
-    { type: 'set-steps', steps: ['arrive', 'discuss', 'warm-up'].map((kind) => ({ kind, minutes: null })) },
+    {
+      type: 'set-steps',
+      steps: [{ kind: 'arrive' }, { kind: 'discuss' }, { kind: 'warm-up', puzzle: 'accept-everything' }].map(
+        (step) => ({ ...step, minutes: null }),
+      ),
+    },
     { type: 'seat', all: true },
     { type: 'go', from: 0, to: 1 },
   ];

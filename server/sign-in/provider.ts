@@ -80,7 +80,6 @@ export class Provider {
 
   /** The settings allow http only on loopback. */
   get #extensions(): ((config: oidc.Configuration) => void)[] {
-    // eslint-disable-next-line @typescript-eslint/no-deprecated
     return this.#settings.issuer.protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
   }
 

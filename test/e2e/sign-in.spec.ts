@@ -44,7 +44,7 @@ const test = watched.extend({
         incoming.pipe(outgoing.on('error', () => response.destroy()));
       }).on('upgrade', ({ url, headers }, socket) => {
         const line = connect(portFor(url), '127.0.0.1');
-        const fields = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+        const fields = Object.entries(headers).map(([name, value]) => `${name}: ${String(value)}\r\n`);
         line.write(`GET ${url} HTTP/1.1\r\n${fields.join('')}\r\n`);
         for (const one of [line, socket]) one.on('error', () => [line.destroy(), socket.destroy()]);
         socket.pipe(line).pipe(socket);
@@ -64,7 +64,7 @@ const test = watched.extend({
         ...{ DATA: folder, DATABASE_URL: cluster?.address ?? '' },
       };
       const log: string[] = [];
-      for (const _ of many ? [1, 2] : [1]) {
+      while (ports.length < (many ? 2 : 1)) {
         const server = spawn(process.execPath, [BUILT_SERVER], { env, stdio: ['ignore', 'pipe', 'pipe'] });
         endings.push(() => server.kill('SIGKILL'));
         server.stdout.on('data', (text) => log.push(String(text)));

@@ -66,7 +66,8 @@ export async function startCampus(redirectUri: string, people: Record<string, ob
       context.body.id_token = forge(context.body.id_token, campus.forged);
   });
   const serve = provider.callback();
-  http.on('request', async (request, response) => {
+  http.on('request', (request, response) => void answer(request, response));
+  async function answer(request, response) {
     if (campus.intercept?.(request, response)) return;
     if (!request.url.startsWith('/interaction/')) return serve(request, response);
     if (request.method === 'GET') return response.setHeader('Content-Type', 'text/html').end(LOGIN);
@@ -76,7 +77,7 @@ export async function startCampus(redirectUri: string, people: Record<string, ob
       response,
       accountId ? { login: { accountId } } : { error: 'access_denied' },
     );
-  });
+  }
   return campus;
 }
 

@@ -27,7 +27,7 @@ test('an owner finds a tied class anywhere, until the link is replaced', async (
   const proof = await proofOf('prof');
   expect(await classesOf(proof)).toEqual([]);
   await term.teach({ type: 'name-class', name: 'Systems' });
-  for (const _ of [1, 2])
+  for (let times = 0; times < 2; times += 1)
     expect(await term.instructor.request('tieAccount', { proof })).toEqual({
       ok: true,
       labels: ['prof@staff.example.edu'],
