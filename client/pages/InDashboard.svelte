@@ -46,9 +46,7 @@
   import { listed } from '../ui/words/text.ts';
   import LeadDebrief from './LeadDebrief.svelte';
   import { provideUpload } from '../platform/net/pictures.ts';
-  import NextSitting from '../class/meetings/NextSitting.svelte';
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
-  import { ownSections } from '../class/meetings/sections.ts';
   import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { ShownMeeting } from '../../shared/wire/meeting-view.ts';
@@ -230,7 +228,7 @@
           />
         {:else if tab === 'teach' && view.otherSection}
           <p class="readable">{m.team_other_section()}</p>
-          {#if ownSections(view).length > 0}<NextSitting {model} {view} />{/if}
+          <p><button class="button primary" onclick={() => (address.tab = 'meetings')}>{m.team_start_own()}</button></p>
         {:else if tab === 'teach'}
           <TeachTab
             {model}

@@ -44,7 +44,8 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   go: RUN,
   slide: RUN,
   'next-meeting': RUN,
-  'hold-meeting': (sitting) => ({ role: 'assistant', sitting }),
+  'hold-meeting': ({ meeting, section }) =>
+    section === undefined ? RUN : { role: 'assistant', sitting: { meeting, section } },
   settle: RUN,
   lock: RUN,
   seat: RUN,

@@ -72,8 +72,8 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(page.getByText('0 of 2 online')).toBeVisible();
     await instructor.tab('Teach');
     await look(page, 'term-end', 'laptop');
-    await instructor.button('End meeting and go on').press('Enter');
-    await instructor.button('Yes, end meeting 1').press('Enter');
+    await instructor.button('End the meeting').press('Enter');
+    await instructor.button('Yes, end Meeting 1').press('Enter');
     await expect(page.getByRole('region', { name: 'Teach a meeting' }).getByText('Meeting 2')).toBeVisible();
     await expect(page.locator('main :focus')).toBeVisible();
     const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });

@@ -5,7 +5,7 @@
   import { homeworkTitle, homeworkWords } from '../../ui/words/homework.ts';
   import { listed } from '../../ui/words/text.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
-  import { groupsOf, homeworkAfter, isOpen, standingOf } from '../meetings/term.ts';
+  import { homeworkAfter, isOpen, sectionsToMeet } from '../meetings/term.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkForms from './HomeworkForms.svelte';
 
@@ -18,11 +18,7 @@
   /** Earlier releases tied no draft to a meeting, so the next one in line stands in. */
   const spare = $derived(homeworkAfter(view, null).filter((one) => 'id' in one));
   const homework = $derived(own.length > 0 ? own : spare.slice(0, 1));
-  const toMeet = $derived(
-    groupsOf(view).flatMap((section) =>
-      section !== null && standingOf(view, { meeting: view.meeting, section }) === 'due' ? section : [],
-    ),
-  );
+  const toMeet = $derived(sectionsToMeet(view));
   let forms = $state<HomeworkForms>();
 </script>
 

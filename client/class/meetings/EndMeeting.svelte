@@ -7,6 +7,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentences } from '../../ui/words/text.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
+  import { sectionsToMeet } from './term.ts';
 
   /** Ends the current sitting at whichever step it is, and stores its marks. Who meets next is left open. */
   interface Props {
@@ -26,7 +27,12 @@
   );
 
   async function end(): Promise<void> {
-    refusal = await model.teach({ type: 'next-meeting', from: view.meeting });
+    const { meeting, sittings = [] } = view;
+    refusal = await model.teach(
+      sectionsToMeet(view).length > 0
+        ? { type: 'hold-meeting', from: sittings.length, meeting }
+        : { type: 'next-meeting', from: meeting },
+    );
     if (refusal === null) onended?.();
   }
 </script>

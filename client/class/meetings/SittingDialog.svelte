@@ -4,7 +4,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Dialog from '../../ui/parts/Dialog.svelte';
-  import { ownSections } from './sections.ts';
+  import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
   /** Asks who is meeting when the instructor goes on without having said so. Their command follows the answer. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -21,10 +21,21 @@
     if (isSending) return;
     isSending = true;
     const sitting = view.sittings?.length ?? view.meeting;
+    const { sittings = [] } = view;
+    // The meeting may be waiting for another section, while this one has already held it.
+    const isAhead =
+      sittings.at(-1)?.unconfirmed === 'prepared' &&
+      section !== null &&
+      hasHeld(sittings, { meeting: view.meeting, section });
     const refusal = await model.teach(
-      model.may('co-instructor')
+      model.may('co-instructor') && !isAhead
         ? { type: 'label-sitting', sitting, section }
-        : { type: 'hold-meeting', from: sitting, meeting: view.meeting, section },
+        : {
+            type: 'hold-meeting',
+            from: sitting,
+            meeting: isAhead ? meetingDue(sittings, section) : view.meeting,
+            section,
+          },
     );
     model.resume?.(refusal === null);
     isSending = false;

@@ -29,10 +29,3 @@ export function meetingDue(sittings: readonly SittingView[], section: Section | 
   const held = sittings.filter((one) => one.held && (section === null || [null, section].includes(one.section)));
   return Math.max(0, ...held.map(({ meeting }) => meeting)) + 1;
 }
-
-/** The next sitting if there is nobody else to choose. A wrong default would mark a whole section absent. */
-export function onlySitting(view: Pick<DeskView, 'sections' | 'you' | 'sittings'>): Sitting | null {
-  const [first = null, ...others] = ownSections(view);
-  const section = view.you?.sections ? first : null;
-  return others.length > 0 ? null : { meeting: meetingDue(view.sittings ?? [], section), section };
-}

@@ -39,6 +39,13 @@ export function standingOf(view: DeskView, sitting: Sitting): Standing {
   return sitting.meeting === due ? 'due' : sitting.meeting < due ? 'skipped' : 'later';
 }
 
+/** The sections that are due to hold the current meeting, and haven't begun it. */
+export function sectionsToMeet(view: DeskView): readonly Section[] {
+  return groupsOf(view).flatMap((section) =>
+    section !== null && standingOf(view, { meeting: view.meeting, section }) === 'due' ? section : [],
+  );
+}
+
 /** The day that is planned for a section. For the whole class, it is the earliest of them all. */
 export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, section: Section | null): number | null {
   const dateOf = (one: Section | null) => dates.find((date) => date.section === one)?.at;

@@ -31,15 +31,18 @@ export function nextMeeting(
 export function holdMeeting(
   protocols: ClassProtocols,
   state: ClassState,
-  { from, meeting, section }: HoldMeeting,
+  command: HoldMeeting,
   context: DecisionContext,
   policy: Policy,
 ): ClassDecision {
+  const { from, meeting, section = null } = command;
   const current = sittingOf(state);
   if (from !== state.meeting)
     return current.meeting === meeting && current.section === section ? done() : refuse('changed-meanwhile');
   if (isUnknown(section, context)) return refuse('unknown-section');
   if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
+  if (command.section === undefined)
+    return done(...endSitting(protocols, state, { meeting, section }, context, policy));
   return meeting === current.meeting && !hasSittingBegun(state)
     ? decideSections(state, { type: 'label-sitting', sitting: from, section }, context)
     : done(...endSitting(protocols, state, { meeting, section }, context, policy), ...confirmation(section, context));

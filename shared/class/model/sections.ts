@@ -47,8 +47,13 @@ export interface SectionDeadline {
   readonly until: number;
 }
 
-/** Ends sitting `from`, unless it has yet to begin, and prepares this one. */
-export type HoldMeeting = Sitting & { readonly type: 'hold-meeting'; readonly from: number };
+/** Ends sitting `from`, unless it has yet to begin, and prepares this one. Without a `section`, who meets is left open. */
+export interface HoldMeeting {
+  readonly type: 'hold-meeting';
+  readonly from: number;
+  readonly meeting: number;
+  readonly section?: Section | null;
+}
 
 export type SectionCommand =
   | { readonly type: 'add-section'; readonly section: Section }

@@ -140,3 +140,20 @@ test('the term’s table follows two sections through a meeting and its homework
   await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
   expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4 });
 });
+
+test('a sitting that ends with who meets next left open uses up no prepared meeting, and makes nobody absent', async () => {
+  const term = await threeWeeks();
+  await term.upload(['Mon', 'Thu'].map((section) => ({ ...entry(`${section} student`), section })));
+  await term.hold(1, 'Mon');
+  const token = await term.attend('Mon student');
+  await term.step('ticket');
+  await term.ticket(token, [true, true, true, true, true]);
+  for (let resent = 0; resent < 2; resent += 1) await term.teach({ type: 'hold-meeting', from: 1, meeting: 1 });
+  const { meetings, sittings } = await term.desk();
+  expect(meetings.map(({ number }) => number)).toEqual([1, null, null]);
+  expect(sittings).toMatchObject([
+    { section: 'Mon', held: true },
+    { meeting: 1, unconfirmed: 'prepared' },
+  ]);
+  expect((await term.table()).map((row) => row[1])).toEqual([100, 'pending']);
+});
