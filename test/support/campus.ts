@@ -10,8 +10,6 @@ const CLIENT = { client_id: 'three-armies', client_secret: 'a-client-secret~with
 const LOGIN = `<!doctype html><link rel="icon" href="data:,"><form method="post">
   <label>Campus login <input name="sub"></label><button>Log in</button></form>`;
 
-export type Campus = Awaited<ReturnType<typeof startCampus>>;
-
 export const verified = (name: string, email: string) => ({ name, email, email_verified: true });
 
 /** Like many providers, it gives all claims but `sub` only through UserInfo. */

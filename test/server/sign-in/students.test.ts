@@ -121,10 +121,11 @@ test('an account follows its link through a merge and back, and stays when someb
   const nick = await term.recordOf('Nick');
   await linkOf('prof');
   accepted(await answer({ type: 'match', record: nick }));
+  // No upload takes an account to a line of the roster by name.
+  await term.upload([entry('Nick', '0030')], 'add');
   await term.records({ type: 'merge', from: nick, into: 'r3' });
   expect(await nameOf('prof')).toBe('Cy');
   await term.records({ type: 'unmerge', record: nick });
-  await term.upload([entry('Nick', '0030')], 'add');
   expect((await term.records()).filter(({ accounts }) => accounts)).toMatchObject([{ record: nick, id: null }]);
 
   await term.attend('Bob');
