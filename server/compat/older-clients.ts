@@ -18,7 +18,7 @@ import type { Handlers, Session } from '../socket/session.ts';
 import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
 import { CLASS } from '../socket/handlers/class.ts';
 import { DEBRIEF } from '../socket/handlers/debrief.ts';
-import { INSTRUCTOR_ONLY } from '../socket/handlers/instructor.ts';
+import { INSTRUCTOR_ONLY, materialHandler } from '../socket/handlers/instructor.ts';
 import { MARKS } from '../socket/handlers/marks.ts';
 import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
@@ -62,15 +62,13 @@ export const OLDER_CLIENTS = {
   },
 
   material: (session, request) => {
-    const answer = INSTRUCTOR_ONLY.material(session, request);
-    if (!answer.ok || session.version >= DATES_SINCE) return answer;
-    // An older client would copy the dates without moving them, and write a file that its own release can't read.
-    const meetings = answer.material.meetings.map(({ topic, protocol, steps }) => ({
-      ...{ topic, protocol },
-      steps: stepsForVersion(steps, session.version),
+    const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_ONLY.material)(session, request);
+    if (!answer.ok) return answer;
+    const meetings = answer.material.meetings.map((one) => ({
+      ...one,
+      steps: stepsForVersion(one.steps, session.version),
     }));
-    const homework = answer.material.homework.map(({ meeting: _, ...draft }) => draft);
-    return { ...answer, material: { ...answer.material, meetings, homework } };
+    return { ...answer, material: { ...answer.material, meetings } };
   },
 
   roster: (session, request) => {
@@ -121,6 +119,13 @@ export const OLDER_CLIENTS = {
     return answer.ok ? { ...answer, asks: await pollsIn(answer.session, session, request.room) } : answer;
   },
 } satisfies Partial<Handlers>;
+
+/** An older client would copy the dates without moving them, and write a file that its own release can't read. */
+const undatedMaterial = materialHandler((whole) => ({
+  ...whole,
+  meetings: whole.meetings.map(({ dates: _, ...plan }) => plan),
+  homework: whole.homework.map(({ meeting: _, ...draft }) => draft),
+}));
 
 const removeStudent = asInstructor(
   async (classroom, request: { id: string; command: { student: string } }, { version }) => {

@@ -13,6 +13,7 @@ import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.t
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitId } from '../../../shared/engine/judge/instances.ts';
@@ -24,7 +25,6 @@ import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
 
 /** In characters. So many arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
-const MATERIAL = memo<{ readonly parts: readonly Material[]; readonly digest: string }>();
 
 export const INSTRUCTOR_ONLY = {
   teach: asInstructor((classroom, { id, command, step }, { author, version }) => {
@@ -116,13 +116,7 @@ export const INSTRUCTOR_ONLY = {
     return homework === undefined ? refused('changed-meanwhile') : { ok: true, homework };
   }),
 
-  material: asInstructor((classroom, { part }) => {
-    const { parts, digest } = MATERIAL([classroom.state], () => {
-      const whole = materialOf(classroom.protocols, classroom.state, classroom.meetings);
-      return { parts: partsOf(whole, PART_SIZE), digest: hashOf(JSON.stringify(whole)) };
-    });
-    return { ok: true, material: parts[part] ?? NO_MATERIAL, parts: parts.length, digest };
-  }),
+  material: materialHandler(),
 
   discussion: asInstructor(({ state }, { others }, { sees }) => {
     const visible = (notes: DiscussionNotes): DiscussionNotes => ({
@@ -157,6 +151,18 @@ export const INSTRUCTOR_ONLY = {
 
   deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;
+
+/** Serves a class's material in parts, after `adapt` has changed the whole. */
+export function materialHandler(adapt = (whole: Material): Material => whole) {
+  const known = memo<{ readonly parts: readonly Material[]; readonly digest: string }>();
+  return asInstructor((classroom, { part }: Requests['material']) => {
+    const { parts, digest } = known([classroom.state], () => {
+      const whole = adapt(materialOf(classroom.protocols, classroom.state, classroom.meetings));
+      return { parts: partsOf(whole, PART_SIZE), digest: hashOf(JSON.stringify(whole)) };
+    });
+    return { ok: true, material: parts[part] ?? NO_MATERIAL, parts: parts.length, digest } as const;
+  });
+}
 
 function playersIn({ members }: ClassState, room: string, sees: Session['sees']): ReadonlyMap<string, string> {
   return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));

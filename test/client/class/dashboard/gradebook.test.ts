@@ -301,7 +301,7 @@ describe('assigning', () => {
     await tick('The whole class');
     await tick('Counts towards the average');
     await press('Assign');
-    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: 1 }]);
+    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: null }]);
   });
 
   test('the form reopens with its lesson, students and deadline', async () => {
