@@ -67,7 +67,7 @@ export class RoomCardModel {
   #judged: object | null = null;
   /** Changes whenever the card has read more of the log. */
   #read = $state.raw<string>();
-  #names = $state.raw<RosterNames>(new Map());
+  #names = $state.raw(rosterNames(null));
   /** The room, with its students under their names on the roster. */
   readonly view = $derived.by(() => this.model.view && roomWithNames(this.model.view, this.#names));
   /** These times come from performance.now(). */
