@@ -14,6 +14,7 @@ import { nameOf, openDatabase } from './store/open-postgres.ts';
 import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
+import { signInReport } from './sign-in/settings.ts';
 import { COMPAT } from './compat/api.ts';
 
 const ROOT = packageRoot();
@@ -81,6 +82,7 @@ http.listen(port, host, () => {
     for (const lan of lanAddresses(host)) console.log(`Students on this network can use: http://${lan}:${real}${base}`);
   }
   console.log(whereGamesAre(config));
+  for (const line of signInReport(process.env, config.signIn)) console.log(line);
 });
 
 function stop(): void {

@@ -50,10 +50,15 @@ Options:
       const token = newToken();
       if (!(await recoverClass(deps, code, hashOf(token)))) throw new CommandError(`Class ${code} has been deleted.`);
       const notes = [
-        url === undefined && `Replace ${site} with your site's public address, if it has one.`,
+        url === undefined && `Replace ${site} with your site's public address, including any path (BASE).`,
+        url !== undefined &&
+          new URL(site).pathname === '/' &&
+          'If the site is served under a path (BASE), put that path before /desk.',
         'The link gives full control of the class, so send it only to its instructor.',
         "The old link and the passphrase no longer work, and the instructor's devices are signed out.",
         config.signIn !== undefined && "The instructor's campus account is untied, and can be tied again.",
+        details?.accounts.length &&
+          `Untied from ${printable(details.accounts.join(', '))}. The instructor can tie their campus account again.`,
         `Marks and students' links are unchanged. Colleagues keep their own links (this class has ${details?.colleagues || 'none'}).`,
         'On the Settings tab, the instructor can set a new passphrase and review the teaching team.',
       ];
@@ -144,7 +149,9 @@ function table(classes: readonly StoredClassSummary[], place: string): string {
     code,
     lastUsed === null ? '?' : new Date(lastUsed).toISOString().slice(0, 16).replace('T', ' '),
     String(details?.students ?? '?'),
-    details === null ? "(can't be read)" : printable(details.name ?? '(no name)'),
+    details === null
+      ? "(can't be read)"
+      : printable([details.name ?? '(no name)', ...details.accounts.map((one) => `<${one}>`)].join(' ')),
   ]);
   return [['Code', 'Last used (UTC)', 'Students', 'Name'], ...rows]
     .map(([code = '', used = '', size = '', name]) => `${code.padEnd(8)}${used.padEnd(18)}${size.padStart(8)}  ${name}`)

@@ -30,13 +30,26 @@ export interface SignInSettings {
   readonly limitsClasses: boolean;
 }
 
+const VARIABLES = [
+  'ISSUER',
+  'CLIENT_ID',
+  'CLIENT_SECRET',
+  'REDIRECT_URI',
+  'SCOPES',
+  'MATCH_CLAIM',
+  'MATCH_FIELD',
+  'TENANT',
+  'INSTRUCTORS',
+] as const;
+type Variable = (typeof VARIABLES)[number];
+
 const NAME_CLAIMS = ['name', 'given_name', 'family_name', 'middle_name', 'nickname'];
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
 
 /** Undefined unless OIDC_ISSUER is set. */
 export function signInFrom(env: NodeJS.ProcessEnv, base: string): SignInSettings | undefined {
-  const read = (name: string): string | null => env[`OIDC_${name}`]?.trim() || null;
+  const read = (name: Variable): string | null => env[`OIDC_${name}`]?.trim() || null;
   if (read('ISSUER') === null) return undefined;
   const limitsClasses = read('INSTRUCTORS') !== null;
   try {
@@ -46,8 +59,32 @@ export function signInFrom(env: NodeJS.ProcessEnv, base: string): SignInSettings
   }
 }
 
-function providerFrom(read: (name: string) => string | null, base: string): ProviderSettings {
-  const required = (name: string): string => read(name) ?? fail(`OIDC_${name} is not set.`);
+/** What the server prints as it starts. A mistyped variable could otherwise let anybody start a class, without a word. */
+export function signInReport(env: NodeJS.ProcessEnv, settings: SignInSettings | undefined): readonly string[] {
+  const given = Object.keys(env).filter((name) => name.startsWith('OIDC_') && env[name]?.trim());
+  const unknown = given.filter((name) => !VARIABLES.some((one) => name === `OIDC_${one}`));
+  if (settings === undefined) {
+    const ignored = given.filter((name) => !unknown.includes(name));
+    return ignored.length === 0
+      ? []
+      : [`WARNING: OIDC_ISSUER is not set, so campus sign-in is off. Ignored: ${ignored.join(', ')}.`];
+  }
+  const { provider, limitsClasses } = settings;
+  const typos = unknown.map((name) => `WARNING: ${name} is not a setting, and is ignored.`);
+  if (typeof provider === 'string') {
+    const effect = limitsClasses ? ', and nobody can start a class' : '';
+    return [`WARNING: Campus sign-in is off${effect}. ${provider}`, ...typos];
+  }
+  const who = provider.instructors?.map((one) => (typeof one === 'string' ? one : `${one.claim}=${one.value}`));
+  return [
+    `Campus sign-in uses ${provider.issuer.href}`,
+    `Who may start a class: ${who?.join(', ') ?? 'anyone'}`,
+    ...typos,
+  ];
+}
+
+function providerFrom(read: (name: Variable) => string | null, base: string): ProviderSettings {
+  const required = (name: Variable): string => read(name) ?? fail(`OIDC_${name} is not set.`);
   const address = (name: string, text: string): URL => {
     const url = URL.canParse(text) ? new URL(text) : null;
     const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && LOOPBACK.test(url.hostname));

@@ -18,6 +18,8 @@ export interface SignedIn {
   /** Derived from the issuer and the `sub`, and never stored. `account.person` is its hash. */
   readonly secret: string;
   readonly mayStartClass: boolean;
+  /** The names of the claims that the provider sent, which tell the operator why somebody was refused. */
+  readonly claims: readonly string[];
 }
 
 interface Sealed {
@@ -33,6 +35,8 @@ interface SignInDeps {
   readonly log: Logger;
 }
 
+/** A proof must fit in a request. */
+const MOST_CLAIMS = 40;
 const LIFETIME_MS = 60 * 60_000;
 const [IV_BYTES, TAG_BYTES] = [12, 16];
 
@@ -91,14 +95,19 @@ export class SignIn {
     }
     const secret = hashOf(JSON.stringify([claims['iss'], claims['sub']]));
     const account = accountIn(claims, hashOf(secret), this.#settings);
+    const names = Object.keys(claims).filter((name) => claims[name] !== undefined);
     if (account.identifiers.length === 0) {
-      const names = Object.keys(claims).filter((name) => claims[name] !== undefined);
       log.warn(
         { claims: names },
-        'an account has neither a verified email nor OIDC_MATCH_CLAIM, so no roster matches it',
+        'sign-in: an account has neither a verified email nor OIDC_MATCH_CLAIM, so no roster matches it',
       );
     }
-    const signedIn = { account, secret, mayStartClass: mayStartClass(claims, account, this.#settings) };
+    const signedIn = {
+      account,
+      secret,
+      claims: names.slice(0, MOST_CLAIMS),
+      mayStartClass: mayStartClass(claims, account, this.#settings),
+    };
     return { ok: true, to: flow.to, proof: await this.#seal('proof', signedIn), label: account.label };
   }
 

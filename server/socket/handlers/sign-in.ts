@@ -66,7 +66,12 @@ export async function founderOf(proof: string | undefined, deps: SocketDeps): Pr
   const who = proof === undefined ? null : await read(proof, deps);
   const signedIn = who === null || 'ok' in who ? null : who;
   if (!deps.limitsClasses || signedIn?.mayStartClass === true) return signedIn;
-  return signedIn ? refused('not-a-teacher', { label: signedIn.account.label }) : refused('sign-in-required');
+  if (signedIn === null) return refused('sign-in-required');
+  deps.log.warn(
+    { claims: signedIn.claims },
+    'sign-in: an account may not start a class, because it fits no entry of OIDC_INSTRUCTORS',
+  );
+  return refused('not-a-teacher', { label: signedIn.account.label });
 }
 
 export function tieOwner(classroom: Classroom, who: SignedIn, link: string): Promise<Refused | null> {

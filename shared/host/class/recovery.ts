@@ -3,6 +3,8 @@
  * resumed. A server that shares the store notices the new lines, and makes everybody enter again.
  */
 import type { ClassEvent } from '../../class/model/events.ts';
+import { OWNER } from '../../class/model/team.ts';
+import { teacherWith } from '../../class/state/students.ts';
 import { recordsIn } from '../../class/students/records.ts';
 import { registerIn } from '../../class/students/stored-records.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
@@ -10,13 +12,20 @@ import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts'
 import { classStream, roomStream, rosterStream } from '../base/stream-names.ts';
 import { pseudonymsIn } from './class-names.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
+import { tiesIn } from './team-accounts.ts';
 
 export interface StoredClassSummary {
   readonly code: string;
   /** In milliseconds since 1970. */
   readonly lastUsed: number | null;
   /** Null if its log can't be read. */
-  readonly details: { readonly name: string | null; readonly students: number; readonly colleagues: number } | null;
+  readonly details: {
+    readonly name: string | null;
+    readonly students: number;
+    readonly colleagues: number;
+    /** The labels of the owner's campus accounts. */
+    readonly accounts: readonly string[];
+  } | null;
 }
 
 /** Null if there is no such class. Rejects if it can't be read. */
@@ -27,10 +36,16 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
   const [names, roster] = [await store.names(classStream(code)), await store.names(rosterStream(code))];
   const register = registerIn(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
   const colleagues = state.team?.filter(({ revoked }) => !revoked).length ?? 0;
+  const ties = (await tiesIn(store, code)).filter(({ link }) => teacherWith(state, link) === OWNER);
   return {
     code,
     lastUsed: await store.lastAt(classStream(code)),
-    details: { name: state.name ?? null, students: recordsIn(register).length, colleagues },
+    details: {
+      name: state.name ?? null,
+      students: recordsIn(register).length,
+      colleagues,
+      accounts: ties.map(({ label }) => label),
+    },
   };
 }
 

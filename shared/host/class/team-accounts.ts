@@ -66,7 +66,7 @@ function linkOf({ link, team }: ClassState, id: TeacherId): string | undefined {
   return id === OWNER.id ? link : team?.find((one) => one.id === id && !one.revoked)?.link;
 }
 
-async function tiesIn(store: Store, code: string): Promise<readonly Tie[]> {
+export async function tiesIn(store: Store, code: string): Promise<readonly Tie[]> {
   return [...(await store.names(tiesStream(code))).values()].map((text) => JSON.parse(text) as Tie);
 }
 

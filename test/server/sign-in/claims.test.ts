@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { accountIn, combined, isIncomplete, mayStartClass } from '../../../server/sign-in/claims.ts';
-import { signInFrom } from '../../../server/sign-in/settings.ts';
+import { signInFrom, signInReport } from '../../../server/sign-in/settings.ts';
 
 const ENV = {
   OIDC_ISSUER: 'https://login.example.edu',
@@ -69,4 +69,19 @@ test.each([
 ])('OIDC_INSTRUCTORS=%s with %j: %s', (OIDC_INSTRUCTORS, claims, may) => {
   const rules = settings({ OIDC_INSTRUCTORS });
   expect(mayStartClass(claims, accountIn(claims, 'p', rules), rules)).toBe(may);
+});
+
+test('the server says who may start a class, and warns of settings that would silently let anybody', () => {
+  const report = (env) => signInReport(env, signInFrom(env, '')).join('\n');
+  const client = {
+    OIDC_CLIENT_ID: 'id',
+    OIDC_CLIENT_SECRET: 's3cret',
+    OIDC_REDIRECT_URI: 'https://example.edu/sign-in',
+  };
+  const whole = { ...client, OIDC_ISSUER: 'https://login.example.edu' };
+  expect(report({ OIDC_OF_ANOTHER_PROGRAM: '1' })).toBe('');
+  expect(report({ OIDC_ISSUER: '', OIDC_INSTRUCTORS: '@example.edu' })).toMatch(/^WARNING.*Ignored: OIDC_INSTRUCTORS/);
+  expect(report({ ...whole, OIDC_INSTRUCTOR: '@example.edu' })).toMatch(/anyone\nWARNING: OIDC_INSTRUCTOR is not/);
+  expect(report({ ...whole, OIDC_INSTRUCTORS: '@example.edu,groups=staff' })).toMatch(/: @example.edu, groups=staff$/);
+  expect(report(whole)).not.toContain('s3cret');
 });

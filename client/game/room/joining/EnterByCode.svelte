@@ -75,6 +75,7 @@
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
+  const needsSignIn = $derived(HAS_SIGN_IN && looked?.ok === true && 'class' in looked && looked.class.locked);
   const words = $derived(WORDS[of]);
   const shown = $derived({ code: formatCode(code) });
 
@@ -148,7 +149,7 @@
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
         {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="state">{locked ? lockedWords() : m.class_open()}</p>{/if}
-        {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} />{/if}
+        {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
       {/if}
       <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
@@ -174,10 +175,10 @@
         {#if backoff.again !== null}
           <JoinRetryNotice again={backoff.again} />
         {:else if !mustAsk}
-          <button class="button primary" aria-disabled={backoff.busy}>
+          <button class="button" class:primary={!needsSignIn} aria-disabled={backoff.busy}>
             {backoff.busy ? m.join_joining() : words.button()}
           </button>
-          <p class="quiet small">{words.then()}</p>
+          {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}
         {/if}
       </form>
       {#each earlier as place (place.token)}
