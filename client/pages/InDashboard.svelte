@@ -134,8 +134,9 @@
 
   const tab = $derived(address.tab);
   $effect(() => {
-    void tab;
     model.refusal = null;
+    // A filter would later hide students for no visible reason.
+    if (tab !== 'students') filter = 'all';
   });
 
   const name = $derived(view?.name ?? '');

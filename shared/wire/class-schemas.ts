@@ -111,7 +111,12 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({ type: v.literal('move-meeting'), meeting: meetingId, before: v.nullable(meetingId) }),
     v.strictObject({ type: v.literal('swap-meeting'), meeting: meetingId, current: number, replaces }),
     v.strictObject({ type: v.literal('remove-meeting'), meeting: meetingId, replaces }),
-    v.strictObject({ type: v.literal('label-sitting'), sitting: number, section: v.nullable(section) }),
+    v.strictObject({
+      type: v.literal('label-sitting'),
+      sitting: number,
+      section: v.nullable(section),
+      ended: v.exactOptional(v.literal(true)),
+    }),
     v.strictObject({ type: v.literal('add-section'), section }),
     v.strictObject({ type: v.literal('rename-section'), section, to: v.nullable(section) }),
     v.strictObject({

@@ -72,6 +72,8 @@ export interface SittingView extends Sitting {
   readonly held: boolean;
   /** For a section's current sitting: its students on the roster, and those from the roster who are sitting in. */
   readonly expected?: number;
+  /** For a section's current sitting: the other section that most of those who have come belong to. */
+  readonly mostlyFrom?: Section;
   /** Set on the current sitting, to how far it has got, while nobody has said which of several sections it is for. */
   readonly unconfirmed?: 'prepared' | 'begun';
 }

@@ -6,7 +6,7 @@
   import SittingFields from './SittingFields.svelte';
 
   /** Asks who is meeting, until the first step is taken or a room is opened, and after that until it is answered. */
-  let { model, view }: { model: Pick<ClassModel, 'teach' | 'needsSitting'>; view: DeskView } = $props();
+  let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DeskView } = $props();
 
   const uid = $props.id();
   const { sittings = [] } = $derived(view);
@@ -24,6 +24,17 @@
     />
     <p class="small muted">{m.sitting_choose_words()}</p>
   </div>
+{:else if sitting?.mostlyFrom !== undefined && model.may('co-instructor')}
+  {@const section = sitting.mostlyFrom}
+  <p class="card line-2 pad-4 breaks" role="status">
+    {m.sitting_mostly({ section, chosen: sitting.section ?? '' })}
+    <button
+      class="button"
+      onclick={() => void model.teach({ type: 'label-sitting', sitting: sittings.length, section })}
+    >
+      {m.sitting_mostly_change({ section })}
+    </button>
+  </p>
 {:else if sitting?.began === null && !sitting.held && view.rooms.length === 0}
   <div class="card line-2 pad-4" role="group" aria-labelledby={uid}>
     <b id={uid}>{m.sitting_who()}</b>

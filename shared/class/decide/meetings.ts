@@ -59,6 +59,7 @@ function endSitting(
   const protocol = meetingProtocol(protocols, state);
   const closing = leaveStep(protocol.outline, state, now);
   const marks = currentMarks(protocols, afterEvents(protocol, state, closing));
+  const unmarked = hasSittingBegun(state) ? [...state.students.keys()].filter((student) => !(student in marks)) : [];
   const earlier = findMeeting(meetingsIn(state), next.meeting);
   const prepared = earlier || !takesPreparedMeeting ? undefined : state.upcoming?.[0];
   const planned = earlier ?? prepared;
@@ -73,6 +74,7 @@ function endSitting(
       type: 'meeting-ended',
       meeting: state.meeting,
       marks,
+      ...(unmarked.length > 0 && { unmarked }),
       steps,
       ...(!isPlain && { next }),
       ...(prepared && { prepared: prepared.id }),

@@ -45,6 +45,12 @@ export function decideSections(state: ClassState, command: SectionCommand, conte
       return moving.length === 0 ? done() : done({ type: 'moved-to-section', records, released, section });
     }
     case 'label-sitting': {
+      if (command.ended && command.sitting < state.meeting) {
+        const { sitting, section } = command;
+        return section === sittingOf(state, sitting).section
+          ? done()
+          : done({ type: 'sitting-corrected', sitting, section });
+      }
       if (command.sitting !== state.meeting) return refuse('changed-meanwhile');
       const confirmed = confirmation(command.section, context);
       if (confirmed.length > 0 && state.confirmedSitting !== state.meeting) return done(...confirmed);

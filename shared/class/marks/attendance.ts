@@ -13,7 +13,7 @@ export interface Attendee {
   readonly record: RecordId;
   readonly name: string | null;
   readonly section: Section | null;
-  /** They were marked in one of its sittings, or are in the current one. */
+  /** They came to one of its sittings, or are in the current one. */
   readonly present: boolean;
   /** They did an activity. Merely opening the class, perhaps from home, makes a student `present`. */
   readonly tookPart: boolean;
@@ -51,7 +51,11 @@ export function attendanceAt(
       name: nameIn(record, names.of),
       section: sectionOf(state, names.register, record.id),
       present: visits.some(
-        ({ sitting, who, work }) => work !== undefined || (sitting === state.meeting && state.students.has(who)),
+        ({ sitting, who, work }) =>
+          work !== undefined ||
+          (sitting === state.meeting
+            ? state.students.has(who)
+            : state.term.ended[sitting - 1]?.unmarked?.includes(who)),
       ),
       tookPart: visits.some(({ work }) => Object.values(work?.activities ?? {}).includes(true)),
       puzzles,

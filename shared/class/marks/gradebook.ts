@@ -103,6 +103,8 @@ export interface GradebookRow extends RecordView {
   readonly ungraded?: readonly ColumnId[];
   /** The homework that only other students were given. */
   readonly unassigned?: readonly ColumnId[];
+  /** The numbers of the meetings that the student came to, in a sitting that gave them no marks. */
+  readonly attended?: readonly number[];
   readonly points?: Points;
 }
 
@@ -159,6 +161,18 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
 }
 
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
+
+/** Their average is below half, or the last two dated marks that count for them are both 0. */
+export function isBehind(book: Gradebook, row: GradebookRow): boolean {
+  const { columns, gradeBy } = book;
+  const grades = columns
+    .flatMap((column, i) => {
+      const [date, { grade }] = [traitsOf(column).place?.date ?? null, cellOf(book, row, i, gradeBy)];
+      return grade === null || date === null || !isCounted(column) ? [] : { date, grade };
+    })
+    .toSorted((a, b) => b.date - a.date);
+  return (averageOf(book, row, gradeBy) ?? 100) < 50 || (grades[0]?.grade === 0 && grades[1]?.grade === 0);
+}
 
 /** The indices of the columns that make up the average. */
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {

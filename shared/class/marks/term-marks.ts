@@ -8,6 +8,7 @@ import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { assignmentIn, dueFor, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
+import { sittingOf } from '../state/sittings.ts';
 import { askingIn } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
@@ -68,11 +69,19 @@ export function gradebookOf(
   ].filter(
     ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
   );
+  const unmarkedAt = grouped(
+    state.term.ended.flatMap(({ unmarked = [] }, i) => unmarked.map((who) => ({ who, ...sittingOf(state, i + 1) }))),
+    ({ who }) => [who],
+  );
+  const attendanceOf = ({ pseudonyms }: StudentRecord): Pick<GradebookRow, 'attended'> => {
+    const attended = pseudonyms.flatMap((who) => unmarkedAt.get(who) ?? []).map(({ meeting }) => meeting);
+    return attended.length === 0 ? {} : { attended };
+  };
   const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
     const record = records[i];
     return record === undefined || record.id !== (only ?? record.id)
       ? []
-      : [{ ...withSection(state, names.register, view), ...cellsOf(record, columns) }];
+      : [{ ...withSection(state, names.register, view), ...cellsOf(record, columns), ...attendanceOf(record) }];
   });
   const isUnmarked = ({ heading, marksOf, isRequired, isPending }: Column): boolean =>
     records.every(

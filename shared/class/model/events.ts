@@ -176,6 +176,7 @@ export type MeetingEvent =
       readonly type: 'meeting-ended';
       readonly meeting: number;
       readonly marks: Meeting['marks'];
+      readonly unmarked?: readonly Student[];
       readonly steps: readonly StoredStep[];
       /** Missing in a class that holds each meeting once. */
       readonly next?: Sitting;

@@ -100,6 +100,8 @@ export interface Meeting extends Named {
   readonly began: number | null;
   /** Only the students who were offered something to do. */
   readonly marks: Readonly<Record<Student, MarkPair>>;
+  /** Those who were there at its end, but have no marks. Earlier releases didn't record them. */
+  readonly unmarked?: readonly Student[];
   /**
    * `none`: no exit ticket counts, so the meeting gives no understanding marks. `open`: the class is at that step.
    * `optional`: the class moved on at once, so only those who finished it are marked.

@@ -60,8 +60,13 @@ export type SectionCommand =
   /** Another section's name merges the two, and null removes it. */
   | { readonly type: 'rename-section'; readonly section: Section; readonly to: Section | null }
   | { readonly type: 'move-to-section'; readonly records: readonly RecordId[]; readonly section: Section | null }
-  /** Corrects who the current sitting is for. */
-  | { readonly type: 'label-sitting'; readonly sitting: number; readonly section: Section | null }
+  /** Corrects who the current sitting is for, or with `ended` who an earlier one was for. */
+  | {
+      readonly type: 'label-sitting';
+      readonly sitting: number;
+      readonly section: Section | null;
+      readonly ended?: true;
+    }
   /** Null restores the class's deadline. `seen`: the section's deadline as the sender saw it. */
   | {
       readonly type: 'set-section-deadline';
@@ -81,6 +86,7 @@ export type SectionEvent =
       readonly released: readonly RecordId[];
       readonly section: Section | null;
     }
+  | { readonly type: 'sitting-corrected'; readonly sitting: number; readonly section: Section | null }
   /** `confirmed`: somebody chose the whole class, which is also what a sitting is for until anybody chooses. */
   | { readonly type: 'sitting-labelled'; readonly section: Section | null; readonly confirmed?: true }
   | {

@@ -92,6 +92,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'section-renamed':
     case 'moved-to-section':
     case 'sitting-labelled':
+    case 'sitting-corrected':
     case 'section-deadline-set':
       return evolveSections(state, event);
     case 'roomed':

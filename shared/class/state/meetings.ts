@@ -65,7 +65,15 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         tallies: talliesIn(state),
         term: {
           ...term,
-          ended: [...term.ended, { ...protocolField(state.settings.room), began: term.began, marks: event.marks }],
+          ended: [
+            ...term.ended,
+            {
+              ...protocolField(state.settings.room),
+              began: term.began,
+              marks: event.marks,
+              ...(event.unmarked && { unmarked: event.unmarked }),
+            },
+          ],
           began: null,
         },
         rooms: [],

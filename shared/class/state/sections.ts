@@ -26,6 +26,10 @@ export function evolveSections(state: ClassState, event: SectionEvent): ClassSta
         ...(confirmed && { confirmedSitting: state.meeting }),
       };
     }
+    case 'sitting-corrected': {
+      const { sitting, section } = event;
+      return { ...state, sittings: sittingsIn(state).with(sitting - 1, { ...sittingOf(state, sitting), section }) };
+    }
     case 'section-deadline-set': {
       const { section, until } = event;
       const assignments = state.assignments.map((one, i) => {

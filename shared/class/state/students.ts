@@ -81,7 +81,11 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
     played: state.played.filter(({ room }) => !rooms.includes(room)),
     term: {
       ...term,
-      ended: term.ended.map((meeting) => ({ ...meeting, marks: others(meeting.marks) })),
+      ended: term.ended.map((meeting) => ({
+        ...meeting,
+        marks: others(meeting.marks),
+        ...(meeting.unmarked && { unmarked: meeting.unmarked.filter((one) => !who.includes(one)) }),
+      })),
       legacyGrades: term.legacyGrades && others(term.legacyGrades),
     },
   };

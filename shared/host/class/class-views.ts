@@ -8,7 +8,7 @@ import type { Student } from '../../class/model/people.ts';
 import { conceptsToRevisit, struggleIn, ticketTerms, type TicketTerms } from '../../class/marks/diagnosis.ts';
 import { meetingMarks } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame, hasSittingBegun } from '../../class/state/games.ts';
-import { memo } from '../../class/collections.ts';
+import { grouped, memo } from '../../class/collections.ts';
 import { gamesOf } from '../../class/decide/plan.ts';
 import { gamesAt, HELD_SCENES, type StepView, type Agenda, type ShownPlan } from '../../class/model/plan.ts';
 import { rulesOf, countingAt } from '../../class/steps/table.ts';
@@ -214,6 +214,8 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
     ({ id, listed, pseudonyms }) =>
       listed && (names.sectionOf(id) === current.section || pseudonyms.some((who) => students.has(who))),
   ).length;
+  const bySection = grouped([...students.keys()], (student) => [names.sectionOf(student)]);
+  const [mostlyFrom = null] = [...bySection].find(([, own]) => own.length > Math.max(1, students.size / 2)) ?? [];
   return [
     ...term.ended.map(({ began, marks }, i) => ({
       ...sittingOf(state, i + 1),
@@ -225,6 +227,7 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
       began: term.began,
       held: traitsAt(plan).isWrapUp || hasWork,
       ...(current.section !== null && { expected }),
+      ...(mostlyFrom !== null && isGuest(current, mostlyFrom) && { mostlyFrom }),
       ...(isAssumed && { unconfirmed: hasWork || hasSittingBegun(state) ? 'begun' : 'prepared' }),
     },
   ];

@@ -3,6 +3,7 @@
   import {
     averageOf,
     cellOf,
+    isBehind,
     totalOf,
     traitsOf,
     type Gradebook,
@@ -54,6 +55,7 @@
   let root = $state<HTMLElement>();
   let section = $state<string | null>(null);
   let filter = $state('');
+  let showsBehind = $state(false);
   /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
   let cell = $state.raw<{
     book: Gradebook;
@@ -79,7 +81,8 @@
     const sections = section ?? view.you?.sections?.join(m.list_comma());
     return { label: sections ? m.book_mean_of({ sections }) : m.book_mean(), rows: inSection(everyone, section) };
   });
-  const rows = $derived(cohort.rows.filter((row) => filter === '' || fitsSearch(row, filter)));
+  const behind = $derived(cohort.rows.filter((row) => book !== null && isBehind(book, row)));
+  const rows = $derived((showsBehind ? behind : cohort.rows).filter((row) => filter === '' || fitsSearch(row, filter)));
 
   /** The open cell as it is now. A merge moves it to another row. */
   const current = $derived.by(() => {
@@ -158,6 +161,9 @@
     {#if book !== null && hasMarks}
       <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
       <SectionFilter {view} bind:section />
+      {#if showsBehind || (behind.length > 0 && !opened)}<label class="option">
+          <input class="tick-box" type="checkbox" bind:checked={showsBehind} />{m.book_behind({ count: behind.length })}
+        </label>{/if}
       {#if !model.may('co-instructor')}
         {#if !opened}<span class="small muted">{markWords(book.gradeBy)}</span>{/if}
       {:else if opened}
@@ -207,7 +213,11 @@
     {@const shown = book}
     {@const kind = shown.gradeBy}
     <p class="small no-gap" role="status">
-      {filter === '' && section === null ? '' : m.book_found({ count: rows.length })}
+      {showsBehind
+        ? m.book_behind_words()
+        : filter === '' && section === null
+          ? ''
+          : m.book_found({ count: rows.length })}
     </p>
     {#if opened && opened.id === running}<RunningNotice {model} {view} />{/if}
     {#if opened?.kind === 'upload'}

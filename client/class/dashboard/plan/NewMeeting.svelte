@@ -50,7 +50,9 @@
       {/if}
       {#if mayEdit}<PlanChoice {model} {view} />{:else}<p class="small muted">{m.teach_assistant()}</p>{/if}
       {#if next !== null}
-        <button class="button large breaks" class:primary={!mayEdit} onclick={begin}>{next.name}</button>
+        <button class="button large breaks" class:primary={!mayEdit} onclick={begin}>
+          {next.name === steps[1]?.title ? m.teach_start({ step: next.name }) : next.name}
+        </button>
       {/if}
       <p class="wrap-0-3">
         <button class="link bare-button muted" onclick={onread}>{m.teach_read()}</button>

@@ -83,6 +83,12 @@
     roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MOST_COLUMNS || role !== 'none'),
   );
 
+  /** Without a roster, it would keep everybody out, so it waits for the upload. */
+  async function saveOnly(): Promise<void> {
+    if (view.roster.length === 0) return;
+    if ((await model.ask('roster', { students: [], only, mode: 'add' })) !== null) only = isOnly;
+  }
+
   const ROLE_WORDS: Readonly<Record<Role, () => string>> = {
     name: m.roster_role_name,
     first: m.roster_role_first,
@@ -247,7 +253,12 @@
         {/if}
       </div>
       <label class="option">
-        <input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}
+        <input
+          class="small-tick-box"
+          type="checkbox"
+          bind:checked={only}
+          onchange={() => void saveOnly()}
+        />{m.desk_roster_only()}
       </label>
       <div>
         <button class="button" class:primary={shown !== null} aria-disabled={shown === null || isSending}>

@@ -14,7 +14,11 @@ export const ROLES = [
 ] as const;
 
 /** The likeliest first. Moodle calls sections groups. */
-const SECTION_HEADINGS = 'section sections 分班 教学班 groups group 小组 分组 gruppen groupes grupos'.split(' ');
+const SECTION_HEADINGS = [
+  ...['lab', 'tutorial', 'discussion', 'recitation', 'seminar'].flatMap((kind) => [`${kind}section`, `${kind}group`]),
+  ...'section sections classsection coursesection sectionname sectionnumber 分班 教学班 实验班'.split(' '),
+  ...'groups group 小组 分组 gruppen groupes grupos'.split(' '),
+];
 export type Role = (typeof ROLES)[number];
 
 export type Cells = readonly string[];

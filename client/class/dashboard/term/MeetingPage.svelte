@@ -26,6 +26,7 @@
   import NameField from './NameField.svelte';
   import PastVotes from './PastVotes.svelte';
   import PastAttendance from './PastAttendance.svelte';
+  import PastSittings from './PastSittings.svelte';
   import PastPuzzle from './PastPuzzle.svelte';
   import { byName } from '../../model/by-name.ts';
 
@@ -152,6 +153,7 @@
         {#if meeting.began !== null && students.some(({ present }) => present)}
           <PastAttendance {view} meeting={number} {students} />
         {/if}
+        {#if mayEdit}<PastSittings {model} {view} meeting={number} />{/if}
         {#if puzzles.size > 0}<h2 class="heading-5">{m.meetings_puzzles()}</h2>{/if}
         {#each puzzles as puzzle (puzzle)}<PastPuzzle {puzzle} {students} />{/each}
         {#if votes.length > 0}<PastVotes {votes} protocol={meeting.protocol} />{/if}

@@ -6,6 +6,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
+  import { isUnbegun } from '../../meetings/meeting-list.ts';
   import { hasHeld } from '../../meetings/sections.ts';
   import { plannedDay, sittingsSoFar, standingOf } from '../../meetings/term.ts';
   import { attendanceAt } from './results.ts';
@@ -22,7 +23,10 @@
   let { view, book, meeting, sitting, onstart, onteach }: Props = $props();
 
   const standing = $derived(standingOf(view, sitting));
-  const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting) : null);
+  const here = $derived(
+    sitting.meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [],
+  );
+  const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
   const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
   /** The row's heading has the whole class's date. */
   const day = $derived(sitting.section === null ? null : (heldOn ?? plannedDay(meeting, sitting.section)));

@@ -51,6 +51,9 @@
   const columns = $derived(groups.length > MOST_COLUMNS ? [groups] : groups.map((one) => [one]));
   const sittings = $derived(sittingsSoFar(view));
   const upcoming = $derived(view.meetings.filter(({ number }) => number === null));
+  const strays = $derived(
+    groups.includes(null) ? 0 : (book?.rows.filter(({ section }) => section === undefined).length ?? 0),
+  );
   const others = $derived(homeworkAfter(view, null));
 
   let forms = $state<HomeworkForms>();
@@ -174,6 +177,7 @@
           )}
         {/if}
         {#if mayEdit}
+          {#if hasBegun && groups.length > 1}{@render action(m.meetings_wrong_section(), () => onopen(key))}{/if}
           {@render action(m.dates_set(), ondates)}
           {@render action(m.homework_add(), () => forms?.add(key))}
           {#if number === null && one !== upcoming[0]}{@render action(m.meetings_earlier(), () => move(one, -1))}{/if}
@@ -212,6 +216,7 @@
     </tbody>
   </table>
 </div>
+{#if strays > 0}<p class="small muted">{m.meetings_no_section({ count: strays })}</p>{/if}
 <HomeworkForms bind:this={forms} {model} {view} onassigned={(assignment: number) => (shownNumber = assignment)} />
 {#if shown !== undefined}
   <AssignmentDialog

@@ -12,14 +12,16 @@ export interface Share {
 const columnOf = ({ columns }: Gradebook, meeting: number): number =>
   columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
 
-/** A student who sat in with another section counts for their own. Null if the meeting gave no marks. */
-export function attendanceAt(book: Gradebook, { meeting, section }: Sitting): Share | null {
+/** A student who sat in with another section counts for their own. `here`: the records of those in its current sitting. */
+export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, here: readonly string[] = []): Share {
   const index = columnOf(book, meeting);
   const id = book.columns[index]?.id;
-  if (id === undefined) return null;
   const rows = inSection(book.rows, section);
-  // An override gives an absent student marks, but doesn't make them present.
-  const came = rows.filter(({ adjusted, marks }) => (adjusted?.[id] ? adjusted[id].computed : marks[index]) !== null);
+  const came = rows.filter(({ record, attended = [], adjusted, marks }) => {
+    // An override gives an absent student marks, but doesn't make them present.
+    const earned = id === undefined ? null : adjusted?.[id] ? adjusted[id].computed : marks[index];
+    return earned !== null || attended.includes(meeting) || here.includes(record);
+  });
   return { count: came.length, all: rows.length };
 }
 

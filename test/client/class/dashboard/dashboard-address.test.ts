@@ -115,7 +115,7 @@ test.each([
   ['rooms', 'teach'],
   ['people', 'students'],
   ['seats', 'students'],
-  ['lessons', 'marks'],
+  ['lessons', 'meetings'],
   ['sessions', 'meetings'],
   ['constructor', 'teach'],
 ])('a bookmark with ?tab=%s opens the %s tab', async (old, tab) => {

@@ -70,11 +70,11 @@ test('everyone is listed once, by room and seat, and namesakes show their identi
     ['Waiting room (1)', 'Eve'],
     ['Room 1', 'Ann · 17', 'Bob', 'Cem', 'Dua'],
     ['Room 2'],
-    ['Not joined yet (2)', 'Ann · 42', 'Zoe'],
+    ['Not here yet (2)', 'Ann · 42', 'Zoe'],
   ]);
   expect(screen.getByText('Free: officer 2, officer 3, general 1, general 3')).toBeTruthy();
   await fireEvent.input(screen.getByRole('searchbox'), { target: { value: '42' } });
-  expect(groups()).toEqual([['Not joined yet (1)', 'Ann · 42']]);
+  expect(groups()).toEqual([['Not here yet (1)', 'Ann · 42']]);
   await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'nobody' } });
   expect(screen.getByText('No students found.')).toBeTruthy();
 });

@@ -155,7 +155,9 @@ describe('a meeting that is still running', () => {
     await open(BOOK, viewAt(2, { otherSection: true, you: { id: 't1', role: 'assistant', sections: ['A'] } }));
     expect(means()[0]).toBe('Mean of A');
     await press('Export grades');
-    within(screen.getByRole('group', { name: 'Meeting 1 · B is still running.' })).getByText(/ask whoever teaches it/);
+    within(screen.getByRole('group', { name: 'Meeting 1 · B is still running.' })).getByText(
+      /ask that section’s instructor/,
+    );
     expect(screen.queryByRole('button', { name: 'End the meeting' })).toBeNull();
   });
 });
@@ -301,7 +303,9 @@ describe('assigning', () => {
     await tick('The whole class');
     await tick('Counts towards the average');
     await press('Assign');
-    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: null }]);
+    expect(taught).toEqual([
+      { type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: null },
+    ]);
   });
 
   test('the form reopens with its lesson, students and deadline', async () => {

@@ -218,3 +218,8 @@ describe('files', () => {
       expect(decodeText(new Uint8Array([65, 66]), encoding)).toHaveLength(encoding.startsWith('utf-16') ? 1 : 2);
   });
 });
+
+test.each(['Lab Section', 'Tutorial group', 'CLASS_SECTION'])('a column headed %s holds sections', (heading) => {
+  const { students } = parseRoster(`Name,ID,${heading}\nAnn Lee,5001,Monday\nBo Li,5002,Thursday`);
+  expect(students.map(({ section }) => section)).toEqual(['Monday', 'Thursday']);
+});

@@ -184,6 +184,14 @@ test('the roster’s option keeps its tick while the class changes', async () =>
   expect(box.checked).toBe(true);
 });
 
+test('the roster’s option is saved at once if the class has a roster', async () => {
+  const view = deskView({ roster: [{ name: 'Ann', id: null, email: null }] });
+  const { model, request } = fakeModel(view);
+  const { container } = render(RosterCard, { model, view });
+  await fireEvent.click(within(container).getByLabelText(/^Only allow/));
+  expect(request).toHaveBeenCalledWith('roster', { students: [], only: true, mode: 'add' });
+});
+
 test.each([true, false])('closing homework asks first, and says whether it shows the answers: %s', async (sealed) => {
   const view = deskView();
   const { model, taught } = fakeModel(view);

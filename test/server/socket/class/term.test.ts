@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { attendanceAt, progressOf, understandingAt } from '../../../../client/class/dashboard/term/results.ts';
 import { homeworkAfter, standingOf } from '../../../../client/class/meetings/term.ts';
+import { isBehind } from '../../../../shared/class/marks/gradebook.ts';
 import { partsOf } from '../../../../shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
@@ -156,4 +157,39 @@ test('a sitting that ends with who meets next left open uses up no prepared meet
     { meeting: 1, unconfirmed: 'prepared' },
   ]);
   expect((await term.table()).map((row) => row[1])).toEqual([100, 'pending']);
+});
+
+test('a sitting for the wrong section is pointed out, and can be corrected after it has ended', async () => {
+  const term = await threeWeeks();
+  const sections = { Ann: 'Mon', Bo: 'Mon', Cy: 'Mon', Di: 'Thu' };
+  await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
+  await term.hold(1, 'Thu');
+  const tokens = [await term.attend('Ann'), await term.attend('Bo')];
+  for (const token of tokens) accepted(await term.phone.request('enterClass', { code: term.code, token, sitIn: true }));
+  await term.step('ticket');
+  for (const token of tokens) await term.ticket(token, [true, true, true, true, true]);
+  expect((await term.desk()).sittings.at(-1).mostlyFrom).toBe('Mon');
+  await term.teach({ type: 'count-activity', activity: 'ticket', on: true });
+  await term.hold(2, 'Mon');
+  const marks = async () => (await term.table()).map((row) => row[1]);
+  expect(await marks()).toEqual([100, 100, 'pending', 'missing']);
+
+  const correction = { type: 'label-sitting', sitting: 1, section: 'Mon' };
+  expect(await term.instructor.teach(correction)).toMatchObject({ code: 'changed-meanwhile' });
+  await term.teach({ ...correction, ended: true });
+  expect(await marks()).toEqual([100, 100, 'missing', 'pending']);
+  const book = await term.book();
+  expect(book.rows.filter((row) => isBehind(book, row)).map(({ name }) => name)).toEqual(['Cy']);
+});
+
+test('a student who came to a meeting that gave no marks still came', async () => {
+  const term = await threeWeeks();
+  await term.upload([entry('Ann'), entry('Bo')]);
+  await term.attend('Ann');
+  await term.step('end');
+  await term.hold(2, null);
+  await term.restart();
+  expect(attendanceAt(await term.book(), { meeting: 1, section: null })).toEqual({ count: 1, all: 2 });
+  const { students } = accepted(await term.instructor.request('meeting', { meeting: 1 })).meeting;
+  expect(students.map(({ present }) => present)).toEqual([true, false]);
 });
