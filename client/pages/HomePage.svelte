@@ -129,11 +129,11 @@
         <OpenClass />
         {#if HAS_SIGN_IN}
           {@const label = recallAccount()?.label}
-          <a class="tap-line breaks" href={withBase('/desk')}>
+          <a class="tap-line muted breaks" href={withBase('/desk')}>
             {label === undefined ? m.home_find_classes() : m.sign_in_as({ label })}
           </a>
         {/if}
-        <a class="tap-line" href={withBase('/board')}>{m.home_board()}</a>
+        <a class="tap-line muted" href={withBase('/board')}>{m.home_board()}</a>
       </section>
     {:else}
       <section class="serverless" aria-labelledby="serverless-heading">

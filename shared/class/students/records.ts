@@ -82,6 +82,8 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly key?: StudentKey;
   /** A pseudonym. Set only if there is a roster and the student is not on it. */
   readonly unlisted?: string;
+  /** They were on the roster, and have been taken off it. */
+  readonly dropped?: true;
   /** What the roster says, if `section` differs from it. */
   readonly rosterSection?: string;
   readonly aliases: readonly { readonly who: string; readonly name: string | null }[];
@@ -251,7 +253,8 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
       ...(listed === null
         ? { name: nameIn(record, nameOf), id: null, email: null, username: null }
         : { ...listed.entry, key: listed.key }),
-      ...(listed === null && roster.length > 0 && { unlisted: pseudonyms[0] ?? id }),
+      ...(listed === null &&
+        roster.length > 0 && { unlisted: pseudonyms[0] ?? id, ...(parts[0].entry && { dropped: true as const }) }),
       aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
       merged: parts
         .slice(1)

@@ -26,6 +26,7 @@
   import CellDialog from './CellDialog.svelte';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
+  import MissedWork from './MissedWork.svelte';
   import { watchGradebook } from './watch-gradebook.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
@@ -79,10 +80,15 @@
   const hasMarks = $derived(everyone.length > 0 && book?.columns.length !== 0);
   const cohort = $derived.by(() => {
     const sections = section ?? view.you?.sections?.join(m.list_comma());
-    return { label: sections ? m.book_mean_of({ sections }) : m.book_mean(), rows: inSection(everyone, section) };
+    return {
+      label: sections ? m.book_mean_of({ sections }) : m.book_mean(),
+      rows: inSection(everyone, section).filter(({ dropped }) => !dropped),
+    };
   });
   const behind = $derived(cohort.rows.filter((row) => book !== null && isBehind(book, row)));
-  const rows = $derived((showsBehind ? behind : cohort.rows).filter((row) => filter === '' || fitsSearch(row, filter)));
+  const rows = $derived(
+    (showsBehind ? behind : inSection(everyone, section)).filter((row) => filter === '' || fitsSearch(row, filter)),
+  );
 
   /** The open cell as it is now. A merge moves it to another row. */
   const current = $derived.by(() => {
@@ -296,7 +302,10 @@
       onclose={() => (cell = null)}
     />
   {/if}
-  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
+  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()}>
+      {@const row = book?.rows.find(({ record }) => record === student)}
+      {#if book && row}<MissedWork {model} {book} {row} refresh={fetched.refresh} />{/if}
+    </StudentDialog>{/if}
 </section>
 
 <style>

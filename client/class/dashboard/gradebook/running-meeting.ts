@@ -28,8 +28,13 @@ export function withoutEarlyZeros(book: Gradebook, view: DeskView): Gradebook {
   const present = new Set(view.students.map(({ record }) => record));
   const mayCome = ({ section }: GradebookRow): boolean =>
     !traitsAt(view.agenda).isWrapUp && !isGuest(sitting, section ?? null);
+  const mayRise = (row: GradebookRow): boolean => {
+    const { grade, state } = cellOf(book, row, index, book.gradeBy);
+    // A finished ticket's mark is final.
+    return grade === 0 && !(book.gradeBy === 'understanding' && state === 'marked');
+  };
   const rows = book.rows.map((row) =>
-    (present.has(row.record) || mayCome(row)) && cellOf(book, row, index, book.gradeBy).grade === 0
+    (present.has(row.record) || mayCome(row)) && mayRise(row)
       ? { ...row, pending: [...(row.pending ?? []), column.id] }
       : row,
   );

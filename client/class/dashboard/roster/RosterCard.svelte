@@ -42,6 +42,9 @@
   /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
   const isOnly = $derived(view.rosterOnly);
   let only = $derived(isOnly);
+  const hasMet = $derived(
+    view.roster.length > 0 && view.meetings.some(({ number, began }) => began !== null && number !== view.meeting),
+  );
   let replaces = $state(false);
   let sent = $state(false);
 
@@ -239,6 +242,9 @@
             </p>{/if}
           {#if leavers.length > 0 && !removesLeavers}<p class="bold">
               {m.roster_leavers_stay({ count: leavers.length })}
+            </p>{/if}
+          {#if hasMet && shown?.effect?.students.some(({ kind }) => kind === 'added')}<p class="bold">
+              {m.roster_late()}
             </p>{/if}
           <RosterRemarks {roster} {grouping} change={shown?.effect ?? null} />
           {#if grouping.students === null}

@@ -53,6 +53,13 @@
     if (unlisted < seen) see(unlisted);
   });
 
+  /** The student's record can still undo it later. */
+  const moment = $derived([view.meeting, view.sittings?.length, view.agenda.at].join());
+  $effect(() => {
+    void moment;
+    merged = null;
+  });
+
   async function run(command: RecordCommand, outcome: typeof merged): Promise<void> {
     if (isBusy) return;
     isBusy = true;

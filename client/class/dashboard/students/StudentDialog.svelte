@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import { clashesBetween, type Clash } from '../../../../shared/class/students/adjustments.ts';
   import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
@@ -33,8 +33,10 @@
     /** Their pseudonym in this meeting. Without it, only the record is shown. */
     who?: string | undefined;
     onclose: () => void;
+    /** What the gradebook adds. */
+    children?: Snippet;
   }
-  let { model, record, who, onclose }: Props = $props();
+  let { model, record, who, onclose, children }: Props = $props();
 
   const uid = $props.id();
   const records = untrack(() => watchRecords(model));
@@ -124,6 +126,7 @@
     {/if}
     {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
   {/if}
+  {@render children?.()}
   {#if view !== null && present !== undefined && !view.otherSection}<SeatActions
       {model}
       {view}

@@ -127,6 +127,9 @@
         </p>
       </div>
     </div>
+    {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}
+      <p class="small muted">{m.assign_by_name()}</p>
+    {/if}
     {#if model.may('co-instructor')}<form class="line-2" novalidate onsubmit={(event) => void saveDeadline(event)}>
         <DeadlineField
           bind:this={deadline}

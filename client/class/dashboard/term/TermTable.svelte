@@ -52,7 +52,9 @@
   const sittings = $derived(sittingsSoFar(view));
   const upcoming = $derived(view.meetings.filter(({ number }) => number === null));
   const strays = $derived(
-    groups.includes(null) ? 0 : (book?.rows.filter(({ section }) => section === undefined).length ?? 0),
+    groups.includes(null)
+      ? 0
+      : (book?.rows.filter(({ section, dropped }) => section === undefined && !dropped).length ?? 0),
   );
   const others = $derived(homeworkAfter(view, null));
 

@@ -9,6 +9,8 @@ export interface Share {
   readonly all: number;
 }
 
+const enrolled = ({ rows }: Gradebook): Gradebook['rows'] => rows.filter(({ dropped }) => !dropped);
+
 const columnOf = ({ columns }: Gradebook, meeting: number): number =>
   columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
 
@@ -16,7 +18,7 @@ const columnOf = ({ columns }: Gradebook, meeting: number): number =>
 export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, here: readonly string[] = []): Share {
   const index = columnOf(book, meeting);
   const id = book.columns[index]?.id;
-  const rows = inSection(book.rows, section);
+  const rows = inSection(enrolled(book), section);
   const came = rows.filter(({ record, attended = [], adjusted, marks }) => {
     // An override gives an absent student marks, but doesn't make them present.
     const earned = id === undefined ? null : adjusted?.[id] ? adjusted[id].computed : marks[index];
@@ -29,9 +31,9 @@ export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, her
 export function understandingAt(book: Gradebook, meeting: number): number | null {
   const index = columnOf(book, meeting);
   if (index === -1) return null;
-  const marks = book.rows
+  const marks = enrolled(book)
     .map((row): Cell => cellOf(book, row, index, 'understanding'))
-    .flatMap(({ state, grade }) => (state === 'marked' || state === 'overridden' ? (grade ?? []) : []));
+    .flatMap(({ state, grade }) => (['marked', 'overridden', 'incomplete'].includes(state) ? (grade ?? []) : []));
   return marks.length === 0 ? null : Math.round(marks.reduce((sum, mark) => sum + mark) / marks.length);
 }
 
@@ -39,7 +41,7 @@ export function understandingAt(book: Gradebook, meeting: number): number | null
 export function progressOf(book: Gradebook, assignment: AssignmentView): Share | null {
   const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
   if (index === -1) return null;
-  const given = book.rows
+  const given = enrolled(book)
     .map((row) => cellOf(book, row, index, 'participation'))
     .filter(({ state }) => state !== 'unassigned');
   // A game may be played many times, so its attempts would count a student twice.

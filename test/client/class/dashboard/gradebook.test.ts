@@ -44,6 +44,7 @@ async function open(gradebook = TERM, rest = {}) {
       sessions: [],
     },
     records: { records: gradebook.rows },
+    links: { links: [] },
     evidence: {
       marks: marksOf(PROTOCOLS, ANN),
       evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
@@ -101,12 +102,33 @@ test('a row shows its weights, and which columns are left out, so that its avera
   ]);
 });
 
+test('a late student’s missed work is excused together, and a dropped one is neither behind nor in the mean', async () => {
+  const none = { marks: [null, null] };
+  const rows = [
+    row('Ann', { marks: [pair(80, 80), pair(80, 80)] }),
+    row('Gone', { ...none, unlisted: 's2', dropped: true }),
+    row('Late', none),
+  ];
+  const { sent } = await open(bookOf(rows, [meeting(1), meeting(2)]));
+  expect(means()[1]).toBe('40');
+  await tick('Behind (1)');
+  expect(
+    table()
+      .slice(1)
+      .map(([name]) => name),
+  ).toEqual(['Late']);
+  await press('Late');
+  await press('Excuse these 2');
+  const cells = ['meeting_1', 'meeting_2'].map((column) => ({ column, seen: {}, changes: { excused: true } }));
+  expect(sent('records')).toContainEqual({ command: { type: 'edit', record: 'r-Late', cells } });
+});
+
 describe('a meeting that is still running', () => {
   const steps = ['arrive', 'warm-up', 'ticket', 'end'].map((kind) => ({ id: kind, kind, minutes: 3 }));
-  const zero = { marks: [pair(0, 0)] };
+  const zero = { marks: [{ ...pair(0, 0), incomplete: true }] };
   const BOOK = bookOf([
     row('Came', { section: 'B', ...zero }),
-    row('Done', { section: 'B' }),
+    row('Done', { section: 'B', marks: [pair(0, 0)] }),
     row('Guest', { section: 'A', ...zero }),
     row('Late', { section: 'B', marks: [null] }),
     row('Missed', { section: 'A', marks: [null] }),
@@ -118,8 +140,8 @@ describe('a meeting that is still running', () => {
     ticket: { ...deskView().ticket, finishing },
     ...rest,
   });
-  const RUNNING = ['Meeting 1 still running', 'In progress', '50', 'In progress', 'No mark', '0 Absent'];
-  const OVER = ['Meeting 1', '0', '50', '0', '0 Absent', '0 Absent'];
+  const RUNNING = ['Meeting 1 still running', 'In progress', '0', 'In progress', 'No mark', '0 Absent'];
+  const OVER = ['Meeting 1', '0 Incomplete', '0', '0 Incomplete', '0 Absent', '0 Absent'];
 
   test.each([
     [1, {}, RUNNING],

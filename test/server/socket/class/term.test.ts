@@ -169,7 +169,6 @@ test('a sitting for the wrong section is pointed out, and can be corrected after
   await term.step('ticket');
   for (const token of tokens) await term.ticket(token, [true, true, true, true, true]);
   expect((await term.desk()).sittings.at(-1).mostlyFrom).toBe('Mon');
-  await term.teach({ type: 'count-activity', activity: 'ticket', on: true });
   await term.hold(2, 'Mon');
   const marks = async () => (await term.table()).map((row) => row[1]);
   expect(await marks()).toEqual([100, 100, 'pending', 'missing']);
@@ -192,4 +191,16 @@ test('a student who came to a meeting that gave no marks still came', async () =
   expect(attendanceAt(await term.book(), { meeting: 1, section: null })).toEqual({ count: 1, all: 2 });
   const { students } = accepted(await term.instructor.request('meeting', { meeting: 1 })).meeting;
   expect(students.map(({ present }) => present)).toEqual([true, false]);
+});
+
+test('a student who is taken off the roster leaves the counts, unlike one who was never on it', async () => {
+  const term = await threeWeeks();
+  await term.upload([entry('Ann', '1'), entry('Bo', '2')]);
+  for (const name of ['Ann', 'Bo', 'Visitor']) await term.attend(name);
+  await term.step('end');
+  await term.hold(2, null);
+  await term.upload([entry('Ann', '1')]);
+  const book = await term.book();
+  expect(book.rows.filter(({ dropped }) => dropped).map(({ name }) => name)).toEqual(['Bo']);
+  expect(attendanceAt(book, { meeting: 1, section: null })).toEqual({ count: 2, all: 2 });
 });
