@@ -37,6 +37,11 @@
     pictures,
   } = untrack(() => file);
   const first = firstDay(material);
+  /** Next term begins after this one. */
+  const lastMeeting =
+    untrack(() => from) === undefined
+      ? 0
+      : Math.max(0, ...material.meetings.flatMap(({ dates = [] }) => dates.map(({ at }) => Date.parse(at))));
   const links = untrack(() => classLinksIn(material, from));
   const contents = {
     meetings: material.meetings.length,
@@ -48,7 +53,7 @@
   /** “My classes” would otherwise list two classes under one name. */
   const isTaken = formerName !== '' && ownClasses().some((code) => recallClassNote(code)?.name === formerName);
   let name = $state(isTaken ? m.material_copy_name({ name: formerName }) : formerName);
-  let day = $state(first === null ? '' : suggestedDay(first, Date.now()));
+  let day = $state(first === null ? '' : suggestedDay(first, Math.max(Date.now(), lastMeeting)));
   let passphrase = $state('');
   /** A first press without a passphrase only says what that risks. */
   let isWarned = $state(false);

@@ -91,6 +91,7 @@
           ? m.homework_sealed()
           : m.practice_score({ right, count: answered })}
       </p>
+      {#if right !== null && right > 0 && right < answered}<p class="small muted">{m.quiz_mark_lower()}</p>{/if}
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}

@@ -9,7 +9,7 @@
   import { gamesOf, planWith, roomsFor, type Game } from './just-play.ts';
 
   /** Starts a game for everyone in one press. */
-  let { model, view, protocol }: Meeting = $props();
+  let { model, view, protocol, isFirstChoice }: Meeting & { isFirstChoice: boolean } = $props();
 
   const uid = $props.id();
   const { outline } = $derived(protocol);
@@ -49,7 +49,8 @@
   <h2 class="heading-5" id={uid}>{m.just_heading()}</h2>
   <p class="muted" id="{uid}-words">{sentences([seating(first), first === 'battle' && m.just_battle_words()])}</p>
   <button
-    class="button primary large"
+    class="button large"
+    class:primary={isFirstChoice}
     aria-describedby="{uid}-words"
     aria-busy={starting === first}
     onclick={() => void start(first)}
@@ -73,7 +74,7 @@
 </section>
 
 <style>
-  .primary {
+  .large {
     min-height: 3.25rem;
   }
   .others {

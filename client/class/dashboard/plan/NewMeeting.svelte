@@ -26,6 +26,7 @@
   const { steps } = $derived(view.agenda);
   const mayEdit = $derived(model.may('co-instructor'));
   const summary = $derived(view.meetings[view.meeting - 1]);
+  const isPrepared = $derived(typeof summary?.topic === 'string');
   const next = $derived(nextPress({ model, view, protocol }));
 
   function begin({ detail }: MouseEvent): void {
@@ -36,7 +37,7 @@
 <div class="meeting">
   <div class="join"><JoinPanel {view} /></div>
   <div class="offers stack-3">
-    {#if mayEdit}<JustPlay {model} {view} {protocol} />{/if}
+    {#if mayEdit}<JustPlay {model} {view} {protocol} isFirstChoice={!isPrepared} />{/if}
     <section class="card pad-4 stack-2" aria-labelledby={uid}>
       <h2 class="heading-5" id={uid}>{m.teach_heading()}</h2>
       {#if summary && (view.meeting > 1 || summary.topic !== null)}
@@ -50,7 +51,7 @@
       {/if}
       {#if mayEdit}<PlanChoice {model} {view} />{:else}<p class="small muted">{m.teach_assistant()}</p>{/if}
       {#if next !== null}
-        <button class="button large breaks" class:primary={!mayEdit} onclick={begin}>
+        <button class="button large breaks" class:primary={!mayEdit || isPrepared} onclick={begin}>
           {next.name === steps[1]?.title ? m.teach_start({ step: next.name }) : next.name}
         </button>
       {/if}

@@ -8,8 +8,8 @@
   import { sittingWords } from '../../../ui/words/gradebook.ts';
   import { isUnbegun } from '../../meetings/meeting-list.ts';
   import { hasHeld } from '../../meetings/sections.ts';
-  import { plannedDay, sittingsSoFar, standingOf } from '../../meetings/term.ts';
-  import { attendanceAt } from './results.ts';
+  import { sittingsSoFar, standingOf } from '../../meetings/term.ts';
+  import { attendanceAt, sparesAbsentees } from './results.ts';
 
   /** One section at one meeting: who came, or else when it is planned and a way to start it. */
   interface Props {
@@ -29,7 +29,11 @@
   const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
   const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
   /** The row's heading has the whole class's date. */
-  const day = $derived(sitting.section === null ? null : (heldOn ?? plannedDay(meeting, sitting.section)));
+  const day = $derived(
+    sitting.section === null
+      ? null
+      : (heldOn ?? meeting.dates?.find(({ section }) => section === sitting.section)?.at ?? null),
+  );
 </script>
 
 {#if standing === 'live'}
@@ -49,6 +53,8 @@
 {/if}
 {#if standing === 'skipped'}<span class="small muted">{m.meetings_skipped()}</span>
 {:else if day !== null}<span class="small muted">{dayWords(day)}</span>{/if}
+{#if standing === 'held' && book !== null && sparesAbsentees(book, sitting)}
+  <span class="small bold">{m.meetings_spared()}</span>{/if}
 
 <style>
   .live {

@@ -27,6 +27,16 @@ export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, her
   return { count: came.length, all: rows.length };
 }
 
+/** Whether this section's absentees escape a 0 that another's get, as when its exit ticket was cut short. */
+export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting): boolean {
+  const index = columnOf(book, meeting);
+  if (index === -1 || section === null) return false;
+  const absent = enrolled(book).filter(({ marks }) => marks[index] === null);
+  const states = (rows: Gradebook['rows']) => rows.map((row) => cellOf(book, row, index, book.gradeBy).state);
+  const own = states(inSection(absent, section));
+  return own.some((state) => state === 'ungraded' || state === 'pending') && states(absent).includes('missing');
+}
+
 /** The mean of those who have an understanding mark, so absences don't lower it. */
 export function understandingAt(book: Gradebook, meeting: number): number | null {
   const index = columnOf(book, meeting);

@@ -1,6 +1,11 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { attendanceAt, progressOf, understandingAt } from '../../../../client/class/dashboard/term/results.ts';
+import {
+  attendanceAt,
+  progressOf,
+  sparesAbsentees,
+  understandingAt,
+} from '../../../../client/class/dashboard/term/results.ts';
 import { homeworkAfter, standingOf } from '../../../../client/class/meetings/term.ts';
 import { isBehind } from '../../../../shared/class/marks/gradebook.ts';
 import { partsOf } from '../../../../shared/class/material/parts.ts';
@@ -203,4 +208,17 @@ test('a student who is taken off the roster leaves the counts, unlike one who wa
   const book = await term.book();
   expect(book.rows.filter(({ dropped }) => dropped).map(({ name }) => name)).toEqual(['Bo']);
   expect(attendanceAt(book, { meeting: 1, section: null })).toEqual({ count: 2, all: 2 });
+});
+
+test('a section whose absentees escape a 0 that the other’s get is pointed out', () => {
+  const columns = [{ id: 'meeting_1', kind: 'meeting', meeting: 1, began: 0 }];
+  const rows = [
+    { section: 'Mon', marks: [null], ungraded: ['meeting_1'] },
+    { section: 'Thu', marks: [null] },
+  ];
+  const spared = (some) =>
+    ['Mon', 'Thu'].filter((section) =>
+      sparesAbsentees({ columns, rows: some, gradeBy: 'understanding' }, { meeting: 1, section }),
+    );
+  expect([spared(rows), spared(rows.slice(0, 1))]).toEqual([['Mon'], []]);
 });
