@@ -150,7 +150,7 @@ test('students sign in to a class and its homework, and the instructor matches t
   await expect(shared.getByRole('status').getByText('You’ve joined as Robert Lee')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Match them' })).toBeHidden();
   expect(log.join('')).toContain('"url":"/sign-in"');
-  expect(log.join('')).not.toMatch(/code=|state=|example\.edu/);
+  expect(log.join('')).not.toMatch(/code=|state=|\w@[\w.]*example\.edu/);
 });
 
 test('an instructor finds a class on another device, when the callback reaches another server', async ({

@@ -13,6 +13,8 @@ const GUESS = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
 /** These ask for nothing in particular: an empty object is all they need. */
 export const BARE: readonly string[] = [
+  'tieAccount',
+  'waitingAccounts',
   'gradebook',
   'ownTerm',
   'records',

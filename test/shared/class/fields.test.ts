@@ -18,7 +18,7 @@ const DESK = `
   role you otherSection team code name meetings planEdits meeting absent revisit locked rehearsal settings
   marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
-  recoverable lan stalled`;
+  recoverable waitingAccounts lan stalled`;
 
 test('each field of a class has been checked against the end of a sitting and the deletion of a student', () => {
   expect(fieldsOf('shared/class/model/state.ts', 'ClassState')).toEqual(sorted(STATE));

@@ -65,7 +65,10 @@ describe('every request', () => {
     for (const [name, request] of WELL_FORMED) {
       for (const key of Object.keys(request)) {
         const may =
-          (optional.includes(key) && (key !== 'passphrase' || name === 'openClass')) ||
+          (optional.includes(key) && name !== 'beginSignIn' && (key !== 'passphrase' || name === 'openClass')) ||
+          ['beginSignIn fresh', 'accountLink again', 'tieAccount proof', 'waitingAccounts command'].includes(
+            `${name} ${key}`,
+          ) ||
           (name === 'ticketAnswers' && key === 'cell') ||
           // The handler asks for a name unless `as` is given.
           ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
