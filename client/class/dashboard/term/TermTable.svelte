@@ -278,6 +278,13 @@
     gap: 0 var(--s-2);
     padding-block: 2px;
   }
+  .sitting:has(> .label:only-child) {
+    display: none;
+  }
+  .shared {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto auto;
+  }
   .more {
     padding-inline-start: 0;
   }
@@ -285,10 +292,12 @@
     border-color: transparent;
   }
   .more :global(.floating) {
+    width: min(19rem, 80vw);
     gap: 0;
   }
   .more :global(.floating .button) {
     justify-content: start;
+    text-align: start;
   }
   @media (min-width: 56.01rem) {
     .number,
@@ -356,9 +365,6 @@
     .result > div,
     .homework > div {
       margin-top: var(--s-2);
-    }
-    .sitting:has(> .label:only-child) {
-      display: none;
     }
     .cell-label {
       margin-bottom: calc(-1 * var(--s-3));
