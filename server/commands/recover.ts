@@ -18,7 +18,7 @@ import { nameOf, openDatabase } from '../store/open-postgres.ts';
 import { newLog } from '../system/log.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { hashOf, newToken } from '../system/random-ids.ts';
-import { systemClock } from '../system/system-clock.ts';
+import { systemClock, utcMinute } from '../system/system-clock.ts';
 import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';
 
 const options = { list: { type: 'boolean' }, url: { type: 'string' }, data: { type: 'string' } } as const;
@@ -147,7 +147,7 @@ function table(classes: readonly StoredClassSummary[], place: string): string {
   if (classes.length === 0) return `There are no classes in ${place}.`;
   const rows = classes.map(({ code, lastUsed, details }) => [
     code,
-    lastUsed === null ? '?' : new Date(lastUsed).toISOString().slice(0, 16).replace('T', ' '),
+    lastUsed === null ? '?' : utcMinute(lastUsed),
     String(details?.students ?? '?'),
     details === null
       ? "(can't be read)"

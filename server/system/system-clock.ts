@@ -30,3 +30,8 @@ export function wallTime(): number {
 export function wallDate(): string {
   return new Date(wallTime()).toLocaleString('sv');
 }
+
+/** A stored time for people, to the minute and in UTC: `2026-01-31 23:59`. */
+export function utcMinute(at: number): string {
+  return new Date(at).toISOString().slice(0, 16).replace('T', ' ');
+}

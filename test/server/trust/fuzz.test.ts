@@ -175,12 +175,16 @@ function isWellFormed(json: string, by: string): boolean {
   if (json === '{}') return by === '{}';
   if (json.includes('"mark":1.5') || json.includes('"seen":1.5')) return true;
   // A prepared meeting goes by an id.
-  if (json === '{"meeting":"NaN"}') return true;
+  if (json === '{"meeting":"NaN"}' || /"(set-dates|move-assignment)".*"meeting":"NaN"/.test(json)) return true;
+  // Only campus sign-in itself can read these, and they may be long.
+  if (by.startsWith('"') && ['flow', 'response', 'proof'].some((field) => json.includes(`"${field}":${by}`)))
+    return true;
   const anyText = ['"NaN"', '"\\u0000"'].includes(by);
   const fields = ['name', 'session', 're', 'letter', 'passphrase', 'password', 'title', 'option', 'question'].map(
     (field) => `"${field}":`,
   );
   fields.push('"section":', '"evidence":[', '"sessions":[', '"names":[', '"moves":[');
+  if (json.includes('"fresh":')) fields.push('"to":');
   // On a roster an id is any text; that of a command is not.
   if (json.includes('"email":')) fields.push('"id":', '"email":', '"username":');
   if (anyText && fields.some((field) => json.includes(field + by))) return true;

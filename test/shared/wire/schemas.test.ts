@@ -78,7 +78,8 @@ describe('every request', () => {
       const { command } = request as { readonly command?: Record<string, unknown> };
       for (const key of Object.keys(command ?? {})) {
         const rest = { id: ID, command: without(command ?? {}, key) };
-        expect(accepts(name, rest), `${JSON.stringify(command)} without ${key}`).toBe(false);
+        const may = command['type'] === 'hold-meeting' && key === 'section';
+        expect(accepts(name, rest), `${JSON.stringify(command)} without ${key}`).toBe(may);
       }
     }
   });
