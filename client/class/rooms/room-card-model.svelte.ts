@@ -68,8 +68,6 @@ export class RoomCardModel {
   /** Changes whenever the card has read more of the log. */
   #read = $state.raw<string>();
   #names = $state.raw(rosterNames(null));
-  /** The room, with its students under their names on the roster. */
-  readonly view = $derived.by(() => this.model.view && roomWithNames(this.model.view, this.#names));
   /** These times come from performance.now(). */
   #gone: readonly (readonly [student: string, since: number])[] = [];
 
@@ -133,6 +131,11 @@ export class RoomCardModel {
   sights(seat: Seat, who: (seat: Seat) => string): readonly Sight[] {
     void this.#read;
     return this.#trace.reader?.sights(seat, who) ?? [];
+  }
+
+  /** The room, with its students under their names on the roster. A `$derived` would end with the effect that made the card. */
+  get view(): RoomView | null {
+    return this.model.view && roomWithNames(this.model.view, this.#names);
   }
 
   rename(names: RosterNames): void {
