@@ -11,7 +11,7 @@ export interface Flag {
 }
 
 const STATUS_HEADING =
-  /^(student|user|course|class|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state(?<!^state))(note|code|reason|descr(iption)?)?$|^status|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
+  /^(?!state)(student|user|course|class|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(note|code|reason|descr(iption)?)?$|^status|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
 /** Headings above yes and no. */
 const ENROLLED_HEADING =
   /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|注册|选课)$/;
