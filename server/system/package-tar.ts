@@ -11,9 +11,12 @@ const BUILT = ['client', 'server', 'site-overlay'];
 /** Listed one by one, so that nothing that an instructor has added to a clone is handed out. */
 const OTHERS = new Set([
   'LICENSE',
-  'docs/reference/configuration.md',
   ...LABS.flatMap((lab) => LANGUAGES.flatMap((language) => labFiles(lab, language))).map(({ source }) => source),
 ]);
+
+/** `--help` refers to this page. The rest of the manual is left out, so its links to other pages become plain text. */
+const SETTINGS_PAGE = 'docs/reference/configuration.md';
+const LINK_TO_PAGE = /\[([^\]]+)\]\((?!#|https?:)[^)]+\)/g;
 
 /** The lab needs no database, so the install must succeed even where the SQLite driver can't be fetched or compiled. */
 function manifestFrom(text: string): string {
@@ -35,6 +38,7 @@ export function packageTar(): Buffer {
   const records = readdirSync(path.join(packageRoot(), 'examples')).filter((name) => name.endsWith('.jsonl'));
   return Buffer.concat([
     ...entry('package.json', manifestFrom(String(read('package.json')))),
+    ...entry(SETTINGS_PAGE, String(read(SETTINGS_PAGE)).replaceAll(LINK_TO_PAGE, '$1')),
     ...[...OTHERS, ...records.map((name) => `examples/${name}`)].flatMap((name) => entry(name, read(name))),
     ...BUILT.flatMap((part) => [...built(part)].flatMap(([name, content]) => entry(`dist/${part}/${name}`, content))),
     Buffer.alloc(2 * BLOCK),

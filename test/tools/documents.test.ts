@@ -1,22 +1,23 @@
 /** The documents name files that exist, and their links lead somewhere. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { VERSION } from '../../server/store/sqlite-file.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { deadLinks } from '../support/dead-links.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 const FOLDERS = ['bench', 'client', 'docs', 'examples', 'messages', 'server', 'shared', 'test', 'tools'];
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `/${folder}/${file}`),
 ).concat(readdirSync(root).map((file) => `/${file}`));
-const documents = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'README.md', 'README.zh.md', 'SECURITY.md', 'SPEC.md'].concat(
-  files.filter((file) => file.startsWith('/docs/') && file.endsWith('.md')),
-);
+const markdown = files.filter((file) => file.endsWith('.md'));
+const documents = markdown.filter((file) => file.startsWith('/docs/') || path.dirname(file) === '/');
 /** `folder/file.ts`, `file.ts` or `folder/`. A name that begins with a capital may be a placeholder. */
-const NAMED = /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*)`/g;
+const NAMED =
+  /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*(?:\.md)?)`/g;
 
 test.each(documents)('%s', (document) => {
   const names = [...readFileSync(path.join(root, document), 'utf8').matchAll(NAMED)].map(([, name = '']) => name);
@@ -24,24 +25,8 @@ test.each(documents)('%s', (document) => {
   expect(missing).toEqual([]);
 });
 
-const prose = (file: string): string => readFileSync(file, 'utf8').replaceAll(/^```[^]*?^```/gm, '');
-
-/** The anchors that GitHub gives to a file's headings. */
-const anchorsOf = (file: string): readonly string[] =>
-  [...prose(file).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
-
-test.each(documents)('%s has no dead links', (document) => {
-  const file = path.join(root, document);
-  const dead = [...prose(file).matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g)].filter(([, name = '', anchor]) => {
-    const target = name === '' ? file : path.join(path.dirname(file), name);
-    return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
-  });
-  expect(dead.map(([link]) => link)).toEqual([]);
+test.each(markdown)('%s has no dead links', (document) => {
+  expect(deadLinks(root, document)).toEqual([]);
 });
 
 test('docs/README.md links to every page of the manual', () => {
@@ -54,6 +39,13 @@ test('the table of releases ends with the package’s version', () => {
   const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
   const page = readFileSync(path.join(root, 'docs/reference/releases.md'), 'utf8');
   expect(page.match(/(?<=^\| )\d+\.\d+\.\d+/gm)?.at(-1)).toBe(version);
+});
+
+test('the changelog has every release, with the newest first', () => {
+  const releases = readFileSync(path.join(root, 'docs/reference/releases.md'), 'utf8').match(
+    /(?<=^\| )\d+\.\d+\.\d+/gm,
+  );
+  expect(readFileSync(path.join(root, 'CHANGELOG.md'), 'utf8').match(/(?<=^## )\S+/gm)).toEqual(releases.toReversed());
 });
 
 test('the table of releases ends with today’s formats, and a new log version has a new SQLite schema', () => {

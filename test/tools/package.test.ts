@@ -11,6 +11,7 @@ import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
+import { deadLinksIn } from '../support/dead-links.ts';
 import { build, type Container } from '../support/dockerfile.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { endAndRead } from '../support/live-record.ts';
@@ -240,6 +241,28 @@ test('a server and a site offer the same package, which npm installs without a n
 
   rmSync(path.join(cwd, 'global/lib/node_modules/three-armies/docs/players/raft-lab.md'));
   expect(student.run('starter', 'raft', 'python').stderr).toContain('This installation lacks docs/players/raft-lab.md');
+});
+
+test('the installed package has the changelog, and its manual has no dead links', () => {
+  const installed = path.join(folder, 'last/home/node/app/node_modules/three-armies');
+  expect(readdirSync(installed)).toContain('CHANGELOG.md');
+  expect(deadLinksIn(installed)).toEqual([]);
+});
+
+test('the students’ package and the starters’ handouts have no dead links', () => {
+  const cwd = temporaryFolder();
+  expect(commandIn(cwd).run('site').status).toBe(0);
+  execFileSync('tar', ['xzf', 'site/three-armies.tgz'], { cwd });
+  expect(deadLinksIn(path.join(cwd, 'package'))).toEqual([]);
+
+  const executable = path.join(cwd, 'package/dist/server/three-armies.js');
+  const [, settings] = /See (.+\.md)$/m.exec(commandIn(cwd, executable).run('--help').stdout);
+  expect(readFileSync(settings, 'utf8')).toContain('A PostgreSQL URL');
+  for (const { name } of LABS) {
+    const starter = temporaryFolder();
+    expect(commandIn(starter, executable).run('starter', name, 'python').status).toBe(0);
+    expect(deadLinksIn(starter)).toEqual([]);
+  }
 });
 
 test('site refuses a folder with other files, and updates its own without deleting what was added', () => {
