@@ -1,0 +1,41 @@
+# Runs .ci/run for every pull request and every push to main.
+# This workflow passes actionlint, but has not been run on GitHub yet.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  verify:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # .ci/run installs Debian's packages as root, so it can't run on the runner's own Ubuntu.
+    container:
+      # The oldest supported Node. Unlike the slim image, this one has git, Python and a compiler.
+      image: node:20-bookworm
+      # An init process reaps the servers that tests kill, and Docker's default of 64 MB of shared memory is
+      # little for Chromium and PostgreSQL.
+      options: --init --shm-size=1g
+    steps:
+      # One commit is enough, because the tests read earlier releases from fixtures.
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-results
+          path: test-results
+          if-no-files-found: ignore
+          retention-days: 7
