@@ -21,6 +21,13 @@ const PICK = '.picture button[aria-pressed]';
 /** The exam's questions are generated, so the walk always takes the same ones. */
 const EXAM = { seed: 'walk', short: true, answers: [] };
 const TIMER = 'input[type=range]';
+/** The steps of a script that aren't moves. */
+const CONTROLS: Readonly<Partial<Record<string, string>>> = {
+  '>': ONWARD,
+  timer: TIMER,
+  A: '[data-pick="0"]',
+  E: '[data-pick="4"]',
+};
 /** The way through each page that suggests no move. `>` is its main button. */
 const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
@@ -54,8 +61,12 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
     // A student who makes no mistakes would predict correctly, but every option costs one press.
-    await reader.press(page.locator('[data-guess="0"]'));
+    await reader.watch(page.locator('[data-guess]'));
+    // An answer that is tapped on the board names up to two generals.
+    for (const general of (await page.locator('[data-pick]').all()).slice(0, 2)) await reader.press(general);
+    await reader.press(page.locator('[data-guess]').first());
   }
+  if (id === 'longest-log') return follow(reader, '> E A > A');
   await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}, ${PICK}`);
   for (const general of (await page.locator(PICK).all()).slice(-3).toReversed()) await reader.press(general);
   while ((await page.locator(NEXT).count()) === 0) {
@@ -82,7 +93,7 @@ async function writeDesign(reader: Reader, choices: readonly string[]): Promise<
 
 async function follow(reader: Reader, script: string): Promise<void> {
   for (const step of script.split(' ')) {
-    const control = reader.page.locator({ '>': ONWARD, timer: TIMER }[step] ?? `[data-move=${step}]`).first();
+    const control = reader.page.locator(CONTROLS[step] ?? `[data-move=${step}]`).first();
     await reader.press(control);
     if (step === 'timer') await control.fill('150');
   }

@@ -2,7 +2,7 @@
 import { startIn } from '../../shared/learning/puzzles/part.ts';
 import { finish, search } from '../../shared/learning/puzzles/search.ts';
 import { outline } from '../../shared/protocols/raft/outline.ts';
-import { puzzles } from '../../shared/protocols/raft/puzzles.ts';
+import { puzzles, RUNGS } from '../../shared/protocols/raft/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { change, LAPTOP, look } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
@@ -24,6 +24,9 @@ function mostCrowded(puzzle) {
   for (const { position, moves } of queue) {
     let crowd = position.generals.flatMap(({ log }) => log).length;
     for (const move of puzzles.legalMoves(puzzle, position)) {
+      // The early puzzles offer no letter twice.
+      const isCopy = 'to' in move && [...puzzle.start, ...moves].map(puzzles.moveId).includes(puzzles.moveId(move));
+      if (isCopy && RUNGS.slice(0, RUNGS.indexOf('late-copy')).includes(puzzle.puzzle)) continue;
       const next = puzzles.play(puzzle, position, move);
       crowd += next.isIdle ? 0.01 : 1;
       const key = puzzles.keyOf(puzzle, next);

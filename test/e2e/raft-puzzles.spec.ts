@@ -1,4 +1,5 @@
 import { expect, test } from './fixtures.ts';
+import { look } from './table/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 
@@ -27,13 +28,41 @@ test('Figure 8 is broken without scrolling, repaired, and set beside the paper�
   await expect(page.locator('[data-server]', { hasText: 'S1' })).toContainText('term 3');
 });
 
-test('on a phone, an append keeps its heading, clear of the previous entry’s box', async ({ page }) => {
+test('a prediction is tapped on the board, and the picture of five generals is played, by keyboard', async ({
+  page,
+}) => {
+  async function press(...names) {
+    for (const name of names) await page.getByRole('button', { name }).press('Enter');
+  }
+  async function repair(id, moves) {
+    await page.goto(`/puzzles/${id}`);
+    for (const move of moves.split(' ')) await page.locator(`[data-move=${move}]`).click();
+    await press('Repair the plan');
+    await page.locator(`[data-choice=${id}]`).click();
+  }
+  await repair('empty-handed', 'tC vCB2 oC aCB2-1');
+  await press('General A', 'General B');
+  await look(page, 'raft-prediction', 'phone');
+  await press('Answer: A and B');
+  await expect(page.getByText('You predicted it!')).toBeVisible();
+  await repair('longest-log', 'tA vAB3 aAB3-1');
+  await press(/^1$/, 'Continue', 'General E', 'General A', 'Continue', 'General C');
+  await look(page, 'raft-completeness', 'phone');
+  await expect(page.getByRole('link', { name: 'Next: A late copy' })).toBeInViewport();
+});
+
+test('on a phone, an append is large enough to read, with its heading clear of the previous entry’s box', async ({
+  page,
+}) => {
   await page.goto('/puzzles/late-copy');
   async function expectHeading(move) {
     const letter = page.locator(`[data-move=${move}]`);
     const heading = await letter.getByText('Append').boundingBox();
     const [head, box] = [await letter.locator('.head').boundingBox(), await letter.locator('.previous').boundingBox()];
     expect(heading.width).toBeGreaterThan(20);
+    expect((await letter.boundingBox()).width).toBeGreaterThan(100);
+    const size = await letter.getByText('Append').evaluate((text) => parseFloat(getComputedStyle(text).fontSize));
+    expect(size).toBeGreaterThanOrEqual(12);
     expect(box.y - head.y - head.height).toBeGreaterThanOrEqual(2);
   }
   await expectHeading('aAC1-2');

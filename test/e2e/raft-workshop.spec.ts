@@ -3,7 +3,7 @@ import { look } from './table/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 
-test('the track’s last pages lead to the workshop, where a design of Raft falls, is repaired, and passes both tests', async ({
+test('the played pages lead on to puzzles, and in the workshop a design of Raft falls, is repaired, and passes both tests', async ({
   page,
 }) => {
   async function press(...names) {
@@ -19,14 +19,16 @@ test('the track’s last pages lead to the workshop, where a design of Raft fall
   await play('aAB3-5');
   await look(page, 'raft-log-repair', 'phone');
   await play('aAB3-4 aAB3-5');
-  await next.click();
+  await expect(next).toHaveAttribute('href', '/puzzles/empty-handed');
+  await page.goto('/course/split-vote');
   await play('tA tB tC');
   await press('Continue');
   await page.getByRole('slider').first().press('Home');
   await press('Start the timers');
   await look(page, 'raft-split-vote', 'phone');
   await press('Continue', 'Let dice');
-  await next.click();
+  await expect(next).toHaveAttribute('href', '/puzzles/march-at-once');
+  await page.goto('/course/raft-workshop');
   await press('Vote for');
   for (const choice of 'once up-to-date 2 2 any refuse term conflict matching disk'.split(' '))
     await page.locator(`[data-choice="${choice}"]`).click();

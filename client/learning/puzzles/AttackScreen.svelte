@@ -160,7 +160,7 @@
       : {
           plan,
           added: isWon ? changedLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
-          active: featured === undefined ? kit.linesRun(challenge, position) : [featured],
+          active: featured === undefined ? kit.linesRun(challenge, position, positions.at(-2)) : [featured],
         }}
   >
     {#snippet status()}<kit.Status {challenge} {position} />{/snippet}

@@ -124,7 +124,9 @@
 
   const active = $derived.by(() => {
     if (isStopped && added.length > 0) return added.slice(-1);
-    return !isStopped && (told === from || isOver) ? added : kit.linesRun(setup, positions[told] ?? position);
+    return !isStopped && (told === from || isOver)
+      ? added
+      : kit.linesRun(setup, positions[told] ?? position, positions[told - 1]);
   });
 </script>
 

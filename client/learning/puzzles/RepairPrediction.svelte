@@ -13,8 +13,15 @@
   const uid = $props.id();
   const { kit, id } = $derived(run);
   const { challenge, added, positions } = $derived(run.trial(repair));
-  const { at, move, question, options, answer } = $derived(run.prediction(repair));
+  const { at, move, question, options, answer, isTapped = false } = $derived(run.prediction(repair));
   const shown = $derived(positions.slice(0, Math.max(1, at)));
+
+  /** The option that names the camps tapped so far. */
+  let tapped = $state(0);
+  const picking = {
+    isPicked: (camp: number): boolean => (tapped & (1 << camp)) !== 0,
+    toggle: (camp: number): void => void (tapped ^= 1 << camp),
+  };
 
   /**
    * Practice counts each miss, and a right answer if it was the student's first. Exploring a finished puzzle's other
@@ -33,16 +40,22 @@
   task={kit.taskWords(id)}
   heading={m.puzzle_predict()}
   isFitted
-  board={{ scene: kit.sceneOf(challenge, shown), hinted: move }}
+  board={{ scene: kit.sceneOf(challenge, shown), hinted: move, picking: isTapped ? picking : undefined }}
   code={{ plan: kit.planOf(challenge, shown), added, active: added }}
 >
   {#snippet status()}<kit.Status {challenge} position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}
   <p id="{uid}-question">{question}</p>
   {#snippet actions()}
     <div role="group" aria-labelledby="{uid}-question">
-      {#each options as option, index (index)}
-        <button class="button primary" data-guess={index} onclick={() => predict(index)}>{option}</button>
-      {/each}
+      {#if isTapped}
+        <button class={['button', { primary: tapped > 0 }]} data-guess={tapped} onclick={() => predict(tapped)}>
+          {m.puzzle_predict_answer({ answer: options[tapped] ?? '' })}
+        </button>
+      {:else}
+        {#each options as option, index (index)}
+          <button class="button primary" data-guess={index} onclick={() => predict(index)}>{option}</button>
+        {/each}
+      {/if}
     </div>
   {/snippet}
 </Screen>

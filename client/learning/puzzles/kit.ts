@@ -33,6 +33,8 @@ export interface Prediction {
   readonly move?: string;
   readonly question: string;
   readonly options: readonly string[];
+  /** The student answers by tapping camps on the board. An option's index then has a bit for each camp that it names. */
+  readonly isTapped?: boolean;
   /** The option that comes true, and the same as a sentence. */
   readonly answer: string;
   readonly outcome: string;
@@ -50,8 +52,8 @@ export interface Kit<T extends Types = Types> {
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
-  /** The lines of the plan that the last move ran. The last one matters most. */
-  readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
+  /** The lines of the plan that the move from `before` ran. The last one matters most. */
+  readonly linesRun: (challenge: T['challenge'], position: T['position'], before?: T['position']) => readonly string[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */
   readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
   /** Asks about the last move, if it puts the plan to the test. `isTurningPoint`: it shows a repair at work. */

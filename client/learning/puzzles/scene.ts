@@ -102,6 +102,8 @@ export interface Play {
   /** Left out while the student only watches. Moves go by their ids. */
   onmove?: ((id: string) => void) | undefined;
   hinted?: string | undefined;
+  /** Makes each camp a toggle, on a board whose protocol asks for tapped predictions. */
+  picking?: { readonly isPicked: (camp: number) => boolean; readonly toggle: (camp: number) => void } | undefined;
   compact?: boolean;
   /** Once it is given, dawn comes and the armies set out. The stars follow. */
   ending?: Ending | undefined;

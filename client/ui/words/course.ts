@@ -20,7 +20,6 @@ const CHAPTER_TITLES = {
   finale: m.course_chapter_finale,
   leaders: m.course_chapter_leaders,
   logs: m.course_chapter_logs,
-  progress: m.course_chapter_progress,
   building: m.course_chapter_building,
   commit: m.course_chapter_commit,
 };

@@ -30,7 +30,6 @@ export type ChapterId =
   | 'finale'
   | 'leaders'
   | 'logs'
-  | 'progress'
   | 'building'
   | 'commit';
 
@@ -153,7 +152,7 @@ export const FIRST_TRACK = defineTrack('paxos', [
 ]);
 
 /** A student who reached the end of Raft's track before it had this item doesn't owe it. */
-const raftEnding = (item: Item): Item => ({ ...core(item), formerEnd: 'raft-and-paxos' });
+const lateCore = (item: Item): Item => ({ ...core(item), formerEnd: 'raft-and-paxos' });
 
 const RAFT_TRACK = defineTrack('raft', [
   {
@@ -162,6 +161,7 @@ const RAFT_TRACK = defineTrack('raft', [
       core(page('last-seat')),
       core(page('quiet-term')),
       core(puzzle('two-leaders')),
+      lateCore(page('split-vote')),
       core(puzzle('march-at-once')),
       core(puzzle('old-leader')),
     ],
@@ -170,18 +170,18 @@ const RAFT_TRACK = defineTrack('raft', [
     id: 'logs',
     items: [
       core(puzzle('patchwork')),
+      lateCore(page('log-repair')),
       core(puzzle('empty-handed')),
       core(puzzle('longest-log')),
       core(puzzle('late-copy')),
       core(puzzle('figure-8')),
-      raftEnding(page('two-endings')),
+      lateCore(page('two-endings')),
     ],
   },
-  { id: 'progress', items: [page('log-repair'), page('split-vote')].map(raftEnding) },
   {
     id: 'building',
     items: [
-      raftEnding(workshop('raft-workshop')),
+      lateCore(workshop('raft-workshop')),
       page('raft-paper'),
       puzzle('forgotten-vote'),
       puzzle('cleared-vote'),

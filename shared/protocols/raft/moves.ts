@@ -105,10 +105,14 @@ function stepDown(challenge: Challenge, general: General): General {
   return general.role === 'follower' ? general : become(challenge, general, 'follower');
 }
 
+export function requestOf({ term, log }: Pick<General, 'term' | 'log'>): Request {
+  return { term, length: log.length, lastTerm: lastTermOf(log) };
+}
+
 function timeOut(challenge: Challenge, general: General, id: Id): General {
   const term = general.term + 1;
   const candidate = become(challenge, general, 'candidate');
-  const requests = [...candidate.requests, { term, length: general.log.length, lastTerm: lastTermOf(general.log) }];
+  const requests = [...candidate.requests, requestOf({ term, log: general.log })];
   return countVote(challenge, changed(candidate, { term, votedFor: id, requests }), id);
 }
 
@@ -222,7 +226,11 @@ function requestVote(
 }
 
 /** The election restriction. */
-function isEligible(whom: Plan['whom'], request: Request, { log, route }: General): boolean {
+export function isEligible(
+  whom: Plan['whom'],
+  request: Request,
+  { log, route }: Pick<General, 'log' | 'route'>,
+): boolean {
   const byTerm = request.lastTerm - lastTermOf(log);
   const byLength = request.length - log.length;
   switch (whom) {

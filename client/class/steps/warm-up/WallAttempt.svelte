@@ -22,7 +22,7 @@
   <Fitted reflows>
     <PlanCard
       plan={kit.planOf(puzzle, positions)}
-      active={at === 0 ? [] : kit.linesRun(puzzle, position)}
+      active={at === 0 ? [] : kit.linesRun(puzzle, position, positions.at(-2))}
       folded={false}
     />
   </Fitted>

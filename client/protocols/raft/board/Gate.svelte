@@ -2,7 +2,7 @@
   import { keyOf } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { foldLetters } from './layout.ts';
+  import { fitLetters, foldLetters, slotsIn } from './layout.ts';
   import Letter from './Letter.svelte';
   import type { LetterView } from './view.ts';
 
@@ -23,23 +23,20 @@
   }
   let { name, names, letters, isBarred, em, hinted, isOpen, isCovered, ontoggle, onpress }: Props = $props();
 
-  /** The ems that a letter needs. `TALL` is the height for a fourth line. */
-  const [WIDE, HIGH, TALL] = [6.6, 3.6, 5];
-
   let width = $state(0);
   let height = $state(0);
   let pile = $state<HTMLElement>();
-  const columns = $derived(Math.max(2, Math.floor(width / em / WIDE)));
-  const rows = $derived(height > 0 && height / em < 2 * HIGH ? 1 : 2);
+  /** In ems. A gate that hasn't been measured yet is taken for a phone's. */
+  const [wide, high] = $derived([width / em || 17, height / em || 8]);
   /** Someone who only watches has no use for idle letters. */
   const waiting = $derived(
     letters.filter(({ id, state }) => onpress !== undefined || state !== 'idle' || id === hinted),
   );
-  const { shown, piled } = $derived(foldLetters(waiting, columns * rows, hinted));
+  const { shown, piled } = $derived(foldLetters(waiting, slotsIn(wide, high), hinted));
   const live = $derived(piled.filter(({ state }) => state !== 'idle').length);
-  const isLow = $derived(!isOpen && height > 0 && height / em < Math.ceil(shown.length / columns) * TALL);
-  /** A pile that has the second row to itself gives the first row room for a fourth line. */
-  const isPileBelow = $derived(!isOpen && piled.length > 0 && shown.length === columns);
+  const { columns, scale, isLow, isPileBelow } = $derived(
+    isOpen ? fitLetters(wide, Infinity, waiting.length, false) : fitLetters(wide, high, shown.length, piled.length > 0),
+  );
   const heading = $derived(m.raft_board_letters_to({ name }));
 
   function onkeydown(event: KeyboardEvent): void {
@@ -65,7 +62,7 @@
     class="letters"
     class:open={isOpen}
     class:pile-below={isPileBelow}
-    class:roomy={width / em / columns > 1.2 * WIDE && height / em / rows > 1.1 * HIGH}
+    style:--scale={scale}
     style:--columns={columns}
     role="group"
     aria-label={heading}
@@ -124,16 +121,17 @@
     grid-auto-rows: minmax(0, 4.7em);
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
     align-content: center;
-    gap: 1px;
-    padding: 0.36em 0.17em;
+    gap: 2px;
+    padding: 2px;
+    font-size: calc(var(--scale) * 1em);
   }
   .pile-below {
-    grid-template-rows: 4.4em;
+    grid-template-rows: minmax(0, 4.7em) 1.5rem;
+    row-gap: 0;
   }
-  .roomy {
-    gap: 0.25em;
-    padding-inline: 0.6em;
-    font-size: 1.08em;
+  .pile-below .pile {
+    flex-direction: row;
+    gap: 0.3em;
   }
   .open {
     --t-sent: 0s;
@@ -157,7 +155,7 @@
     border: 0;
     border-radius: var(--r-control);
     background: var(--valley);
-    font-size: 0.88em;
+    font-size: var(--size);
     cursor: pointer;
   }
   .pile:hover {
@@ -176,13 +174,12 @@
     grid-column: 1 / -1;
     align-self: center;
     padding-inline: 0.6em;
-    font-size: 0.88em;
+    font-size: var(--size);
   }
   .open .pile {
     flex-direction: row-reverse;
     grid-column-start: 1;
     justify-content: space-between;
     padding: 0 0.6em;
-    font-size: 1em;
   }
 </style>

@@ -21,9 +21,9 @@
   /** A longer batch shows only its ends. */
   const MOST_ENTRIES = 4;
 
-  const { id, from, to, term, label, state } = $derived(letter);
+  const { id, from, to, term, label, state, isCopy = false } = $derived(letter);
   const { title, entries = [], note } = $derived(faceOf());
-  const look = $derived(['letter', letter.kind, isHinted ? 'hinted' : state]);
+  const look = $derived(['letter', letter.kind, isHinted ? 'hinted' : state, { copy: isCopy }]);
   const previous = $derived(
     letter.kind === 'append' && entries.length > 0 && state !== 'captured' ? letter.previousTerm : undefined,
   );
@@ -38,11 +38,12 @@
     if ('isRefusal' in letter)
       return { title: m.raft_board_reply(), note: m.raft_board_answer({ kind: answerOf(letter), step: step ?? '' }) };
     const kind = m.raft_board_letter(letter);
-    if (letter.kind === 'request')
+    if ('lastStep' in letter)
       return {
         title: kind,
         note: letter.lastStep === 0 ? m.raft_board_empty() : m.raft_board_last({ unit, step: letter.lastStep }),
       };
+    if (letter.kind === 'request') return { title: kind, note: m.raft_board_term({ term }) };
     if (letter.kind === 'march') return { title: kind, entries: [letter.entry], note: step };
     const { length } = letter.entries;
     const steps = length > 1 ? m.raft_board_steps({ unit, first: letter.step, last: letter.step + length - 1 }) : step;
@@ -83,9 +84,11 @@
       {/each}
     </span>
   {/if}
-  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isSqueezed}>{note}</small>{/if}
+  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isSqueezed}>
+      {isCopy && step !== undefined ? m.raft_board_copy({ step }) : note}
+    </small>{/if}
   {#if state === 'captured'}<small class="bold">{m.raft_board_captured()}</small>
-  {:else if letter.kind === 'request' && letter.lastStep > 0}
+  {:else if 'lastStep' in letter && letter.lastStep > 0}
     <span class="entry" style:background={colourOf(letter.lastTerm)}>
       {m.raft_board_term({ term: letter.lastTerm })}
     </span>
@@ -133,6 +136,10 @@
   }
   button:hover {
     box-shadow: 0 0 0 2px var(--lantern);
+  }
+  .copy {
+    --bright: #d9d2c0;
+    --flap: #c9c0a9;
   }
   .request,
   .request-reply {

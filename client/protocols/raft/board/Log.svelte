@@ -51,8 +51,11 @@
           {#if room < WENT && room >= PLACE}<span aria-hidden="true">{place}</span>{/if}
         </span>
       {:else if reached}
+        {@const isCramped = (index + 1) * room < COMMITTED}
         <span class="band">
-          <span class:hidden={!isLast || (index + 1) * room < COMMITTED}>{m.raft_board_committed()}</span>
+          <span class:hidden={!isLast || (isCramped && room < TERM)} class:beyond={isLast && isCramped && room >= TERM}>
+            {m.raft_board_committed()}
+          </span>
         </span>
       {/if}
       {#if isLast}<span class="commit-line"><svg aria-hidden="true"><use href="#lozenge" /></svg></span>{/if}
@@ -135,6 +138,13 @@
   .band span {
     position: absolute;
     right: 0.35em;
+  }
+  .band .beyond {
+    inset: 0 auto 0 0;
+    z-index: 2;
+    padding-inline: 0.1em 0.3em;
+    border-radius: 0 1em 1em 0;
+    background: var(--chosen);
   }
   .broken {
     background: var(--violation);

@@ -4,8 +4,9 @@
   import DawnNote from '../../../learning/puzzles/DawnNote.svelte';
   import type { Play } from '../../../learning/puzzles/scene.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
   import Gate from './Gate.svelte';
-  import { lastStep, partingIn, stepsShown } from './layout.ts';
+  import { FEWEST_STEPS, lastStep, partingIn, stepsShown } from './layout.ts';
   import Log from './Log.svelte';
   import Plateau from './Plateau.svelte';
   import RouteMap from './RouteMap.svelte';
@@ -17,15 +18,17 @@
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
    * give their room to the map. `--board-size` sets the text size.
    */
-  let { view, onmove, hinted, compact = false, ending, stars }: Play & { view: BoardView } = $props();
+  let { view, onmove, hinted, picking, compact = false, ending, stars }: Play & { view: BoardView } = $props();
 
   /** The least width of a step, in ems. */
   const STEP = 2;
 
   const dawn = new Dawn(() => ending);
-  const { servers, last, turn, hidesLogs = false } = $derived(view);
+  const { servers, last, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
   const hasMap = $derived(view.hasMap === true && (!compact || dawn.ending !== undefined));
-  const letters = $derived(dawn.ending ? undefined : view.letters);
+  const letters = $derived(
+    dawn.ending ? undefined : view.letters?.filter(({ id, isCopy }) => !(hidesCopies && isCopy) || id === hinted),
+  );
   const hasValley = $derived(hasMap || letters !== undefined);
   const names = $derived(servers.map(({ name }) => name));
   const parting = $derived(partingIn(servers));
@@ -62,6 +65,7 @@
     'raft',
     dawn.sky,
     { valley: hasValley, gated: letters, dawn: dawn.ending, few: servers.length <= 3, playing: onmove },
+    { short: servers.length <= 3 && lastStep(servers) <= FEWEST_STEPS, picking },
   ]}
   style:--powers={mostPowers}
   bind:this={board}
@@ -89,10 +93,10 @@
     </div>
     <ul aria-label={m.raft_board_logs()}>
       {#each servers as server, id (id)}
-        {@const isActive = last?.at === id && !dawn.ending}
+        {@const isActive = picking?.isPicked(id) ?? (last?.at === id && !dawn.ending)}
         <li class="row" data-server={id}>
           <div class="camp" class:active={isActive}>
-            <Standing {id} {server} {names} answer={isActive ? last.answer : undefined} />
+            <Standing {id} {server} {names} answer={isActive && !picking ? last?.answer : undefined} />
             {#if !hidesLogs}<Log {server} {steps} {room} {parting} />{/if}
             <div class="powers">
               {#each (onmove && server.powers) ?? [] as { id: move, title, label } (move)}
@@ -106,6 +110,19 @@
                 </button>
               {/each}
             </div>
+            {#if picking}
+              <button
+                class="pick"
+                data-pick={id}
+                aria-label={m.raft_board_general({ who: server.name })}
+                aria-pressed={picking.isPicked(id)}
+                onclick={() => picking.toggle(id)}
+              >
+                <span>
+                  {#if picking.isPicked(id)}<Icon name="check" />{/if}
+                </span>
+              </button>
+            {/if}
           </div>
           {#if letters}
             <Gate
@@ -139,7 +156,7 @@
     /* Letters and entries are bright in both themes. */
     --bright: #fffdf7;
     --on-bright: #241d14;
-    --gate: max(12.4em, 41.5%);
+    --gate: max(12.4 * var(--size), 41.5%);
     --power: 4.7em;
     position: relative;
     display: flex;
@@ -151,6 +168,10 @@
     font-variant-numeric: lining-nums;
     text-align: start;
     isolation: isolate;
+  }
+  /* Short logs leave their room to the letters. */
+  .short {
+    --gate: min(55%, 100% - 13.6 * var(--size));
   }
   .raft .rows :global(*) {
     line-height: 1.05;
@@ -192,6 +213,7 @@
     min-height: 7.4em;
   }
   .camp {
+    position: relative;
     display: grid;
     grid-template:
       'standing log powers' auto / var(--standing, 7.4em) minmax(0, 1fr)
@@ -218,6 +240,12 @@
     --crest: 1.55em;
     --vote-width: auto;
     --power: 0;
+  }
+  .gated.picking .rows .camp {
+    padding-right: 2.6em;
+  }
+  .gated.short .camp {
+    grid-template-areas: 'standing standing' 'log powers';
   }
   .gated .paired .camp {
     grid-template-areas: 'standing powers' 'log powers';
@@ -252,7 +280,32 @@
     flex-direction: column;
     justify-content: space-around;
   }
-  button {
+  .pick {
+    position: absolute;
+    z-index: 1;
+    inset: 0;
+    display: grid;
+    place-content: center end;
+    padding: 0.3em;
+    border: 0;
+    outline-offset: -3px;
+    background: none;
+    cursor: pointer;
+  }
+  .pick span {
+    display: grid;
+    place-content: center;
+    width: 1.9em;
+    height: 1.9em;
+    border: 2px solid var(--action);
+    border-radius: 0.3em;
+    background: var(--raised);
+    color: var(--on-action);
+  }
+  .pick[aria-pressed='true'] span {
+    background: var(--action);
+  }
+  .powers button {
     position: relative;
     width: 100%;
     height: 2.6em;
@@ -268,13 +321,13 @@
     white-space: nowrap;
     cursor: pointer;
   }
-  button:hover,
-  button.hinted {
+  .powers button:hover,
+  .powers button.hinted {
     background: var(--captured);
     color: var(--paper);
   }
   /* Enlarges the touch target. */
-  button::after {
+  .powers button::after {
     content: '';
     position: absolute;
     inset: -0.5rem 0;

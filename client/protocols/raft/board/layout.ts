@@ -24,12 +24,14 @@ export const partingIn = (servers: readonly ServerView[]): number | undefined =>
 export const lastStep = (servers: readonly ServerView[]): number => longest([...logsOf(servers), ...routesOf(servers)]);
 
 /** Even empty logs show this many steps. */
-const FEWEST_STEPS = 3;
+export const FEWEST_STEPS = 2;
+/** A longer log shows at least this many at a time, because the first and the last turn the page. */
+const SHORTEST_PAGE = 3;
 
 /** At most `room` steps. Unless the reader has chosen the first, they show where the servers disagree, or else the end. */
 export function stepsShown(servers: readonly ServerView[], room: number, chosen?: number): readonly number[] {
   const all = Math.max(FEWEST_STEPS, lastStep(servers));
-  const count = Math.min(all, Math.max(FEWEST_STEPS, room));
+  const count = Math.min(all, Math.max(SHORTEST_PAGE, room));
   const first = chosen ?? (partingIn(servers) ?? forkIn(logsOf(servers)) ?? all) - 1;
   return range(Math.max(1, Math.min(first, all - count + 1)), count);
 }
@@ -46,6 +48,38 @@ export function foldLetters(
     .toSorted((a, b) => Number(b.id === hinted) - Number(a.id === hinted) || b.term - a.term)
     .slice(0, slots - Number(hasPile));
   return { shown: live.filter((one) => kept.includes(one)), piled: letters.filter((one) => !kept.includes(one)) };
+}
+
+/** In a letter's own ems: its width, and its height with three lines and with four. */
+const LETTER = { width: 6.5, low: 3.2, tall: 4.4 };
+/** In the board's ems: a gate's margins, and a pile that lies under the letters. */
+const [MARGIN, STRIP] = [0.4, 2];
+/** Letters are enlarged by up to `LARGEST`, and a gate gets a third column only if they stay `READABLE`. */
+const [READABLE, LARGEST] = [1.1, 1.4];
+
+const columnsIn = (width: number): number => Math.max(2, Math.floor(width / LETTER.width / READABLE));
+
+/** How many letters fit a gate of this size in ems. */
+export const slotsIn = (width: number, height: number): number =>
+  columnsIn(width) * (height < 2 * (LETTER.low + MARGIN) ? 1 : 2);
+
+interface Fit {
+  readonly columns: number;
+  readonly scale: number;
+  /** There is room for only three lines. */
+  readonly isLow: boolean;
+  readonly isPileBelow: boolean;
+}
+
+/** Makes `count` letters as large as their gate allows. */
+export function fitLetters(width: number, height: number, count: number, hasPile: boolean): Fit {
+  const isNarrow = width < 2 * LETTER.width * READABLE;
+  const columns = isNarrow && count === 1 && (!hasPile || slotsIn(width, height) > 2) ? 1 : columnsIn(width);
+  const isPileBelow = hasPile && count === columns;
+  const high = (height - MARGIN - (isPileBelow ? STRIP : 0)) / Math.max(1, Math.ceil(count / columns));
+  const isLow = high < LETTER.tall * READABLE;
+  const scale = Math.min(LARGEST, (width - MARGIN) / columns / LETTER.width, high / (isLow ? LETTER.low : LETTER.tall));
+  return { columns, scale: Math.max(1, scale), isLow, isPileBelow };
 }
 
 interface Site extends Point, EntryView {

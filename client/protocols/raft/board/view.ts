@@ -27,6 +27,8 @@ export interface ServerView {
 }
 
 export type LetterBody =
+  /** To voters who don't look at logs. */
+  | { readonly kind: 'request' }
   /** Where the candidate's log ends. Both are 0 if it is empty. */
   | { readonly kind: 'request'; readonly lastStep: number; readonly lastTerm: number }
   /** `step` is the first entry's. An append without entries is a heartbeat. */
@@ -50,6 +52,8 @@ export type LetterView = LetterBody & {
   readonly term: number;
   /** Names the move for screen readers, which otherwise read the letter itself. */
   readonly label?: string | undefined;
+  /** The same letter has already been delivered. */
+  readonly isCopy?: boolean | undefined;
   /** An `idle` letter would change nothing, and folds into a pile. A `captured` one can't be delivered. */
   readonly state?: 'idle' | 'captured' | undefined;
 };
@@ -59,6 +63,8 @@ export interface BoardView {
   readonly servers: readonly ServerView[];
   /** Each waits beside its addressee. Left out, the logs take the whole width. */
   readonly letters?: readonly LetterView[] | undefined;
+  /** A delivered letter is gone, unless a hint points at its copy. */
+  readonly hidesCopies?: boolean | undefined;
   /** For an election alone: roles and votes take the logs' room. */
   readonly hidesLogs?: boolean | undefined;
   /** Draws the routes on a map as well. */

@@ -8,7 +8,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { viewOf } from '../puzzles/view.ts';
-  import { sentences } from '../puzzles/words.ts';
   import Stage from './Stage.svelte';
   import { appendTo, LETTERS, repairOf, STEPS } from './log-repair.ts';
 
@@ -26,21 +25,21 @@
   });
 
   const [leader] = $derived(position.generals);
-  const isSpent = $derived(!isRepaired && replies.length >= LETTERS);
+  const isSpent = $derived(!isRepaired && replies.length >= LETTERS[follower]);
   const view = $derived(viewOf(challenge, positions));
-  /** Of B's log, the leader knows only the part that B has acknowledged. */
+  /** Of B's log, the leader knows only the part that B has acknowledged. Commit lines would give Figure 8 away. */
   const servers = $derived(
-    view.servers.map(({ name, role, log, route }, id) =>
-      id === B
-        ? { name, role, log: log.slice(0, leader.matchIndex[B]), isLogPartial: true, route: [] }
-        : { name, role, log, route },
+    view.servers.map(({ name, role, log }, id) =>
+      id === B ? { name, role, log: log.slice(0, leader.matchIndex[B]), isLogPartial: true } : { name, role, log },
     ),
   );
   /** Nothing on a letter gives away whether it will fit. */
   const hand = $derived(
     STEPS.flatMap((step) => {
       const letter = view.letters?.find(({ id }) => id === appendTo(follower, step));
-      return letter ? { ...letter, state: undefined, label: m.raft_repair_send({ step, to: NAMES[follower] }) } : [];
+      return letter
+        ? { ...letter, state: undefined, isCopy: false, label: m.raft_repair_send({ step, to: NAMES[follower] }) }
+        : [];
     }),
   );
 
@@ -52,17 +51,10 @@
     const { step, effect } = reply;
     const checked = step - 1;
     if (follower === B) return effect === 'refused' ? m.raft_repair_no({ checked }) : m.raft_repair_yes({ step });
-    if (effect !== 'refused') return sentences([m.raft_repair_took({ effect }), commitWords(step)]);
+    if (effect !== 'refused') return m.raft_repair_took({ effect });
     const [held, stated] = [termAt(position.generals[C].log, checked), termAt(leader.log, checked)];
     return m.raft_turn_mismatch({ from: NAMES[0], to: NAMES[C], checked, held, stated });
   });
-
-  /** Why the commit line stays before an old term's entry, and then jumps over it. */
-  function commitWords(step: number): string {
-    if (step > leader.route.length) return m.raft_repair_old({ step });
-    const old = (positions.at(-2)?.generals[0].route.length ?? 0) + 1;
-    return old < step ? m.raft_repair_commits({ step, old }) : '';
-  }
 
   function send(append: string): void {
     appends = [...appends, append];
@@ -72,16 +64,16 @@
 
 <Stage
   heading={follower === C ? m.raft_repair_heading() : m.raft_repair_blind_heading()}
-  task={follower === C ? m.raft_repair_task({ count: LETTERS }) : m.raft_repair_blind()}
+  task={follower === C ? m.raft_repair_task({ count: LETTERS[C] }) : m.raft_repair_blind({ count: LETTERS[B] })}
   {news}
   tone={isRepaired ? 'good' : 'plain'}
 >
   <RaftBoard view={{ servers, last: replies.length > 0 ? view.last : { at: follower } }} />
-  <div class="valley stack-2">
-    <div class="spread">
+  <div class="valley">
+    <div class="tally">
       <b>{m.raft_board_letters_to({ name: NAMES[follower] })}</b>
       <ol>
-        {#each { length: LETTERS }, index (index)}
+        {#each { length: LETTERS[follower] }, index (index)}
           {@const reply = replies[index]}
           <li class:used={reply}>
             {#if reply}{reply.step}<Icon name={reply.effect === 'refused' ? 'close' : 'check'} />
@@ -91,11 +83,9 @@
         {/each}
       </ol>
     </div>
-    <div class="appends">
-      {#each hand as letter (letter.id)}
-        <Letter {letter} sender={NAMES[0]} isHinted={false} onpress={isRepaired || isSpent ? undefined : send} />
-      {/each}
-    </div>
+    {#each hand as letter (letter.id)}
+      <Letter {letter} sender={NAMES[0]} isHinted={false} onpress={isRepaired || isSpent ? undefined : send} />
+    {/each}
   </div>
   {#snippet actions()}
     {#if isOver}<NextInCourse after="log-repair" />
@@ -113,37 +103,41 @@
     --bright: #fffdf7;
     --on-bright: #241d14;
     --focus: var(--on-valley);
-    padding: 0.7em 0.2em 1em;
+    display: grid;
+    grid-template: repeat(2, 4.7em) / repeat(3, minmax(0, 1fr));
+    gap: 0.3em;
+    padding: 0.4em;
     overflow: hidden;
     background: var(--valley);
     color: var(--on-valley);
-    font-size: var(--board-size, 0.75rem);
+    font-size: calc(1.3 * var(--board-size, 0.75rem));
     forced-color-adjust: none;
   }
-  .spread {
-    padding-inline: 0.7em;
-    font-size: 1.15em;
+  .tally {
+    display: grid;
+    align-content: space-evenly;
+    font-size: 0.8em;
+    line-height: 1.1;
+    text-align: center;
+  }
+  ol {
+    flex-wrap: wrap;
   }
   ol,
   li {
     display: flex;
     align-items: center;
     justify-content: center;
-    gap: 0.25em;
+    gap: 0.15em;
   }
   li {
-    width: 3em;
-    height: 2em;
+    width: 2.8em;
+    height: 1.9em;
     border: 1px dashed var(--on-valley-2);
     border-radius: var(--r-round);
   }
   .used {
     border-style: solid;
     background: var(--valley-deep);
-  }
-  .appends {
-    display: grid;
-    grid-template: 6em / repeat(5, minmax(0, 1fr));
-    gap: 0.17em;
   }
 </style>

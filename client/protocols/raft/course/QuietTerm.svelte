@@ -12,11 +12,13 @@
   import Stage from './Stage.svelte';
   import { offering } from './views.ts';
 
-  /** Raft at work: A is elected, commits one order and survives a crash. Each caption introduces one of Raft's words. */
-  const CHALLENGE: Challenge = { plan: RAFT, start: [], terms: 1, orders: 1, raids: true };
+  /**
+   * Raft at work: A is elected, and commits one order. Each caption introduces one idea, and the board shows nothing
+   * before its caption does. With no rival, a vote request needn't describe a log.
+   */
+  const CHALLENGE: Challenge = { plan: { ...RAFT, whom: 'anyone' }, start: [], terms: 1, orders: 1 };
   /** The first of these that would do something is suggested. Letters may be delivered in any order, but nobody stands against A. */
   const SUGGESTED = ['tA', 'vAB1', 'oA', 'mAB1-1', 'mAC1-1', 'aAB1-1', 'aAC1-1'];
-  const RAID = 'rA';
   const CAPTIONS = {
     start: { heading: m.raft_quiet_start_heading, words: m.raft_quiet_start },
     term: { heading: m.raft_quiet_term_heading, words: m.raft_quiet_term },
@@ -24,28 +26,35 @@
     log: { heading: m.raft_quiet_log_heading, words: m.raft_quiet_log },
     commit: { heading: m.raft_quiet_commit_heading, words: m.raft_quiet_commit },
     behind: { heading: m.raft_quiet_behind_heading, words: m.raft_quiet_behind },
-    raid: { heading: m.raft_quiet_raid_heading, words: m.raft_quiet_raid },
     end: { heading: m.raft_quiet_end_heading, words: m.raft_quiet_end },
   };
 
   let moves = $state.raw<readonly string[]>([]);
   const { positions, position } = $derived(played(moves, CHALLENGE));
   const step = $derived.by((): keyof typeof CAPTIONS => {
-    if (moves.includes(RAID)) return 'end';
     const [{ role, log }] = position.generals;
     if (role !== 'leader') return role === 'follower' ? 'start' : 'term';
     const marched = position.generals.filter(({ route }) => route.length > 0).length;
-    return log.length === 0 ? 'leader' : ((['log', 'commit', 'behind'] as const)[marched] ?? 'raid');
+    return log.length === 0 ? 'leader' : ((['log', 'commit', 'behind'] as const)[marched] ?? 'end');
   });
-  const offered = $derived(step === 'raid' ? [RAID] : SUGGESTED);
-  const view = $derived(offering(viewOf(CHALLENGE, positions), (move) => offered.includes(move)));
   const useful = $derived(
-    game.legalMoves(CHALLENGE, position).filter((move) => {
-      const { isIdle, refusal } = game.play(CHALLENGE, position, move);
-      return !isIdle && refusal === null;
-    }),
+    game
+      .legalMoves(CHALLENGE, position)
+      .filter((move) => {
+        const { isIdle, refusal } = game.play(CHALLENGE, position, move);
+        return !isIdle && refusal === null;
+      })
+      .map(moveId),
   );
-  const hinted = $derived(offered.find((id) => useful.map(moveId).includes(id)));
+  const hinted = $derived(SUGGESTED.find((id) => useful.includes(id)));
+  const view = $derived.by(() => {
+    const { letters = [], ...rest } = offering(viewOf(CHALLENGE, positions), (move) => SUGGESTED.includes(move));
+    return {
+      ...rest,
+      letters: letters.filter(({ id }) => useful.includes(id)),
+      hidesLogs: position.orders.length === 0,
+    };
+  });
   keepPlace('quiet-term', {
     read: () => ({ moves }),
     restore: (place) => ({ moves } = place),

@@ -63,16 +63,16 @@
   });
   const [winner] = $derived(leadersIn(position));
   const view = $derived.by(() => {
-    const whole = { ...viewOf(challenge, positions), hidesLogs: true };
-    if (act === 'tie' && !isTied(position)) return whole;
-    const requests = (whole.letters ?? [])
-      .filter(({ id, term }) => term > wasted && !past.includes(id))
-      .map((letter) => ({ ...letter, state: undefined }));
+    // Every log is empty, and the student has yet to meet the rule that compares them.
+    const unread = { ...challenge, plan: { ...challenge.plan, whom: 'anyone' } } as const;
+    const whole = { ...viewOf(unread, positions), hidesLogs: true, hidesCopies: true };
+    const waiting = (whole.letters ?? []).map((letter) => ({ ...letter, state: undefined }));
+    if (act === 'tie' && !isTied(position)) return { ...whole, letters: waiting };
     return {
       ...whole,
       hasMap: act === 'tie',
       last: undefined,
-      letters: isRunning ? requests : afterElection(position),
+      letters: isRunning ? waiting.filter(({ term }) => term > wasted) : afterElection(position),
     };
   });
   const isSolved = $derived(act === 'tie' ? isTied(position) : winner !== undefined && rule !== 'revote');

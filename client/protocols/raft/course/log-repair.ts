@@ -10,8 +10,8 @@ const HISTORY = [
 ].flatMap((term) => term.split(' '));
 
 export const STEPS = [1, 2, 3, 4, 5] as const;
-/** Enough for either follower, but too few to send the whole log. */
-export const LETTERS = 4;
+/** For each follower, enough to back up from the end one step at a time. B's are too few to send the whole log. */
+export const LETTERS = { 1: 4, 2: 5 } as const;
 
 export const appendTo = (to: Id, step: number): string => moveId({ kind: 'append', from: 0, to, term: 3, step });
 

@@ -1,7 +1,6 @@
 /** How the page shows Raft's puzzles. */
 import {
   GENERALS,
-  moveId,
   NAMES,
   partingOf,
   termAt,
@@ -11,42 +10,20 @@ import {
 } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles, type Types } from '../../../../shared/protocols/raft/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Hint, Kit, Prediction } from '../../../learning/puzzles/kit.ts';
+import type { Hint, Kit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 import { sceneFor } from '../board/scene.ts';
+import Completeness from './Completeness.svelte';
 import Limits from './Limits.svelte';
 import { faultyLine, linesRun, planOf } from './plan.ts';
+import { predictionOf } from './prediction.ts';
 import { viewOf } from './view.ts';
-import { highlight, lastTurn, milestone, moveWords, outcomeFor, pileWords, sentences, turnWords } from './words.ts';
+import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 const textOf = (id: string, part: string): string => messageFor(`raft_puzzle_${id}_${part}`) ?? '';
-
-/** Asks about a move that runs the repaired line. */
-function predictionOf(challenge: Challenge, positions: readonly Position[]): Prediction | null {
-  const [turn, line] = [lastTurn(challenge, positions), faultyLine(challenge)];
-  if (turn === null || !linesRun(challenge, turn.after).some((id) => id === line)) return null;
-  const { before, after, move } = turn;
-  const isAboutSender = line === 'quorum' || line === 'commit' || line === 'count';
-  const id = 'at' in move ? move.at : move[isAboutSender ? 'from' : 'to'];
-  const [was, now] = [before.generals[id], after.generals[id]];
-  const isIntact = line === 'clear' && now.votedFor === was.votedFor && now.log === was.log;
-  const ask = (about: string, isSo: boolean): Prediction => ({
-    move: moveId(move),
-    question: m.raft_predict({ move: moveWords(before, move), who: NAMES[id], about }),
-    options: [m.raft_predict_yes(), m.raft_predict_no()],
-    answer: isSo ? m.raft_predict_yes() : m.raft_predict_no(),
-    outcome: sentences([outcomeFor(challenge, positions, id), isIntact ? m.raft_turn_intact() : '']),
-  });
-  const keepsLog = was.log.every(({ place }, index) => now.log[index]?.place === place);
-  if (line === 'count') return ask('leads', now.role === 'leader');
-  if (isAboutSender) return ask('commits', now.route.length > was.route.length);
-  if (line === 'write') return ask('keeps', keepsLog);
-  if (line === 'store' || line === 'clear') return ask('remembers', keepsLog && now.votedFor === was.votedFor);
-  return ask('refuses', after.refusal !== null);
-}
 
 /** Where the armies should end up, then the next thing to bring about, and then the move itself. */
 function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
@@ -114,6 +91,7 @@ const kit: Kit<Types> = {
   turnWords,
   lossWords,
   remark: pileWords,
+  interludeAfter: (repair) => (repair === 'longest-log' ? Completeness : undefined),
   outcomeOf(challenge, positions) {
     const end = positions.at(-1) ?? puzzles.opening(challenge);
     const step = partingOf(end);

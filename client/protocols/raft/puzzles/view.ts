@@ -11,37 +11,40 @@ import {
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { capitalised } from '../../../ui/words/text.ts';
 import type { BoardView, LetterBody, LetterView, ServerView } from '../board/view.ts';
+import { knowsCopies } from './plan.ts';
 import { isRefusalMissed, moveWords } from './words.ts';
 
+/** A field appears with the rule that reads it. */
 function bodyOf({ plan }: Challenge, { generals }: Position, { kind, from, term, step }: Delivery): LetterBody {
   if (kind === 'request') {
     const { length, lastTerm } = ofTerm(generals[from].requests, term);
-    return { kind, lastStep: length, lastTerm };
+    return plan.whom === 'anyone' ? { kind } : { kind, lastStep: length, lastTerm };
   }
   const { log } = ofTerm(generals[from].reigns, term);
   const entry = log[step - 1];
   if (entry === undefined) throw new RangeError(`no letter about step ${step} was sent in term ${term}`);
-  // The field appears with the rule that reads it.
   const previousTerm = plan.check === 'length' ? undefined : log[step - 2]?.term;
   return kind === 'march' ? { kind, step, entry } : { kind: 'append', step, entries: [entry], previousTerm };
 }
 
 /** A letter's name says all that its face does. */
 function labelOf(move: string, body: LetterBody): string {
-  if (body.kind === 'request') return m.raft_board_request_label({ move, step: body.lastStep, term: body.lastTerm });
+  if ('lastStep' in body) return m.raft_board_request_label({ move, step: body.lastStep, term: body.lastTerm });
   if (body.kind !== 'append' || body.previousTerm === undefined) return move;
   return m.raft_board_append_label({ move, term: body.previousTerm });
 }
 
-function letterOf(challenge: Challenge, position: Position, letter: Delivery): LetterView {
+function letterOf(challenge: Challenge, position: Position, letter: Delivery, isCopy: boolean): LetterView {
   const { isIdle } = game.play(challenge, position, letter);
   const body = bodyOf(challenge, position, letter);
-  const move = labelOf(capitalised(moveWords(position, letter)), body);
+  const first = labelOf(capitalised(moveWords(position, letter)), body);
+  const move = isCopy ? m.raft_board_copy_label({ move: first }) : first;
   return {
     ...letter,
     ...body,
     id: moveId(letter),
     label: isIdle ? m.raft_board_idle({ move }) : move,
+    isCopy,
     state: isIdle ? 'idle' : undefined,
   };
 }
@@ -74,10 +77,17 @@ export function viewOf(challenge: Challenge, positions: readonly Position[]): Bo
     const outage = id === challenge.cutOff ? 'cut-off' : undefined;
     return { name: NAMES[id], role, term, votedFor, log, route, outage, powers };
   });
-  const letters = moves.flatMap((move) => ('to' in move ? [letterOf(challenge, position, move)] : []));
+  // A leader sends again what didn't fit, so that letter isn't used up.
+  const delivered = new Set(
+    positions.flatMap(({ last, refusal }) => (last && refusal !== 'mismatch' ? moveId(last) : [])),
+  );
+  const letters = moves.flatMap((move) =>
+    'to' in move ? [letterOf(challenge, position, move, delivered.has(moveId(move)))] : [],
+  );
   return {
     servers,
     letters: [...letters, ...capturedIn(position)],
+    hidesCopies: !knowsCopies(challenge),
     hasMap: true,
     turn: positions.length - 1,
     last: lastIn(position),

@@ -15,7 +15,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 
-const placesIn = (log: Log): string => listed(log.map(placeName));
+export const placesIn = (log: Log): string => listed(log.map(placeName));
 
 export const sentences = (all: readonly string[]): string =>
   all
@@ -24,7 +24,7 @@ export const sentences = (all: readonly string[]): string =>
     .trim();
 
 /** The log that a leader's letter was copied from. */
-const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
+export const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
   kind === 'request' ? [] : ofTerm(generals[from].reigns, term).log;
 
 type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
@@ -33,7 +33,7 @@ type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
     readonly entry: number;
   };
 
-function factsOf(position: Position, letter: Delivery): Facts {
+export function factsOf(position: Position, letter: Delivery): Facts {
   const { from, to, step } = letter;
   const log = logBehind(position, letter);
   return {
@@ -52,7 +52,7 @@ export function moveWords(position: Position, move: Move): string {
     : m.raft_move_letter(factsOf(position, move));
 }
 
-interface Turn {
+export interface Turn {
   readonly challenge: Challenge;
   readonly before: Position;
   readonly after: Position;
@@ -64,10 +64,15 @@ export function lastTurn(challenge: Challenge, positions: readonly Position[]): 
   return before === undefined || !after?.last ? null : { challenge, before, after, move: after.last };
 }
 
+export function erasedBy({ before, after }: Turn, id: Id): Log {
+  return before.generals[id].log.filter(({ place }, index) => after.generals[id].log[index]?.place !== place);
+}
+
 /** What a general has lost, and what it has achieved. */
-function changesTo({ challenge, before, after, move }: Turn, id: Id): readonly string[] {
+function changesTo(turn: Turn, id: Id): readonly string[] {
+  const { challenge, before, after, move } = turn;
   const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
-  const erased = was.log.filter(({ place }, index) => now.log[index]?.place !== place);
+  const erased = erasedBy(turn, id);
   const committed = after.generals.flatMap(({ route }) => route.map(({ place }) => place));
   const isHarmless =
     move.kind === 'append' && erased.every(({ term, place }) => term < move.term && !committed.includes(place));
@@ -171,7 +176,8 @@ function answerWords(turn: Turn, letter: Delivery): string {
 function termWords({ before, after }: Turn, letter: Delivery): string {
   const [was, now] = [before.generals[letter.to], after.generals[letter.to]];
   const facts = { ...factsOf(before, letter), own: was.term, role: was.role };
-  if (now.term > was.term) return m.raft_turn_adopts(facts);
+  // The board shows a follower's new term, which is news only if it refuses the letter.
+  if (now.term > was.term) return was.role === 'follower' && after.refusal === null ? '' : m.raft_turn_adopts(facts);
   if (letter.term < was.term && after.refusal === null) return m.raft_turn_obeys(facts);
   return was.role === now.role ? '' : m.raft_turn_steps_down(facts);
 }
@@ -225,9 +231,10 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   ]);
 }
 
-/** Explains the pile after a delivery that changed nothing, and after a move whose letters all went straight into it. */
+/** Says where letters have gone: one that didn't fit or changed nothing, or a move's that all went straight into the pile. */
 export function pileWords(challenge: Challenge, position: Position): string | null {
   const { last, isIdle, refusal, generals } = position;
+  if (refusal === 'mismatch') return m.raft_board_resent();
   if (last === null || last.kind === 'raid' || !('at' in last))
     return isIdle && refusal === null ? m.raft_board_piled() : null;
   const { term, log } = generals[last.at];
@@ -256,11 +263,10 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
 }
 
 /** What the last move did for one general, which answers a prediction about that general. */
-export function outcomeFor(challenge: Challenge, positions: readonly Position[], id: Id): string {
-  const turn = lastTurn(challenge, positions);
-  if (turn === null || 'at' in turn.move) return milestone(challenge, positions) ?? turnWords(challenge, positions);
-  const { move, after } = turn;
-  const changes = changesTo(turn, id);
-  if (id === move.to || after.refusal !== null) return sentences([answerWords(turn, move), ...changes]);
-  return sentences(changes) || replyWords(turn, move) || turnWords(challenge, positions);
+export function outcomeFor(turn: Turn, id: Id): string {
+  const { challenge, before, move, after } = turn;
+  const [changes, whole] = [sentences(changesTo(turn, id)), turnWords(challenge, [before, after])];
+  if ('at' in move) return changes || whole;
+  if (id === move.to || after.refusal !== null) return sentences([answerWords(turn, move), changes]);
+  return changes || replyWords(turn, move) || whole;
 }

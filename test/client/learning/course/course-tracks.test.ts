@@ -54,29 +54,30 @@ test('an address that names an item opens its track', () => {
   expect(screen.getByRole('button', { name: /^Two-phase commit/ }).getAttribute('aria-pressed')).toBe('true');
 });
 
-test('the quiet term offers no rival, and ends with a raid after all have marched, in whatever order the letters come', async () => {
+test('the quiet term offers no rival, and ends when all have marched, in whatever order the letters come', async () => {
   render(QuietTerm);
   expect(document.querySelectorAll('[data-move]')).toHaveLength(1);
-  for (const move of ['tA', 'vAC1', 'oA', 'aAC1-1', 'mAB1-1', 'aAB1-1', 'mAB1-1', 'mAC1-1', 'rA']) {
+  for (const move of ['tA', 'vAC1', 'oA', 'aAC1-1', 'aAB1-1', 'mAC1-1', 'mAB1-1']) {
     expect(progress.isDone('quiet-term')).toBe(false);
     await fireEvent.click(document.querySelector(`[data-move=${move}]`));
   }
-  expect(screen.getByText(/keeps its term, vote and log/)).toBeTruthy();
+  expect(screen.getByText(/must never part/)).toBeTruthy();
   expect(hrefOf(/^Next/)).toBe('/puzzles/two-leaders');
 });
 
-test('the quiet term explains each thing as it appears, with the paper’s name for it', async () => {
+test('the quiet term explains each thing as it appears, and has no idle pile', async () => {
   render(QuietTerm);
   for (const [move, shown, explained] of [
-    ['tA', 'Vote?', /RequestVote/],
-    ['vAB1', 'leader', /Only a leader/],
-    ['oA', 'Mill', /Mill stands for a command.*index 1.*AppendEntries/],
-    ['aAB1-1', '1 idle', /“Idle” letters would change nothing/],
+    ['tA', 'Vote?', /Tap a letter/],
+    ['vAB1', 'leader', /The leader decides/],
+    ['oA', 'step 1', /first entry/],
+    ['aAB1-1', 'committed', /now final/],
   ]) {
     expect(screen.queryByText(shown)).toBeNull();
     await fireEvent.click(document.querySelector(`[data-move=${move}]`));
     screen.getAllByText(shown);
     screen.getByText(explained);
+    expect(document.querySelector('.pile')).toBeNull();
   }
 });
 
@@ -102,6 +103,6 @@ test('a Raft track that was finished before it ended in the workshop stays finis
   progress.add(JSON.stringify({ ...progress.kept, items: Object.fromEntries(ids.map((id) => [id, {}])) }));
   render(CourseStart, { track: trackWith('raft') });
   expect(screen.getByText('Raft track complete')).toBeTruthy();
-  expect(hrefOf(/Two endings/)).toBe('/course/two-endings');
+  expect(hrefOf(/Nobody wins/)).toBe('/course/split-vote');
   expect(['raft-paper', 'raft-workshop'].map((id) => progress.isDone(id))).toEqual([true, false]);
 });

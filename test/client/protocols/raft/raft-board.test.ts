@@ -136,11 +136,13 @@ test('Figure 8 shows an old entry’s term, the loss of a committed entry, and w
   expect(kit.lossWords(puzzle, Attempt.after(kit, puzzle, ['aCB2-1']).positions)).toContain('nobody will vote for A');
 });
 
-test('a vote request shows where the candidate’s log ends', async () => {
+test('a vote request shows where the candidate’s log ends, once voters look at it', async () => {
   await playOnBoard(model.puzzle('longest-log'), ['tA']);
   expect(control('vAB3').textContent).toMatch(/A, term 3\s+last step 2\s+term 1/);
   expect(control('vAB3').getAttribute('aria-label')).toContain('a log that ends at step 2 in term 1');
   await playOnBoard(model.puzzle('two-leaders'), ['tA']);
+  expect(control('vAB1').outerHTML).not.toContain('log');
+  await playOnBoard(attackOn(RAFT), ['tA']);
   expect(control('vAB1').textContent).toMatch(/A, term 1\s+empty log/);
   expect(control('vAB1').getAttribute('aria-label')).toContain('an empty log');
 });
@@ -182,16 +184,4 @@ test('Chinese never counts a puzzle’s moves in 步, which is a place in the lo
   const isShared = ([key]) => /^(puzzle|workshop)_(?!hint_cut|hint_refusal)/.test(key);
   const shared = Object.entries(readMessages('zh')).filter(isShared);
   expect(shared.filter(([, text]) => /\} 步|步数|第一步/.test(text))).toEqual([]);
-});
-
-test.each([
-  ['two-leaders', 'unanimous', 'Will B refuse it?', 'B votes for A.'],
-  ['old-leader', 'leaders_refuse', 'Will B refuse it?', 'B writes Mill'],
-  ['late-copy', 'never_erase', 'Will B keep every entry', 'B already has Mill'],
-  ['figure-8', 'own_orders', 'Will C commit', 'C commits Ford'],
-  ['cleared-vote', 'cleared-vote', 'Will C keep both', 'Its vote and log are as before.'],
-])('in %s, the outcome after %s answers the question “%s”', (id, repair, asked, told) => {
-  const { question, outcome } = new PuzzleRun(kit, id).prediction(repair);
-  expect(question).toContain(asked);
-  expect(outcome).toContain(told);
 });

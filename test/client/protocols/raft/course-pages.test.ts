@@ -1,4 +1,4 @@
-/** The played pages at the end of Raft's track, with the wrong turns that a student may take. */
+/** The played pages of Raft's track, with the wrong turns that a student may take. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
@@ -94,11 +94,12 @@ test('a log is repaired by backing up, and a hidden one shows only what its repl
   expect(progress.isDone('log-repair')).toBe(true);
 });
 
-test('a repair says why the commit line waits at an old term’s entry, and then passes it', async () => {
+test('Raft’s own backing up repairs both logs, and shows nothing of Figure 8’s commit rule', async () => {
   render(LogRepair);
-  expect(await play('aAC3-2')).not.toContain('commit');
-  expect(await play('aAC3-3')).toContain('Step 3 is from an old term');
-  expect(await play('aAC3-4')).toContain('Step 4 is from your term, so it commits, and step 3 with it.');
+  expect(await play('aAC3-5 aAC3-4 aAC3-3 aAC3-4 aAC3-5')).toContain('Repaired');
+  expect(document.body.textContent).not.toContain('commit');
+  await press('Continue');
+  expect(await play('aAB3-5 aAB3-4 aAB3-5')).toContain('nextIndex');
 });
 
 describe('a split vote', () => {

@@ -1,0 +1,199 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Note from '../../../learning/puzzles/Note.svelte';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import Crest from '../board/Crest.svelte';
+  import { placeName } from '../board/places.ts';
+  import { colourOf } from '../board/terms.ts';
+  import { FIVE, holdersIn, logsUnder, MAJORITY, RIVAL, votersFor } from './completeness.ts';
+
+  /**
+   * Why every leader has a committed entry. The student canvasses for a rival who lacks it, and runs into the majority
+   * that hold it. Then they get the rival a later entry, and the committed one comes along.
+   */
+  let { children }: { children: Snippet } = $props();
+
+  /** In per cent of the picture. */
+  const SPOTS = [
+    [17, 43],
+    [50, 16],
+    [83, 43],
+    [72, 84],
+    [28, 84],
+  ] as const;
+
+  let asked = $state.raw<readonly number[]>([RIVAL]);
+  let isElecting = $state(false);
+  let candidate = $state(RIVAL);
+
+  const votes = $derived(votersFor(candidate).filter((id) => asked.includes(id)));
+  const hasWon = $derived(votes.length >= MAJORITY);
+  const hasAskedMajority = $derived(asked.length >= MAJORITY);
+  const logs = $derived(logsUnder(hasWon ? candidate : null));
+  const news = $derived.by(() => {
+    const who = FIVE[candidate] ?? '';
+    if (hasWon) return m.raft_complete_inherited({ who });
+    if (hasAskedMajority) return isElecting ? m.raft_complete_loses({ who }) : m.raft_complete_overlap();
+    return votes.length < asked.length ? m.raft_complete_refused() : '';
+  });
+
+  function tap(id: number): void {
+    if (isElecting) [candidate, asked] = [id, [...FIVE.keys()]];
+    else if (!asked.includes(id)) asked = [...asked, id];
+  }
+
+  function goOn(): void {
+    if (hasAskedMajority && !isElecting) [isElecting, asked] = [true, []];
+  }
+
+  const pointsOf = (ids: readonly number[]): string => ids.map((id) => SPOTS[id]?.join()).join(' ');
+</script>
+
+<Screen heading={isElecting ? m.raft_complete_later_heading() : m.raft_complete_heading()}>
+  <p class="task" aria-live="polite">{isElecting ? m.raft_complete_later() : m.raft_complete_task()}</p>
+  <div class="ring" role="group" aria-label={m.raft_board_logs()}>
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+      <polyline class="holders" points={pointsOf(holdersIn(logs))} />
+      {#each asked as id (id)}
+        <polyline class="request" class:granted={votes.includes(id)} points={pointsOf([candidate, id])} />
+      {/each}
+    </svg>
+    {#each SPOTS as [x, y], id (id)}
+      {@const name = FIVE[id] ?? ''}
+      {@const isAsked = asked.includes(id)}
+      {@const isCandidate = isAsked && id === candidate}
+      <button
+        class="bare-button"
+        class:candidate={isCandidate}
+        style:left="{x}%"
+        style:top="{y}%"
+        data-pick={id}
+        aria-pressed={isElecting ? isCandidate : isAsked}
+        onclick={() => tap(id)}
+      >
+        <span class="hidden">{m.raft_board_general({ who: name })}</span>
+        <span class="line">
+          <Crest {id} {name} />
+          {#if isCandidate}<b>{m.raft_complete_votes({ count: votes.length })}</b>
+          {:else if isAsked}
+            <Icon name={votes.includes(id) ? 'check' : 'close'} />
+            {votes.includes(id) ? m.raft_complete_yes() : m.raft_complete_no()}
+          {/if}
+        </span>
+        <span class="line">
+          {#each logs[id] ?? [] as entry (entry.place)}
+            <span class="entry" style:background={colourOf(entry.term)}>
+              {m.raft_board_term(entry)} <b>{placeName(entry)}</b>
+            </span>
+          {/each}
+        </span>
+      </button>
+    {/each}
+  </div>
+  <div class="result" role="status">
+    {#if news !== ''}<Note tone={hasWon || (hasAskedMajority && !isElecting) ? 'good' : 'plain'}>{news}</Note>{/if}
+  </div>
+  {#snippet actions()}
+    {@const isReady = hasAskedMajority && !isElecting}
+    {#if hasWon}{@render children()}
+    {:else}
+      <button class={['button', { primary: isReady }]} aria-disabled={!isReady} onclick={goOn}>
+        {m.puzzle_continue()}
+      </button>
+    {/if}
+  {/snippet}
+</Screen>
+
+<style>
+  .task,
+  .result,
+  .result :global(p) {
+    line-height: 1.35;
+  }
+  .task {
+    min-height: 4.05em;
+  }
+  .result {
+    min-height: 5.5em;
+  }
+  .ring {
+    --crest: 1.9em;
+    position: relative;
+    width: min(100%, 30em);
+    height: 23em;
+    margin: 0 auto 0.5em;
+    font-size: 0.75rem;
+  }
+  svg {
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+    fill: none;
+    stroke-linejoin: round;
+    stroke-linecap: round;
+  }
+  .holders {
+    stroke: var(--chosen-soft);
+    stroke-width: 35;
+    filter: drop-shadow(0 0 0.6px var(--chosen)) drop-shadow(0 0 0.3px var(--chosen));
+  }
+  .request {
+    stroke: var(--ink-2);
+    stroke-width: 0.5;
+    stroke-dasharray: 1 2;
+  }
+  .granted {
+    stroke: var(--action);
+    stroke-width: 1.2;
+    stroke-dasharray: none;
+  }
+  button.bare-button {
+    position: absolute;
+    display: grid;
+    gap: 0.2em;
+    min-width: 7em;
+    padding: 0.3em;
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--raised);
+    box-shadow: var(--lift-1);
+    white-space: nowrap;
+    translate: -50% -50%;
+  }
+  button.bare-button:hover,
+  button.bare-button.candidate {
+    box-shadow: 0 0 0 2px var(--action);
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.2em;
+  }
+  /* Bright in both themes, as on the board. */
+  .entry {
+    display: grid;
+    padding: 0.15em 0.25em;
+    border: 1px solid;
+    border-radius: 0.3em;
+    color: #241d14;
+    line-height: 1.1;
+    text-align: center;
+    animation: written var(--t-seal) var(--ease);
+  }
+  .entry b {
+    font: 700 1.15em / 1.1 var(--font-display);
+  }
+  @keyframes written {
+    from {
+      opacity: 0;
+    }
+  }
+  @media (min-width: 60rem) {
+    .ring {
+      font-size: 1rem;
+    }
+  }
+</style>

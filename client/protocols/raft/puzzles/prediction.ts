@@ -1,0 +1,178 @@
+/** What a student predicts about a repair. Each faulty line has its own question, and the repaired rules give the answer. */
+import { game, isEligible, requestOf } from '../../../../shared/protocols/raft/moves.ts';
+import {
+  GENERALS,
+  moveId,
+  NAMES,
+  type Challenge,
+  type Delivery,
+  type Id,
+  type Log,
+  type Position,
+} from '../../../../shared/protocols/raft/position.ts';
+import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
+import type { Prediction } from '../../../learning/puzzles/kit.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { listed } from '../../../ui/words/text.ts';
+import { faultyLine, playsAlike } from './plan.ts';
+import { erasedBy, factsOf, lastTurn, logBehind, outcomeFor, placesIn, sentences, type Turn } from './words.ts';
+
+const namesOf = (ids: readonly Id[]): string =>
+  ids.length === 0 ? m.raft_predict_nobody() : listed(ids.map((id) => NAMES[id]));
+
+/** The student answers by tapping generals. */
+function tapped(ids: readonly Id[]): Pick<Prediction, 'options' | 'answer' | 'isTapped'> {
+  const groups = Array.from({ length: 2 ** GENERALS.length }, (_, bits) => GENERALS.filter((id) => bits & (1 << id)));
+  return { isTapped: true, options: groups.map(namesOf), answer: namesOf(ids) };
+}
+
+/** The options go by length, so that their order says nothing. */
+function amongLogs(answer: Log, others: readonly Log[]): Pick<Prediction, 'options' | 'answer'> {
+  const wordsOf = (log: Log): string => placesIn(log) || m.raft_predict_nothing();
+  const logs = [...others, answer].toSorted((a, b) => a.length - b.length);
+  return { options: [...new Set(logs.map(wordsOf))], answer: wordsOf(answer) };
+}
+
+function afterMove({ before, move }: Turn, question: string): string {
+  const event =
+    'at' in move
+      ? m.raft_predict_power({ kind: move.kind, who: NAMES[move.at] })
+      : m.raft_predict_letter(factsOf(before, move));
+  return sentences([event, question]);
+}
+
+/** The generals who would refuse this letter if it were addressed to them. */
+function refusersOf({ challenge, before }: Turn, letter: Delivery): readonly Id[] {
+  return GENERALS.filter(
+    (to) => to !== letter.from && game.play(challenge, before, { ...letter, to }).refusal !== null,
+  );
+}
+
+function whoLeads(turn: Turn, { from, to }: Delivery): Prediction {
+  const ids = GENERALS.filter((id) => turn.after.generals[id].role === 'leader');
+  return {
+    ...tapped(ids),
+    question: afterMove(turn, m.raft_predict_leaders()),
+    outcome: sentences([
+      outcomeFor(turn, faultyLine(turn.challenge) === 'count' ? from : to),
+      m.raft_predicted_leaders({ names: namesOf(ids), count: ids.length }),
+    ]),
+  };
+}
+
+function whoRefuses(turn: Turn, letter: Delivery): Prediction {
+  const ids = refusersOf(turn, letter);
+  return {
+    ...tapped(ids),
+    question: m.raft_predict_refusers(factsOf(turn.before, letter)),
+    outcome: m.raft_predicted_refusers({ names: namesOf(ids), term: letter.term }),
+  };
+}
+
+function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, { from }: Delivery): Prediction {
+  const backersOf = (id: Id): readonly Id[] =>
+    GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, requestOf(generals[id]), generals[voter]));
+  const ids = GENERALS.filter((id) => 1 + backersOf(id).length >= Number(plan.need));
+  return {
+    ...tapped(ids),
+    question: m.raft_predict_winners(),
+    outcome: m.raft_predicted_winners({ names: namesOf(ids), backers: namesOf(backersOf(from)), who: NAMES[from] }),
+  };
+}
+
+function howManyVotes(turn: Turn, letter: Delivery): Prediction {
+  const [who, count] = [NAMES[letter.from], GENERALS.length - refusersOf(turn, letter).length];
+  return {
+    question: m.raft_predict_votes({ who }),
+    options: GENERALS.map((id) => String(id + 1)),
+    answer: String(count),
+    outcome: sentences([m.raft_predicted_votes({ count }), outcomeFor(turn, letter.to)]),
+  };
+}
+
+function whichLog(turn: Turn, letter: Delivery): Prediction {
+  const { to, step } = letter;
+  const [{ log }, sent] = [turn.before.generals[to], logBehind(turn.before, letter).slice(0, step)];
+  return {
+    ...amongLogs(turn.after.generals[to].log, [log, [...log.slice(0, step - 1), ...sent.slice(-1)], sent]),
+    question: afterMove(turn, m.raft_predict_log({ who: NAMES[to] })),
+    outcome: outcomeFor(turn, to),
+  };
+}
+
+function whatIsLost(turn: Turn, { to, step }: Delivery): Prediction {
+  const [{ log }, erased] = [turn.before.generals[to], erasedBy(turn, to)];
+  return {
+    ...amongLogs(erased, [[], log.slice(step), log.slice(step - 1)]),
+    question: afterMove(turn, m.raft_predict_loss({ who: NAMES[to] })),
+    outcome: sentences([outcomeFor(turn, to), erased.length === 0 ? m.raft_predicted_no_loss() : '']),
+  };
+}
+
+const marches = ({ before, after }: Turn, id: Id): boolean =>
+  after.generals[id].route.length > before.generals[id].route.length;
+
+function howFar(turn: Turn, id: Id): Prediction {
+  const [waits, goes] = [m.raft_predict_waits(), m.raft_predict_goes()];
+  return {
+    question: afterMove(turn, m.raft_predict_order({ who: NAMES[id] })),
+    options: [m.raft_predict_nothing(), waits, goes],
+    answer: marches(turn, id) ? goes : waits,
+    outcome: outcomeFor(turn, id),
+  };
+}
+
+function whetherMarches(turn: Turn, id: Id): Prediction {
+  const [yes, no] = [m.raft_predict_yes(), m.raft_predict_no()];
+  return {
+    question: afterMove(turn, m.raft_predict_march({ who: NAMES[id] })),
+    options: [yes, no],
+    answer: marches(turn, id) ? yes : no,
+    outcome: outcomeFor(turn, id),
+  };
+}
+
+function whatIsForgotten(turn: Turn, id: Id): Prediction {
+  const [nothing, vote, entries] = [m.raft_predict_nothing(), m.raft_predict_its_vote(), m.raft_predict_its_entries()];
+  const keepsVote = turn.before.generals[id].votedFor === turn.after.generals[id].votedFor;
+  const answer = !keepsVote ? vote : erasedBy(turn, id).length > 0 ? entries : nothing;
+  return {
+    question: afterMove(turn, m.raft_predict_loss({ who: NAMES[id] })),
+    options: [vote, entries, nothing],
+    answer,
+    outcome: answer === nothing ? m.raft_predicted_no_loss() : outcomeFor(turn, id),
+  };
+}
+
+/** Null if the faulty line has no say in this kind of move. */
+function questionOn(turn: Turn): Prediction | null {
+  const { challenge, move } = turn;
+  const line = faultyLine(challenge);
+  if ('at' in move) {
+    if (move.kind === 'raid') return whatIsForgotten(turn, move.at);
+    return move.kind === 'order' ? howFar(turn, move.at) : null;
+  }
+  if (move.kind === 'request') {
+    if (line !== 'whom') return whoLeads(turn, move);
+    // Two puzzles in a row repair this line.
+    return (challenge.puzzle === 'longest-log' ? howManyVotes : whoCouldWin)(turn, move);
+  }
+  if (line === 'stale') return whoRefuses(turn, move);
+  if (line === 'clear') return whatIsForgotten(turn, move.to);
+  if (move.kind === 'march') return whetherMarches(turn, move.to);
+  if (line === 'commit' || line === 'quorum') return whetherMarches(turn, move.from);
+  return (line === 'check' ? whichLog : whatIsLost)(turn, move);
+}
+
+/** Asks about the move that the repair changes, or else about one that the right repair would have changed. */
+export function predictionOf(
+  challenge: Challenge,
+  positions: readonly Position[],
+  isTurningPoint: boolean,
+): Prediction | null {
+  const turn = lastTurn(challenge, positions);
+  if (turn === null || challenge.puzzle === undefined) return null;
+  if (!isTurningPoint && playsAlike(turn, puzzles.repaired(challenge, challenge.puzzle).plan)) return null;
+  const question = questionOn(turn);
+  return question && { ...question, move: moveId(turn.move) };
+}

@@ -1,0 +1,173 @@
+/** How Raft's track teaches: its order, its predictions, the rule that it shows for a move, and when copies appear. */
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
+import { createRawSnippet } from 'svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
+import RepairPrediction from '../../../../client/learning/puzzles/RepairPrediction.svelte';
+import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
+import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
+import { readMessages } from '../../../../messages/catalogue.ts';
+import { Dice } from '../../../../shared/engine/game/dice.ts';
+import { trackWith } from '../../../../shared/learning/course/course.ts';
+import { solves } from '../../../../shared/learning/puzzles/puzzles.ts';
+import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { raft } from '../../../../shared/protocols/raft/index.ts';
+import { isLong } from '../../../support/seeds.ts';
+
+afterEach(cleanup);
+
+const { model } = kit;
+const CORE = trackWith('raft').items.filter(({ core }) => core);
+const after = (id, moves) => Attempt.after(kit, model.puzzle(id), moves.split(' '));
+const tap = (name) => fireEvent.click(screen.getByRole('button', { name }));
+
+test('at most three puzzles come without a played page or picture between them', () => {
+  expect(CORE.map(({ kind, id }) => (kit.interludeAfter(id) ? 'puzzle,picture' : kind)).join()).not.toMatch(
+    /(puzzle,){4}/,
+  );
+});
+
+test.each([
+  [/safety|heartbeat/, 'split-vote'],
+  [/AppendEntries|previous entry/, 'patchwork'],
+  [/RequestVote/, 'empty-handed'],
+  [/[Rr]epeat/, 'late-copy'],
+  [/old term/, 'figure-8'],
+  [/raid|disk/, 'raft-workshop'],
+])('%s is first mentioned in %s', (term, first) => {
+  const pages = { 'quiet-term': 'quiet', 'split-vote': 'split', 'log-repair': 'repair', 'raft-workshop': 'workshop' };
+  const messages = Object.entries(readMessages('en'));
+  const mentions = ({ id }) => {
+    const prefix = `raft_${pages[id] ?? `puzzle_${id.replaceAll('-', '_')}`}`;
+    return messages.some(([key, text]) => key.startsWith(prefix) && term.test(text));
+  };
+  expect(CORE.find(mentions).id).toBe(first);
+});
+
+describe('predictions', () => {
+  test.each([
+    ['two-leaders', 'two-leaders', 'who leads', 'A', 'Only A leads'],
+    ['two-leaders', 'unanimous', 'who leads', 'Nobody', 'Nobody leads'],
+    ['march-at-once', 'march-at-once', 'What does A do', 'Writes and waits', 'needs another copy'],
+    ['march-at-once', 'no_objection', 'What does B do', 'Writes and marches', 'B commits'],
+    ['old-leader', 'old-leader', 'who refuses', 'B and C', 'B and C would'],
+    ['old-leader', 'leaders_refuse', 'who refuses', 'C', 'C would'],
+    ['patchwork', 'patchwork', 'A’s log hold', 'Mill', 'A refuses'],
+    ['patchwork', 'not_later', 'A’s log hold', 'Mill and Pass', 'A writes Pass'],
+    ['empty-handed', 'empty-handed', 'who could win', 'A and B', 'A and B could'],
+    ['empty-handed', 'covers_route', 'who could win', expect.stringMatching(/^A, B,? and C$/), 'B would'],
+    ['longest-log', 'longest-log', 'How many votes', '1', 'Just one'],
+    ['longest-log', 'term_or_length', 'How many votes', '3', '3 votes'],
+    ['late-copy', 'late-copy', 'What will B lose', 'Nothing', 'Nothing is lost'],
+    ['late-copy', 'keep_route', 'What will A lose', 'Nothing', 'A already has Ford'],
+    ['figure-8', 'figure-8', 'Will A march', 'No', 'A doesn’t commit'],
+    ['figure-8', 'own_orders', 'Will C march', 'Yes', 'C commits Ford'],
+    ['forgotten-vote', 'wait_to_vote', 'lose', 'Its vote', 'forgets its vote'],
+  ])('%s, repaired with %s, asks “%s”', (id, repair, asked, answer, told) => {
+    expect(new PuzzleRun(kit, id).prediction(repair)).toMatchObject({
+      question: expect.stringContaining(asked),
+      answer,
+      outcome: expect.stringContaining(told),
+    });
+  });
+
+  test.each(raft.outline.puzzles)('roundabout wins of %s get a question with one right option', (id) => {
+    for (let seed = 0; seed < (isLong ? 40 : 4); seed += 1) {
+      const [run, dice] = [new PuzzleRun(kit, id), new Dice(`${id} ${seed}`)];
+      const { attempt, puzzle } = run;
+      const win = () => finish(search(model, puzzle, attempt.position)).moves;
+      for (let detours = 0; detours < 8; detours += 1) {
+        attempt.play(dice.shuffled(model.legalMoves(puzzle, attempt.position))[0]);
+        if (win() === undefined) attempt.undo();
+      }
+      for (const move of win()) attempt.play(move);
+      for (const repair of puzzle.flaw.repairs) {
+        const { at, options, answer } = run.prediction(repair);
+        const game = `${repair} after ${attempt.saved}`;
+        expect(at, game).toBeGreaterThan(puzzle.start.length);
+        expect(options.length, game).toBeGreaterThan(1);
+        expect(
+          options.filter((option) => option === answer),
+          game,
+        ).toHaveLength(1);
+      }
+    }
+  });
+
+  test.each([
+    ['ACBC', 'A and B', true],
+    ['A', 'A', false],
+    ['', 'Nobody', false],
+  ])('tapping “%s” on the board answers %s', async (taps, answer, isRight) => {
+    const run = new PuzzleRun(kit, 'empty-handed');
+    render(RepairPrediction, { run, repair: run.id });
+    for (const name of taps) await tap(`General ${name}`);
+    await tap(`Answer: ${answer}`);
+    expect(run.guess(run.id).isRight).toBe(isRight);
+  });
+});
+
+test.each([
+  ['figure-8', 'vAB3 aAB3-1 tC vCB4', 'whom'],
+  ['figure-8', 'vAB3 aAB3-1', 'commit'],
+  ['figure-8', 'aCB2-1', 'write'],
+  ['figure-8', 'tB tB vAB3', 'stale'],
+  ['two-leaders', 'tA vAB1', 'need'],
+  ['two-leaders', 'tA vAB1 tC vCB1', 'votes'],
+  ['two-leaders', 'tA vAB1 oA', 'quorum'],
+  ['old-leader', 'oA', 'order'],
+  ['old-leader', 'oA aAB1-1', 'stale'],
+  ['old-leader', 'oC aCB2-1', 'quorum'],
+  ['patchwork', 'oC oC aCA2-2', 'check'],
+  ['patchwork', 'oC oC aCB2-1 aCB2-2', 'quorum'],
+  ['late-copy', 'aAB1-1', 'write'],
+  ['late-copy', 'mAC1-2', 'follow'],
+  ['cleared-vote', 'aAC1-2', 'clear'],
+  ['late-vote', 'vAC1', 'count'],
+])('in %s, the last move of %s is decided by the line “%s”', (id, moves, line) => {
+  const { challenge, position, positions, moveIds } = after(id, moves);
+  expect(moveIds.join(' ')).toBe(moves);
+  expect(kit.linesRun(challenge, position, positions.at(-2)).at(-1)).toBe(line);
+});
+
+describe('a delivered letter', () => {
+  function letter(id, moves, move, hinted?) {
+    const { challenge, positions } = after(id, moves);
+    render(SceneBoard, { scene: kit.sceneOf(challenge, positions), onmove: () => {}, hinted });
+    return document.querySelector(`[data-move=${move}]`);
+  }
+
+  test('is gone before “A late copy”, unless a hint needs it', () => {
+    expect(letter('patchwork', 'oC oC aCB2-1 aCB2-2', 'aCB2-1')).toBeNull();
+    expect(letter('patchwork', 'oC oC aCB2-1 aCB2-2', 'aCB2-1', 'aCB2-1')).not.toBeNull();
+  });
+
+  test('is sent again if it didn’t fit', () => {
+    expect(letter('patchwork', 'oC oC aCB2-2 aCB2-1', 'aCB2-2').textContent).not.toContain('again');
+  });
+
+  test('is marked as a repeat from then on', () => {
+    expect(letter('late-copy', '', 'aAB1-1').textContent).toContain('step 1 again');
+  });
+
+  test('may still arrive twice in a stored solution', () => {
+    expect(solves([raft], 'old-leader', 'oA aAB1-1 aAB1-1 oC aCB2-1'.split(' '))).toBe(true);
+  });
+});
+
+test('a rival can neither avoid a committed entry’s holders nor get a later entry without it', async () => {
+  render(kit.interludeAfter('longest-log'), { children: createRawSnippet(() => ({ render: () => '<p>Next</p>' })) });
+  const general = (name) => screen.getByRole('button', { name: new RegExp(`^General ${name}`) });
+  for (const name of 'EB') await fireEvent.click(general(name));
+  expect(general('D').textContent).toContain('2 votes');
+  screen.getByText(/any three include a holder/);
+  await tap('Continue');
+  for (const name of 'DE') {
+    await fireEvent.click(general(name));
+    expect(screen.queryByText('Next')).toBeNull();
+  }
+  await fireEvent.click(general('C'));
+  expect(general('D').textContent).toMatch(/Pass.*Lake/s);
+  screen.getByText('Next');
+});
