@@ -254,6 +254,7 @@
     grid-template-areas: 'standing powers' 'standing powers';
   }
   .logless {
+    --gate: 50%;
     --standing-size: 1.1em;
   }
   .gated li + li .camp {

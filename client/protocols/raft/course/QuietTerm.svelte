@@ -48,9 +48,14 @@
   );
   const hinted = $derived(SUGGESTED.find((id) => useful.includes(id)));
   const view = $derived.by(() => {
-    const { letters = [], ...rest } = offering(viewOf(CHALLENGE, positions), (move) => SUGGESTED.includes(move));
+    const {
+      servers,
+      letters = [],
+      ...rest
+    } = offering(viewOf(CHALLENGE, positions), (move) => SUGGESTED.includes(move));
     return {
       ...rest,
+      servers: step === 'start' ? servers.map(({ name, role, log, powers }) => ({ name, role, log, powers })) : servers,
       letters: letters.filter(({ id }) => useful.includes(id)),
       hidesLogs: position.orders.length === 0,
     };
