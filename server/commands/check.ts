@@ -99,6 +99,7 @@ ${PATIENCE_HELP}
 
 Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it crashed or gave an invalid answer.`,
   options,
+  programAt: () => 1,
   async run(values, [named, ...command], { name, cwd }) {
     const { seed = DEFAULT_SEED, json, open, verbose, ...more } = values;
     const role = ROLES.find((one) => one.name === named);

@@ -24,6 +24,8 @@ export interface Command<O extends Options = Options> {
   readonly usage: string;
   readonly help: (invocation: Invocation) => string;
   readonly options: O;
+  /** If it runs a program: the index of the operand that begins the program's command, when no `--` says so. */
+  readonly programAt?: (operands: readonly string[], cwd: string) => number | undefined;
   run(values: Values<O>, operands: readonly string[], invocation: Invocation): Promise<void> | void;
 }
 
@@ -56,6 +58,10 @@ export function quoted(word: string): string {
   return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
+/** Whatever follows `--` belongs to another program. */
+const ownOf = (args: readonly string[]): readonly string[] =>
+  args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+
 /** Node's strict mode would do these checks, but its messages are written for programmers. */
 function parse<O extends Options>(options: O, args: readonly string[]): { values: Values<O>; operands: string[] } {
   const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
@@ -69,15 +75,32 @@ function parse<O extends Options>(options: O, args: readonly string[]): { values
   return { values, operands: positionals };
 }
 
+/**
+ * PowerShell drops the first `--` on its way to a command that npm has installed. Our own options may follow the program's
+ * name, so the `--` is put back only if an option there can't be ours. Everything from that name on is then the program's.
+ */
+function withSeparator({ options, programAt }: Command, { args, cwd }: Invocation): readonly string[] {
+  const { positionals, tokens } = parseArgs({ args: [...ownOf(args)], options, strict: false, tokens: true });
+  const start = tokens.filter(({ kind }) => kind === 'positional')[programAt?.(positionals, cwd) ?? -1]?.index;
+  if (start === undefined) return args;
+  const foreign = tokens.find(
+    (token) => token.index > start && token.kind === 'option' && !Object.hasOwn(options, token.name),
+  );
+  if (foreign === undefined) return args;
+  // It may be a misspelt option of ours.
+  console.error(`Taking all of this as the program's command: ${args.slice(start).map(quoted).join(' ')}`);
+  return args.toSpliced(start, 0, '--');
+}
+
 export async function runCommand(command: Command, invocation: Invocation): Promise<void> {
-  const { name, args } = invocation;
+  const { name } = invocation;
   const usage = `usage: ${name} ${command.usage}`;
-  // Whatever follows `--` belongs to another program.
-  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  const own = ownOf(invocation.args);
   if (own.includes('--help') || own.includes('-h')) return console.log(`${usage}\n\n${command.help(invocation)}`);
   try {
+    const args = withSeparator(command, invocation);
     const { values, operands } = parse(command.options, args);
-    await command.run(values, operands, invocation);
+    await command.run(values, operands, { ...invocation, args });
   } catch (error) {
     if (!(error instanceof CommandError || error instanceof ProgramError)) throw error;
     const isUsage = error instanceof UsageError;

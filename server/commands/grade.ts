@@ -1,5 +1,5 @@
 /** The `grade` command. docs/instructors/grading.md describes it. */
-import { existsSync, mkdtempSync, realpathSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Lab, Role } from '../../shared/learning/lab/role.ts';
@@ -61,8 +61,11 @@ ${PATIENCE_HELP}
 
 Exit code: 0 once every submission has its row, whatever the scores, and 1 after Ctrl+C, which keeps the finished rows.`,
   options,
+  programAt,
   async run(values, operands, { cwd, args }) {
-    const command = args.includes('--') ? args.slice(args.indexOf('--') + 1) : [];
+    const command = args.includes('--')
+      ? args.slice(args.indexOf('--') + 1)
+      : operands.slice(programAt(operands, cwd) ?? Infinity);
     const own = operands.slice(0, operands.length - command.length);
     const only = own.length > 1 ? ROLES.find(({ name }) => name === own[0]) : undefined;
     const [folder, ...surplus] = only === undefined ? own : own.slice(1);
@@ -102,6 +105,13 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
     });
   },
 };
+
+/** A command follows a role and a download. A second download, as from a wildcard, is not mistaken for one. */
+function programAt([role, , word]: readonly string[], cwd: string): number | undefined {
+  if (!word || !ROLES.some(({ name }) => name === role)) return undefined;
+  const file = path.resolve(cwd, word);
+  return /\.(zip|csv)$/i.test(word) || (existsSync(file) && statSync(file).isDirectory()) ? undefined : 2;
+}
 
 /** Runs the task with a temporary folder, and with a signal that fires on Ctrl+C. */
 async function withScratch(task: (scratch: string, stop: AbortSignal) => Promise<void>): Promise<void> {

@@ -31,6 +31,7 @@ ${PATIENCE_HELP}
 Example:
   ${name} http://localhost:3000 K7Q4MX A1 -- python3 acceptor.py`,
   options,
+  programAt: () => 3,
   async run(values, operands, { args, cwd }) {
     const command = args.includes('--') ? args.slice(args.indexOf('--') + 1) : operands.slice(3);
     const to = destinationOf(operands.slice(0, operands.length - command.length), values.name);
