@@ -2,8 +2,15 @@
 import path from 'node:path';
 import type { Checked } from '../../shared/learning/lab/check.ts';
 import { cut, listed } from '../../shared/learning/lab/phrases.ts';
-import { noScores, type Role, type SavedGame, type Scores, type Trial } from '../../shared/learning/lab/role.ts';
-import { ROLES } from '../../shared/protocols/labs.ts';
+import {
+  areasOf,
+  noScores,
+  type Role,
+  type SavedGame,
+  type Scores,
+  type Trial,
+} from '../../shared/learning/lab/role.ts';
+import { LABS, ROLES } from '../../shared/protocols/labs.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { absentProgram } from '../programs/grading/command-words.ts';
 import { Run } from '../programs/program-run.ts';
@@ -26,6 +33,7 @@ They may show another bug once that failure is fixed.`;
 const NAMES = ROLES.map(({ name }) => name);
 
 const options = {
+  stage: { type: 'string' },
   seed: { type: 'string' },
   replay: { type: 'string' },
   json: { type: 'boolean' },
@@ -49,6 +57,8 @@ interface Summary {
   role: string;
   /** The saved game, if only that was played. */
   replay?: string;
+  /** The stage, if only that was checked. */
+  stage?: string;
   remarks: readonly { id: string; text: string }[];
 }
 
@@ -78,7 +88,7 @@ interface Session {
 }
 
 export const check: Command<typeof options> = {
-  usage: `${NAMES.join('|')} [--seed SEED] [--replay FILE] [--open] [--json] [--verbose] [--startup SECONDS] [--per-line SECONDS] -- COMMAND`,
+  usage: `${NAMES.join('|')} [--stage STAGE] [--seed SEED] [--replay FILE] [--open] [--json] [--verbose] [--startup SECONDS] [--per-line SECONDS] -- COMMAND`,
   help: ({ name }) => `Tests your own Paxos acceptor, Paxos proposer or Raft server against a referee. It works offline.
 The program reads one JSON object per line on stdin, and answers each with one line on stdout.
 
@@ -86,6 +96,8 @@ The program reads one JSON object per line on stdin, and answers each with one l
   ${name} raft -- python3 raft.py
 
 Options:
+  --stage STAGE        Check only one stage. This gives no scores
+${LABS.map(({ roles }) => `${' '.repeat(25)}${roles.map((role) => role.name).join(', ')}: ${areasOf(roles[0]).join(', ')}`).join('\n')}
   --seed SEED          Play other random games. The same seed repeats a run (default: ${DEFAULT_SEED})
   --replay FILE        Play only the failed game that an earlier check has saved. This gives no scores
   --open               Show the replay of a failed game in the browser
@@ -109,6 +121,15 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     if (replay !== null && more.gradescope !== undefined) {
       throw new UsageError("--replay plays one game and gives no scores, so it doesn't go with --gradescope.");
     }
+    const stage = more.stage?.toLowerCase();
+    if (stage !== undefined && !areasOf(role).includes(stage)) {
+      throw new UsageError(`"${more.stage}" is not a stage. Name ${listed(areasOf(role), 'or')}.`);
+    }
+    if (stage !== undefined && (replay !== null || more.gradescope !== undefined)) {
+      throw new UsageError(
+        '--stage plays its own games and gives no scores, so it goes with neither --replay nor --gradescope.',
+      );
+    }
     const saved = replay === null ? null : loadGame(replay, role, ROLES);
 
     const summary: Summary = {
@@ -120,6 +141,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       role: role.name,
       remarks: [],
       ...(replay !== null && { replay }),
+      ...(stage !== undefined && { stage }),
     };
     const timeLimit = positiveNumber('--time-limit', more['time-limit']);
     const report = reporter(more.gradescope, role, cwd);
@@ -163,7 +185,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       if (session.opens) await show(error.record);
     } finally {
       const { error, ...rest } = summary;
-      const scores = saved === null ? run.scores : null;
+      const scores = saved === null && stage === undefined ? run.scores : null;
       if (json) console.log(JSON.stringify({ ...rest, games: run.games, scores, error }));
       report(run.scores, feedback, run.cutShort);
     }
@@ -172,40 +194,51 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
 
 async function checkAll(session: Session): Promise<void> {
   const { role, run, summary, cwd, opens, say } = session;
-  const { seed } = summary;
-  const checked = await run.check(seed);
+  const { seed, stage } = summary;
+  const checked = await run.check(seed, stage);
   const { games, failed, remarks, longer, isLeftover } = checked;
   summary.remarks = [...remarks].map((id) => ({ id, text: role.explainRemark(id) }));
   summary.passed = failed === null;
+  const progress = scoreLines(role, checked, stage);
   if (failed === null) {
-    say(`Passed ${games} games with seed ${seed}.\n\n${scoreLines(role, checked)}`);
+    if (stage === undefined) say(`Passed ${games} games with seed ${seed}.\n\n${progress}`);
+    else
+      say(
+        `${progress}\n\nPlayed ${games} games with seed ${seed}. Only the whole check gives scores, and it may find more:\n  ${session.commandWith()}`,
+      );
     if (run.log !== '') console.log('The program wrote to stderr. Add --verbose to see it.');
     return;
   }
   if (checked.error !== undefined) {
     summary.error = checked.error;
-    const message = [checked.error, role.explainBreakdown(failed), scoreLines(role, checked)].join('\n\n');
+    const message = [progress, checked.error, role.explainBreakdown(failed)].join('\n\n');
     if (failed.exchanges.length === 0) throw new ProgramError(message);
     const record = role.save(failed, `${role.name}-error`, null);
     summary.errorRecord = saveGame(record, `${role.name}-error`, cwd);
-    throw new BrokenGame(message, record, `\n${directionsTo(summary.errorRecord, session, isLeftover)}`);
+    throw new BrokenGame(message, record, `\n${directionsTo(summary.errorRecord, session, checked)}`);
   }
   process.exitCode = 1;
   summary.rules = role.brokenRules(failed);
   const name = `${role.name}-${summary.rules.join('-') || 'stalled'}`;
   const record = role.save(failed, name, longer);
   summary.record = saveGame(record, name, cwd);
+  say(`${progress}\n`);
   say(`Failed with seed ${seed}.\n${isLeftover ? LEFTOVER : ''}\n${explanation(role, failed, longer)}${run.log}`);
-  say(`${scoreLines(role, checked)}\n`);
-  console.log(directionsTo(summary.record, session, isLeftover));
+  console.log(directionsTo(summary.record, session, checked));
   if (opens) await show(record);
 }
 
-function directionsTo(saved: string, { cwd, opens, commandWith }: Session, isLeftover: boolean): string {
+function directionsTo(
+  saved: string,
+  { cwd, opens, summary, commandWith }: Session,
+  { failures, failed, isLeftover }: Checked & { readonly isLeftover: boolean },
+): string {
+  const [stage] = [...failures].find(([, trial]) => trial === failed) ?? [];
   const file = path.dirname(saved) === cwd ? path.basename(saved) : saved;
   return [
     `The game is saved in ${saved}`,
     ...(opens ? [] : ['Add --open to watch its replay in the browser.']),
+    ...(stage === undefined || stage === summary.stage ? [] : [`Add --stage ${stage} to check only that stage.`]),
     // Alone, a game that fails only after an earlier one would pass without any correction.
     ...(isLeftover ? [] : [`To try a correction on this game alone:\n  ${commandWith('--replay', file)}`]),
   ].join('\n');
@@ -249,14 +282,19 @@ const reporter =
     }
   };
 
-function scoreLines(role: Role, { failures, scores, cutShort, remarks, interruption }: Checked): string {
-  const isPartly = (area: string): boolean => scores[area] === 1 && cutShort.has(area);
-  const lines = Object.entries(role.areas).map(([area, title]) => {
+function scoreLines(
+  role: Role,
+  { failures, scores, cutShort, remarks, interruption }: Checked,
+  stage?: string,
+): string {
+  const isPartly = (area: string): boolean => (stage ?? area) === area && scores[area] === 1 && cutShort.has(area);
+  const shown = Object.entries(role.areas).filter(([area]) => (stage ?? area) === area || failures.has(area));
+  const lines = shown.map(([area, title]) => {
     const trial = failures.get(area);
     const cause = trial && (trial.breakdown?.reason.replace(/\.( .*)?$/, '') ?? role.brokenRules(trial).join(', '));
     const failure = trial && `failed (${cut(cause || 'no progress', 90)})`;
     const otherwise = isPartly(area)
-      ? 'point kept, but not fully tested'
+      ? `${stage === undefined ? 'point kept' : 'no failure'}, but not fully tested`
       : scores[area] === 1
         ? 'passed'
         : 'not established';
@@ -267,8 +305,9 @@ function scoreLines(role: Role, { failures, scores, cutShort, remarks, interrupt
     interruption === undefined ? [] : [`A later game stopped the check: ${interruption.message.split('\n', 1).join()}`];
   const untold =
     failures.size > 1 ? ['Only the first failure is explained. Fix it and check again to see the next.'] : [];
+  const points = Object.values(scores).filter(Boolean).length;
   return [
-    'Scores:',
+    stage === undefined ? `Scores: ${points} of ${shown.length}` : 'One stage:',
     ...lines,
     ...partly,
     ...stopped,

@@ -1,4 +1,6 @@
 /** The processes of a student's program, one for each node of a game. Each starts when it is first asked. */
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
 import { Breakdown, InvalidAnswer, type Input, type Subject } from '../../shared/learning/lab/breakdown.ts';
 import type { Role } from '../../shared/learning/lab/role.ts';
 import { Hangs } from './hangs.ts';
@@ -22,19 +24,29 @@ interface Running {
   lastInput: Input;
 }
 
+/** A recording has this much stderr for each of this many inputs. */
+const [DEBUG_LENGTH, DEBUG_INPUTS] = [4000, 600];
+/** Stderr is a pipe of its own, so it may arrive just after the answer. */
+const DEBUG_WAIT_MS = 3;
+
 export class Processes implements Subject {
   readonly logs = new Logs();
   /** The full report comes only after the remaining games. */
   onFirstHang: ((notice: string) => void) | undefined;
+  /** Keeps lines that belong to no game out of --verbose. */
+  isMuted = false;
   readonly #options: RunOptions;
   readonly #running = new Map<number, Running>();
   readonly #hangs = new Hangs();
   readonly #show = verboseWriter();
   /** The stderr of the process that broke down, at that moment. */
   readonly #lastWords = new WeakMap<Breakdown, string>();
+  /** By node, what else gets its stderr. */
+  readonly #recorders = new Map<number, (text: string) => void>();
   #lastAsked: Running | null = null;
   #isBroken = false;
   #hasHung = false;
+  #hasLogged = false;
   /** A surplus line shows up some inputs later, so from then on each answer of a shrinking game is watched for one. */
   #hasWrittenTooMuch = false;
   readonly watched: Subject = {
@@ -67,6 +79,26 @@ export class Processes implements Subject {
         return this.#breakDown(running, error);
       });
     });
+  }
+
+  /** The subject for one game, which adds the stderr of each input to `debug`. */
+  recording(subject: Subject, debug: string[]): Subject {
+    return {
+      restart: (node) => subject.restart(node),
+      ask: async (input, node = 0) => {
+        if (debug.length >= DEBUG_INPUTS) return subject.ask(input, node);
+        let text = '';
+        this.#recorders.set(node, (more) => (text = (text + more).slice(-DEBUG_LENGTH)));
+        try {
+          return await subject.ask(input, node);
+        } finally {
+          if (this.#hasLogged) await sleep(DEBUG_WAIT_MS);
+          await nextTurn();
+          this.#recorders.delete(node);
+          debug.push(stripVTControlCharacters(text).trimEnd());
+        }
+      },
+    };
   }
 
   restart(node = 0): Promise<void> {
@@ -105,14 +137,22 @@ export class Processes implements Subject {
 
   #start(node: number, init: Input): Running {
     const { role, command, cwd, patience, isVerbose } = this.#options;
-    const show = (text: string): void => this.#show(running.name, text);
-    const keep = (text: string): void => this.logs.add(running.name, text);
+    const show = (text: string): void => {
+      if (!this.isMuted) this.#show(running.name, text);
+    };
+    const log = (text: string): void => {
+      this.#hasLogged = true;
+      this.#recorders.get(node)?.(text);
+      if (isVerbose) show(text);
+      else this.logs.add(running.name, text);
+    };
     const program = new Program(command, {
       cwd,
       patience,
       hangs: this.#hangs,
       readOutput: (...line) => role.readOutput(...line),
-      ...(isVerbose ? { log: show, trace: (line) => show(`${line}\n`) } : { log: keep }),
+      log,
+      ...(isVerbose && { trace: (line) => show(`${line}\n`) }),
     });
     const running: Running = { program, name: '', lastInput: init };
     this.#running.set(node, running);

@@ -7,6 +7,8 @@ import { ProgramError } from './program.ts';
 
 /** How long to search for a game in which a violation does harm. */
 const PLAY_ON_MS = 2000;
+/** How long to question the program for a replay. */
+const EXAMINE_MS = 8000;
 
 const UNREPEATED =
   "A new process plays that game without this, so the check stopped. Look for state that init doesn't clear, an exit after the previous game, or anything that depends on time or chance.";
@@ -26,6 +28,8 @@ export class Run {
   readonly #options: RunOptions;
   readonly #processes: Processes;
   #log: string | null = null;
+  /** The stderr of each input in the last game that was played alone. */
+  #debug: string[] = [];
 
   constructor(options: RunOptions) {
     this.#options = options;
@@ -38,7 +42,7 @@ export class Run {
     return this.#log ?? this.#processes.logs.show();
   }
 
-  check(seed: string): Promise<Checked & Findings & { readonly isLeftover: boolean }> {
+  check(seed: string, stage?: string): Promise<Checked & Findings & { readonly isLeftover: boolean }> {
     const { role, timeLimit } = this.#options;
     const processes = this.#processes;
     processes.onFirstHang = (notice) =>
@@ -49,7 +53,15 @@ export class Run {
       this.#showProgress(played, total);
     };
     return this.#supervise(async () => {
-      const checked = await check({ role, seed, subject: processes, watched: processes.watched, onGame, onFailure });
+      const checked = await check({
+        role,
+        seed,
+        stage,
+        subject: processes,
+        watched: processes.watched,
+        onGame,
+        onFailure,
+      });
       const { failed, interruption } = checked;
       timeLimit.lift();
       if (interruption === undefined && !failed?.breakdown) await processes.confirmLockstep();
@@ -60,13 +72,17 @@ export class Run {
       if (failed.breakdown !== null) {
         // In a new process, the log and the number of the input line are those of the shrunk game.
         const { breakdown } = await this.#play(failed, processes.watched);
-        return { ...checked, error: this.#report(breakdown ?? failed.breakdown), longer: null, isLeftover: !breakdown };
+        const error = this.#report(breakdown ?? failed.breakdown);
+        if (breakdown) await this.#examine(failed);
+        return { ...checked, error, longer: null, isLeftover: !breakdown };
       }
       if (this.log !== '') {
         await this.#play(failed);
         await processes.confirmLockstep();
       }
-      return { ...checked, longer: await this.#playOn(failed), isLeftover: await this.#passesAfresh(failed) };
+      const [longer, isLeftover] = [await this.#playOn(failed), await this.#passesAfresh(failed)];
+      if (!isLeftover) await this.#examine(failed);
+      return { ...checked, longer, isLeftover };
     });
   }
 
@@ -74,10 +90,16 @@ export class Run {
     return this.#supervise(async () => {
       const trial = await this.#play(saved);
       this.#options.timeLimit.lift();
-      if (trial.breakdown !== null) return { trial, error: this.#report(trial.breakdown), longer: null };
+      if (trial.breakdown !== null) {
+        const error = this.#report(trial.breakdown);
+        await this.#examine(trial);
+        return { trial, error, longer: null };
+      }
       await this.#processes.confirmLockstep();
       this.games = 1;
-      return { trial, longer: trial.hasFailed ? await this.#playOn(trial) : null };
+      const longer = trial.hasFailed ? await this.#playOn(trial) : null;
+      await this.#examine(trial);
+      return { trial, longer };
     });
   }
 
@@ -97,7 +119,27 @@ export class Run {
 
   #play({ setup, steps }: SavedGame, subject: Subject = this.#processes): Promise<Trial> {
     this.#processes.logs.clear();
-    return this.#options.role.play(setup, subject, () => steps);
+    this.#debug = [];
+    const { role } = this.#options;
+    return role.play(setup, role.examine ? this.#processes.recording(subject, this.#debug) : subject, () => steps);
+  }
+
+  /** Call it last. Its questions are no part of any game, so nothing that the program does with them is reported. */
+  async #examine(trial: Trial): Promise<void> {
+    const processes = this.#processes;
+    this.#log = this.log;
+    [processes.isMuted, processes.onFirstHang] = [true, undefined];
+    const deadline = performance.now() + EXAMINE_MS;
+    const subject: Subject = {
+      restart: (node) => processes.restart(node),
+      ask: (input, node) =>
+        performance.now() < deadline
+          ? processes.ask(input, node)
+          : Promise.reject(new Breakdown('Out of time.', input)),
+    };
+    await this.#options.role.examine?.(trial, subject, this.#debug).catch((error: unknown) => {
+      if (!(error instanceof Breakdown)) throw error;
+    });
   }
 
   #report(breakdown: Breakdown): string {

@@ -4,13 +4,14 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from './fixtures.ts';
+import { lookAround } from './table/look.ts';
 
 test.use({ locale: 'en-US' });
 
 /** Checks a faulty program, and has `look` inspect the page that opens. */
-async function withReplay(page, [role, file, bug], look) {
+async function withReplay(page, [role, file, ...traits], look) {
   const info = test.info();
-  const program = [process.execPath, path.resolve('test/support/programs', file), bug];
+  const program = [process.execPath, path.resolve('test/support/programs', file), ...traits];
   const args = [path.resolve('dist/server/three-armies.js'), 'check', role, '--open', '--', ...program];
   mkdirSync(info.outputDir, { recursive: true });
   const child = spawn(process.execPath, args, { cwd: info.outputDir, env: { ...process.env, BROWSER: 'missing' } });
@@ -36,10 +37,13 @@ test('a failed game opens straight in the replay, with no game server, until Ctr
 });
 
 test('a failed game of Raft is told on the board', async ({ page }) => {
-  await withReplay(page, ['raft', 'raft.mjs', 'commitsAtOnce'], async () => {
+  await withReplay(page, ['raft', 'raft.mjs', 'commitsAtOnce', 'logs'], async () => {
     await expect(page.getByRole('heading', { name: 'A treated index 1 as committed' })).toBeVisible();
     await page.getByRole('button', { name: 'A client gives A the command c1' }).click();
     await expect(page.locator('.entry').first()).toContainText('c1');
+    await expect(page.locator('.beat')).toContainText('Breaks R8');
+    await expect(page.locator('dd')).toHaveText([/"type":"command"/, /"apply"/, /^\[1, "A"/, 'handling command']);
+    await lookAround(page, 'raft-lab-fault');
     await page.keyboard.press('ArrowLeft');
     await expect(page.locator('.entry')).toHaveCount(0);
   });

@@ -177,7 +177,8 @@ const FAMILIES: readonly string[] = [
     ...['request', 'vote', 'refusal', 'append', 'ack', 'stands', 'grants', 'refuses', 'sends', 'acknowledges'],
     ...['applies', 'stores', 'clause', 'harm', 'hint', 'clause_persist', 'harm_old_entry'],
     ...['empty_append', 'no_answer', 'ending_reign', 'hint_truncated', 'hint_last_append'],
-    ...['commands', 'repeats', 'applies_many'],
+    ...['commands', 'repeats', 'applies_many', 'hint_own_copy', 'hint_late_replies'],
+    ...['slip_entry', 'slip_vote', 'slip_term'],
   ].map((name) => `raft_lab_${name}`),
   ...SETTING_KEYS,
   ...PROTOCOLS.map(({ outline }) => outline)

@@ -142,7 +142,9 @@ async function gradeRole(
   }
 
   // An error has a heading, the indented input and answer, and then what was expected.
-  const lines = (error ?? text).split('\n').filter((line) => /^(?!Failed with seed )\S/.test(line));
+  const lines = (error ?? text.replace(/^[^]*?^Failed with seed .*/m, ''))
+    .split('\n')
+    .filter((line) => /^\S/.test(line));
   const exception = /^The program (exited|was ended)/.test(error ?? '') ? errorMessageIn(stderr) : '';
   const ignored = lines.find((line) => line.startsWith('Ignored the unknown'));
   const parts = error === undefined ? [lines[0], ignored] : [lines[0], exception || lines[1]];
@@ -175,7 +177,7 @@ function read({ stdout, stderr }: Ended, root: string): { summary: Summary | nul
     summary,
     text: text
       .join('\n')
-      .replace(/^Add --open .*\n?(To try a correction .*\n.*)?/m, '')
+      .replace(/^Add --open .*\n?(Add --stage .*\n?)?(To try a correction .*\n.*)?/m, '')
       .replaceAll(root + path.sep, '')
       .trim(),
   };

@@ -1,10 +1,12 @@
 /** Checks a program: plays it through every game, shrinks those that it fails, and scores it. */
 import { Breakdown, Hazards, type Subject } from './breakdown.ts';
-import { scoresOf, type Game, type Role, type Scores, type Trial } from './role.ts';
+import { areasOf, scoresOf, type Game, type Role, type Scores, type Trial } from './role.ts';
 
 export interface CheckOptions {
   readonly role: Role;
   readonly seed: string;
+  /** Checks only this area. A failure in another doesn't count, unless it is in an essential game. */
+  readonly stage?: string | undefined;
   /** In place of the role's own number. */
   readonly randomGames?: number;
   readonly subject: Subject;
@@ -32,9 +34,9 @@ export interface Checked {
 }
 
 export async function check(options: CheckOptions): Promise<Checked> {
-  const { role, seed, randomGames = role.randomGames, subject, watched = subject, onGame, onFailure } = options;
-  const scripted = role.scriptedGames();
-  const total = scripted.length + randomGames;
+  const { role, stage, subject, watched = subject, onGame, onFailure } = options;
+  const schedule = scheduleOf(options);
+  const total = schedule.length;
   const remarks = new Set<string>();
   const failures = new Map<string, Trial>();
   /** One bug fails many games, so each of the role's keys is charged once. */
@@ -48,9 +50,12 @@ export async function check(options: CheckOptions): Promise<Checked> {
   let firstBreakdown: Breakdown | undefined;
   let brokenFirst: Trial | undefined;
   let pardon: Role['pardon'];
+  /** The game with the pardoned mistake, if that is minor. It joins the failures at the end. */
+  let minor: Trial | undefined;
   let games = 0;
 
-  const lastGameIn = new Map(scripted.map(({ area }, i) => [area, i]));
+  const isJudged = (area: string, game?: Game): boolean => (stage ?? area) === area || game?.isEssential === true;
+  const lastGameIn = new Map(schedule.map(({ area }, i) => [area, i]));
   const earned = (): Scores => scoresOf(role, (area) => games > (lastGameIn.get(area) ?? total) && !failures.has(area));
   const result = (scores: Scores): Checked => {
     // A broken rule tells the student more than a lack of progress.
@@ -101,14 +106,14 @@ export async function check(options: CheckOptions): Promise<Checked> {
     // A program that can no longer start, as with a stale lock file, would be spared all the remaining games.
     const cannotStart = shrunk.exchanges.length === 0 && !(await startsAsAtFirst());
     const area = game.area ?? (cannotStart ? 'crashes' : role.areaOf(shrunk));
-    if (failures.size === 0) brokenFirst = shrunk;
-    if (!failures.has(area)) failures.set(area, shrunk);
+    if (isJudged(area, game) && failures.size === 0) brokenFirst = shrunk;
+    if (isJudged(area, game) && !failures.has(area)) failures.set(area, shrunk);
     for (const kind of role.leftOutAfter(shrunk, area)) omitted.add(kind);
     if (cannotStart) throw breakdown;
   }
 
   async function startsAsAtFirst(): Promise<boolean> {
-    const [first] = scripted;
+    const [first] = schedule;
     return first !== undefined && !(await role.play(first.setup, watched, () => [])).hasFailed;
   }
 
@@ -122,30 +127,57 @@ export async function check(options: CheckOptions): Promise<Checked> {
     await onFailure?.();
     if (pardon === undefined && role.pardon?.covers(shrunk)) {
       pardon = role.pardon;
-      failures.set(pardon.area, shrunk);
+      if (!isJudged(pardon.area)) return;
+      if (pardon.isMinor) minor = shrunk;
+      else failures.set(pardon.area, shrunk);
       return;
     }
     const area = game.area ?? role.areaOf(shrunk);
     const earlier = failures.get(area);
-    if (counts(shrunk) && (earlier === undefined || role.isStall(earlier))) failures.set(area, shrunk);
+    if (isJudged(area, game) && counts(shrunk) && (earlier === undefined || role.isStall(earlier)))
+      failures.set(area, shrunk);
     for (const key of [...role.chargeKeys(trial), ...role.chargeKeys(shrunk)]) charged.add(key);
     for (const kind of role.leftOutAfter(shrunk, area)) omitted.add(kind);
   }
 
+  /** It also explains any lack of progress in its own area. */
+  function chargeMinor(): void {
+    if (pardon === undefined || minor === undefined) return;
+    const earlier = failures.get(pardon.area);
+    if (earlier !== undefined && !role.isStall(earlier)) return;
+    failures.delete(pardon.area);
+    failures.set(pardon.area, minor);
+  }
+
   try {
-    while (games < total) {
-      const game = scripted[games] ?? role.randomGame(`${seed} ${games + 1}`, games - scripted.length);
+    for (const game of schedule) {
       const hasPassed = await play(game);
       games += 1;
       onGame?.(games, total, earned());
       if (!hasPassed && game.isEssential) return result(earned());
     }
   } catch (error) {
+    chargeMinor();
     // If time runs out while a breakdown is being shrunk, the breakdown says more.
     if (failures.size === 0 || !(error instanceof Error)) throw firstBreakdown ?? error;
     return { ...result(earned()), interruption: error };
   }
-  return result(scoresOf(role, (area) => !failures.has(area)));
+  chargeMinor();
+  return result(scoresOf(role, (area) => isJudged(area) && !failures.has(area)));
+}
+
+/** One stage also gets the games that belong to earlier areas, so that their bugs aren't charged to it. */
+function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: CheckOptions): readonly Game[] {
+  const scripted = role.scriptedGames();
+  const random = Array.from({ length: randomGames }, (_, i) =>
+    role.randomGame(`${seed} ${scripted.length + i + 1}`, i),
+  );
+  if (stage === undefined) return [...scripted, ...random];
+  const areas = areasOf(role);
+  const basics = scripted.filter(({ area }) => area !== undefined && areas.indexOf(area) <= areas.indexOf(stage));
+  if (basics.some(({ area }) => area === stage)) return basics;
+  const own = scripted.filter(({ area, tests }) => area === undefined && (tests?.includes(stage) ?? true));
+  return [...basics, ...own, ...random];
 }
 
 const testedBy = ({ area, tests = [] }: Game): readonly string[] => (area === undefined ? tests : [area]);

@@ -29,7 +29,7 @@ export interface Game<T extends Trial = Trial> {
   steps(this: void, trial: T): Iterable<StepOf<T>>;
   /** The area that a failure costs, whatever remains of the game after shrinking. */
   readonly area?: string;
-  /** Without an `area`: those that it is meant to test. This never affects a score. */
+  /** Without an `area`: those that it is meant to test. A check of one stage picks its games by this. */
   readonly tests?: readonly string[];
   /**
    * Later games would show nothing new, so any failure here ends the check, even one that has been charged before. Only
@@ -74,10 +74,21 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   /** The kinds of step that later games leave out after this failure, because the program would get no further. */
   leftOutAfter(shrunk: T, area: string): readonly StepOf<T>['do'][];
   /** For a mistake that shows in every game but matters in one area. It costs that area, and games then overlook it. */
-  readonly pardon?: { readonly area: string; covers(shrunk: T): boolean; overlook(setup: T['setup']): T['setup'] };
+  readonly pardon?: {
+    readonly area: string;
+    /** Any other broken rule is explained in preference. */
+    readonly isMinor?: boolean;
+    covers(shrunk: T): boolean;
+    overlook(setup: T['setup']): T['setup'];
+  };
 
   /** Searches for a longer game in which the mistake does harm. */
   playOn?(failed: T, subject: Subject<I, O>, isLate: () => boolean): Promise<T | null>;
+  /**
+   * Adds to a finished game what its replay shows beyond the answers. `debug` has the program's stderr for each input. If the
+   * program breaks down under further questions, the game keeps what has been added.
+   */
+  examine?(trial: T, subject: Subject<I, O>, debug: readonly string[]): Promise<void>;
   /** Its first line is the `reason` in a table of grades. `longer` is what `playOn` has found. */
   explainFailure(failed: T, longer: T | null): string;
   /** The game that leads to a breakdown. It follows the breakdown's own message. */

@@ -52,7 +52,7 @@ test('a server that hangs on a command keeps its point for elections, and no pro
   );
   expect([code, stderr]).toEqual([
     2,
-    expect.stringMatching(/did not answer within 4 s\. It hung on "command"[^]*endless loop[^]*Election +passed/),
+    expect.stringMatching(/did not answer within 4 s\. It hung on "command"[^]*Election +passed[^]*endless loop/),
   ]);
   await expectNoneLeft(cwd);
 });
@@ -67,6 +67,33 @@ test('a stage whose games an exception cuts short keeps its point, but is not sa
   );
   const { tests } = JSON.parse(readFileSync(path.join(cwd, 'results.json'), 'utf8'));
   expect(tests.at(-1)).toMatchObject({ score: 1, output: expect.stringContaining('not fully tested') });
+});
+
+const ELECTS = [process.execPath, '--no-warnings', path.resolve('test/support/programs/raft.mjs'), 'commitsAtOnce'];
+
+test('the scores come before the failure', async () => {
+  const { stdout } = await checkIn(folderWith({}), 'raft', ...PATIENT, '--', ...ELECTS);
+  expect(stdout).toMatch(/^Scores: 1 of 5\n +Election +passed\n[^]*Rule R8[^]*--stage replication/);
+});
+
+test('--stage passes a finished stage, and gives no scores', async () => {
+  const { code, summary } = await checkIn(folderWith({}), 'raft', '--stage=Election', ...PATIENT, '--', ...ELECTS);
+  expect([code, summary]).toMatchObject([0, { passed: true, stage: 'election', scores: null }]);
+});
+
+test.each([
+  [['--stage=basic'], 'Name election, replication'],
+  [['--stage=election', '--gradescope=results.json'], 'gives no scores'],
+])('%j is refused', async (options, message) => {
+  const { code, stderr } = await checkIn(folderWith({}), 'raft', ...options, '--', ...ELECTS);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+});
+
+test('`grade` runs a command whose -- has been dropped, but not a second download', async () => {
+  const cwd = folderWith({ 'all/ann/notes.txt': 'Elections work.' });
+  const { stderr } = await start(cwd, 'grade', 'raft', 'all', ...PATIENT, ...ELECTS).ended;
+  expect(stderr).toContain('ann: failed, 1 of 5');
+  expect((await start(cwd, 'grade', 'raft', 'all', 'more.zip').ended).stderr).toContain('Name one zip file');
 });
 
 test.each(['SIGINT', 'SIGKILL'])('--verbose names each server, and %s ends them all', async (signal) => {

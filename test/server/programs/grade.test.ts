@@ -51,7 +51,9 @@ test('every kind of submission gets its row, and none is changed or left running
     ['王伟 2024', '5', 'passed', ''],
   ]);
   expect(PAXOS_AREAS.map((area) => rows[6][`acceptor_${area}`])).toEqual(['1', '1', '1', '1', '1']);
-  expect(read(cwd, rows[6].acceptor_feedback)).toMatch(/^Passed \d+ games with seed 7\.\n\nScores:(\n.* passed){5}/);
+  expect(read(cwd, rows[6].acceptor_feedback)).toMatch(
+    /^Passed \d+ games with seed 7\.\n\nScores: 5 of 5(\n.* passed){5}/,
+  );
   expect(read(cwd, rows[4].acceptor_feedback)).toContain('Oops');
   expect([rows[1].rules, rows[1].seed]).toEqual(['G6', '7']);
   expect(readRecord(read(cwd, rows[1].acceptor_record)).ok).toBe(true);

@@ -12,7 +12,11 @@ const CHOICES = [...FREEDOMS, ...HABITS];
 const seeds = (count) => Array.from({ length: isLong ? count : 1 }, (_, i) => String(i + 1));
 const sample = (cases) => cases.filter((_, i) => isLong || i % 3 === 0);
 const mixtures = sample(seedsFrom(1, 60)).map((seed) => new Dice(String(seed)).shuffled(CHOICES).slice(0, 6).join(' '));
-const CORRECT = [...(isLong ? FREEDOMS : []), 'textbook', CHOICES.join(' ')];
+const CORRECT = [
+  ...(isLong ? [...CHOICES, 'followerCountsLeader'] : ['storesNextAnswer']),
+  'textbook',
+  CHOICES.join(' '),
+];
 
 test.each([
   ...CORRECT.flatMap((names) => seeds(20).map((seed) => [names, seed])),
@@ -141,10 +145,24 @@ test.each(
     ['unstoredTerm unstoredVote unstoredLog', '11101'],
     ['keepsTail unstoredLog', '11001'],
     ['appendKeepsTimer', '11110'],
+    ['voteKeepsTimer votesTwice', '01110'],
+    ['countsUnstoredCopy storesOnHeartbeats', '11101'],
+    ['appendKeepsTimer alwaysTruncates', '11010'],
   ]),
 )('%s scores %s', async (names, expected) => {
   const { scores } = await checkVariant(names, isLong ? {} : { randomGames: 10 });
   expect(Object.values(scores).join('')).toBe(expected);
+});
+
+test.each([
+  ['onlyElects voteKeepsTimer', 'election', []],
+  ['onlyElects', 'crashes', ['replication']],
+  ['unstoredVote', 'crashes', ['crashes']],
+  ['matchesOwnLength', 'network', []],
+  ['voteKeepsTimer', 'progress', ['progress']],
+])('%s, checked for %s alone, fails %j', async (names, stage, areas) => {
+  const { failures } = await checkVariant(names, { stage, randomGames: 0 });
+  expect([...failures.keys()]).toEqual(areas);
 });
 
 test('a needless reset of the timer gets a remark, and costs nothing', async () => {

@@ -36,6 +36,26 @@ test.each([
   expect(PAXOS_AREAS.filter((area) => scores[area] === 1 && cutShort.has(area)).join(' ')).toBe(areas);
 });
 
+test.each([
+  ['acceptor', 'promise-unstored', 'crashes'],
+  ['acceptor', 'hides-vote', 'rivals'],
+  ['acceptor', 'promise-not-raised', 'network'],
+  ['proposer', 'tries-once', 'progress'],
+])('checked stage by stage, the %s "%s" fails only "%s"', async (role, traits, area) => {
+  const failing = [];
+  for (const stage of PAXOS_AREAS) {
+    const { failed } = await check({
+      role: roleNamed(role),
+      seed: '1',
+      randomGames: 20,
+      stage,
+      subject: sampleOf(traits),
+    });
+    if (failed !== null) failing.push(stage);
+  }
+  expect(failing).toEqual([area]);
+});
+
 test('a failure is explained with the message and the store that broke the rule', async () => {
   expect(explainFailure(await firstFailure('acceptor', sampleOf('promise-not-raised')))).toMatch(
     /Rule G9 is broken[^]*← accept\(\d, "\d\d:\d\d"\) from P\d\n {2}→ store \{"promised":0/,

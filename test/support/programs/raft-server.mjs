@@ -4,7 +4,7 @@ export function raftServer(names) {
   const batch = Number(names.find((name) => name.startsWith('batchesOf'))?.slice('batchesOf'.length) ?? Infinity);
   const backsUpFully = is.pipelines || is.backsUpFully;
   let id, peers, quorum, term, votedFor, log, role, votes, commit, applied, next, match, buffer, beats, saved, out;
-  let serial, unanswered;
+  let serial, unanswered, flushed;
 
   const termAt = (index) => (is.indexPastEnd && index > 0 ? log[index - 1].term : (log[index - 1]?.term ?? 0));
   const send = (to, type, fields) =>
@@ -17,13 +17,17 @@ export function raftServer(names) {
     [term, votedFor, log, commit, applied] = JSON.parse(saved) ?? [0, null, [], 0, 0];
     [role, votes, next, match, buffer, beats] = ['follower', [], {}, {}, [], 0];
     [serial, unanswered] = [0, {}];
+    flushed = log.length;
   }
+
+  /** How much of the log this answer stores. A leader may write its entries after it has sent them (thesis, 10.2.1). */
+  const durable = () => (role === 'leader' && (is.storesNextAnswer || is.storesOnHeartbeats) ? flushed : log.length);
 
   function save(type) {
     const state = [
       is.unstoredTerm ? 0 : term,
       is.unstoredVote || (is.unstoredOwnVote && votedFor === id) ? null : votedFor,
-      is.unstoredLog ? [] : log,
+      is.unstoredLog ? [] : log.slice(0, durable()),
       is.storesCommit || is.storesApplied ? commit : 0,
       is.storesApplied ? applied : 0,
     ];
@@ -90,7 +94,8 @@ export function raftServer(names) {
 
   function advance() {
     for (let index = log.length; index > commit; index -= 1) {
-      const holders = 1 + peers.filter((peer) => match[peer] >= index).length;
+      const own = index <= durable() || is.countsUnstoredCopy ? 1 : 0;
+      const holders = own + peers.filter((peer) => match[peer] >= index).length;
       const needed = is.commitsWithOne ? 2 : is.waitsForAll ? peers.length + 1 : quorum;
       const mayCount = termAt(index) === term || is.figure8 || (is.commitsWhatAllHold && holders > peers.length);
       if (holders >= needed && mayCount) commit = index;
@@ -103,12 +108,13 @@ export function raftServer(names) {
       if ((role === 'leader' && !is.leaderTimesOut) || (role === 'candidate' && is.standsOnce)) return;
       [term, role, votedFor, buffer] = [term + 1, 'candidate', is.noOwnVote ? null : id, []];
       votes = is.keepsVotes ? [...votes, id] : [id];
-      askForVotes();
+      if (!is.asksOnHeartbeats) askForVotes();
     },
     heartbeat() {
       if (is.resetsAtEveryTick) out.resetTimer = true;
-      if (role === 'candidate' && is.repeatsRequests) askForVotes();
+      if (role === 'candidate' && (is.repeatsRequests || is.asksOnHeartbeats)) askForVotes();
       if (role !== 'leader') return;
+      if (is.storesOnHeartbeats) advance();
       log.push(...buffer.splice(0));
       beats += 1;
       if (is.lateNoOps && termAt(log.length) < term) log.push({ term, command: null });
@@ -165,6 +171,7 @@ export function raftServer(names) {
     appendEntriesReply(reply) {
       const { from, success } = reply;
       if (role !== 'leader' || (reply.term !== term && !is.countsOldReplies)) return;
+      const floor = is.backsUpPastMatch ? 1 : match[from] + 1;
       if (success) {
         match[from] = Math.max(
           is.trustsLastReply ? 0 : match[from],
@@ -176,7 +183,7 @@ export function raftServer(names) {
         advance();
         if (is.announcesCommits && commit > before) broadcast();
       } else if (is.neverBacksUp) return;
-      else next[from] = Math.max(match[from] + 1, reply.hint?.index ?? (backsUpFully ? 1 : next[from] - 1));
+      else next[from] = Math.max(floor, reply.hint?.index ?? (backsUpFully ? 1 : next[from] - 1));
       if (is.floods) broadcast();
       if ((next[from] <= log.length && !is.sendsOnHeartbeats) || is.answersEveryReply) append(from);
     },
@@ -193,6 +200,7 @@ export function raftServer(names) {
       if (!is.staysLeader || role !== 'leader') role = 'follower';
       if (is.resetsOnNewTerm) out.resetTimer = true;
     }
+    if (role !== 'leader' || is.storesNextAnswer || input.type === 'heartbeat') flushed = log?.length;
     handlers[input.type](input);
     while (applied < Math.min(commit, log.length) && (!is.appliesOnHeartbeats || input.type === 'heartbeat')) {
       applied = is.appliesOnlyLast ? commit : applied + 1;

@@ -32,7 +32,21 @@ const SLIPS: Record<string, string[]> = {
   ),
   heartbeatCommitsTail: ['is.commitsBeyondNew', 'entries.length === 0'],
   reappliesAfterLateAppend: before('if (is.appliesOnReceipt)', 'applied = Math.min(applied, leaderCommit);'),
+  // This is safe, unless the leader sends entries before it stores them.
+  followerCountsLeader: before(
+    'if (is.appliesOnReceipt)',
+    'if (quorum === 2 && termAt(end) === term) commit = Math.max(commit, end);',
+  ),
+
+  // Timers
   mismatchKeepsTimer: before('const first =', 'out.resetTimer = false;'),
+  candidateMismatchKeepsTimer: ['!is.appendKeepsTimer', "role !== 'candidate' || termAt(prevLogIndex) === prevLogTerm"],
+  candidateConflictKeepsTimer: [
+    '!is.appendKeepsTimer',
+    "role !== 'candidate' || [0, prevLogTerm].includes(termAt(prevLogIndex))",
+  ],
+  oldEntriesKeepTimer: ['!is.appendKeepsTimer', 'prevLogIndex + entries.length >= commit'],
+  onlyNewTermResets: ['!is.voteKeepsTimer', 'out.resetTimer'],
 
   // Leaders
   checksTermOfLastEntry: ['termAt(index) === term', 'termAt(log.length) === term'],
@@ -42,14 +56,22 @@ const SLIPS: Record<string, string[]> = {
   stopsAtOldEntry: before('const holders =', 'if (termAt(commit + 1) !== term) break;'),
   keepsNextIndex: ['= [log.length + 1,', '= [next[peer] ?? log.length + 1,'],
   backsUpToCommit: ['else next[from] = Math.max(', 'else next[from] = Math.max(commit + 1, '],
-  backsUpBelowOne: ['else next[from] = Math.max(match[from] + 1, ', 'else next[from] = ('],
+  backsUpBelowOne: ['else next[from] = Math.max(floor, ', 'else next[from] = ('],
+  repairsOnlyOnNews: before('match[from] = Math.max(', 'if (reply.matchIndex <= match[from]) return;'),
+  lateAckRewinds: before(
+    'match[from] = Math.max(',
+    'if (reply.matchIndex <= match[from]) return void (next[from] = Math.min(next[from], reply.matchIndex + 1));',
+  ),
 
   // Storage
   storesWhenLengthChanges: skipsStore('old[0] === term && old[1] === votedFor && old[2].length === log.length'),
   storesVoteOnlyWithTerm: skipsStore("type === 'requestVote' && old[0] === term"),
   heartbeatDoesNotStore: skipsStore("type === 'appendEntries' && JSON.stringify(old[2]) === JSON.stringify(log)"),
   unstoredNoOp: skipsStore("role === 'leader' && log.at(-1)?.command === null"),
-  unstoredTruncation: ['[] : log,', '[] : [...log, ...(JSON.parse(saved)?.[2].slice(log.length) ?? [])],'],
+  unstoredTruncation: [
+    '[] : log.slice(0, durable()),',
+    '[] : [...log, ...(JSON.parse(saved)?.[2].slice(log.length) ?? [])],',
+  ],
   storesLeaderCommit: before(
     'return out;',
     'if (out.store && input.term === term && input.leaderCommit > commit) out.store[3] = input.leaderCommit;',

@@ -10,14 +10,14 @@ export const [raft] = raftLab.roles;
 export const FREEDOMS = [
   ...['singleEntries', 'pairs', 'pipelines', 'hints', 'buffers', 'noOps', 'emptyHeartbeats', 'sendsOnHeartbeats'],
   ...['appliesOnHeartbeats', 'silent', 'repeatsRequests', 'deletesWhileRefusing', 'storesCommit', 'resetsOnNewTerm'],
-  'commitsWhatAllHold',
+  ...['commitsWhatAllHold', 'storesNextAnswer', 'storesOnHeartbeats'],
 ];
 
 /** Other ways in which correct servers differ. They are mixed with the freedoms. */
 export const HABITS = [
   ...['silentOnMismatch', 'storesOnlyToAct', 'numbersMessages', 'resendsUnacknowledged'],
   ...['echoesIndex', 'lateNoOps', 'lowersCommit', 'trustsLastReply', 'announcesCommits'],
-  ...['batchesOf10', 'backsUpFully'],
+  ...['batchesOf10', 'backsUpFully', 'backsUpPastMatch', 'asksOnHeartbeats'],
 ];
 
 /** Each with the fault that explains it, and the first stage that it fails. */
@@ -72,6 +72,9 @@ export const BUGS = [
   ['unstoredOwnVote', 'two_votes', 'crashes'],
   ['unstoredLog', 'lost_entry', 'crashes'],
   ['leaderDoesNotStore', 'lost_entry', 'crashes'],
+  ['countsUnstoredCopy storesOnHeartbeats', 'lost_entry', 'crashes'],
+  ['countsUnstoredCopy storesOnHeartbeats appliesOnHeartbeats announcesCommits', 'lost_entry', 'crashes'],
+  ['countsUnstoredCopy storesOnHeartbeats buffers noOps', 'lost_entry', 'crashes'],
   ['storesApplied', 'apply_order', 'crashes'],
   ['wantsBoth', 'no_votes', 'progress'],
   ['neverClearsVote', 'no_votes', 'progress'],
@@ -81,7 +84,7 @@ export const BUGS = [
   ['appendKeepsTimer', 'append_timer', 'progress'],
   ['leaderTimesOut', 'unsteady', 'progress'],
   ['silentWhenIdle', 'unsteady', 'progress'],
-  ['candidateIgnoresLeader', 'unsteady', 'progress'],
+  ['candidateIgnoresLeader', 'append_timer', 'progress'],
   ['waitsForAll', 'uncommitted', 'progress'],
   ['silentPastEnd', 'unanswered', 'progress'],
   ['neverBacksUp', 'refused', 'progress'],
@@ -117,6 +120,17 @@ export const BUGS = [
   ['unstoredTruncation', 'lost_entry', 'crashes'],
   ['storesLeaderCommit storesCommit singleEntries', 'wrong_command', 'crashes'],
   ['restartCommitsOldTerms', 'early_apply', 'crashes'],
+  ['followerCountsLeader storesNextAnswer', 'lost_entry', 'crashes'],
+  ['repairsOnlyOnNews backsUpPastMatch pairs', 'resent', 'progress'],
+  ['repairsOnlyOnNews backsUpPastMatch batchesOf10 sendsOnHeartbeats', 'resent', 'progress'],
+  ['repairsOnlyOnNews backsUpPastMatch batchesOf8 hints', 'resent', 'progress'],
+  ['repairsOnlyOnNews backsUpPastMatch batchesOf50 noOps', 'resent', 'progress'],
+  ['lateAckRewinds batchesOf10', 'resent', 'progress'],
+  ['candidateMismatchKeepsTimer', 'append_timer', 'progress'],
+  ['candidateConflictKeepsTimer noOps asksOnHeartbeats', 'append_timer', 'progress'],
+  ['mismatchKeepsTimer silentOnMismatch', 'append_timer', 'progress'],
+  ['oldEntriesKeepTimer', 'append_timer', 'progress'],
+  ['onlyNewTermResets resetsOnNewTerm', 'vote_timer', 'progress'],
 ];
 
 /** Every line goes through JSON and the reader, as it does with a real process. */

@@ -23,7 +23,12 @@
 
   const { id, from, to, term, label, state, isCopy = false } = $derived(letter);
   const { title, entries = [], note } = $derived(faceOf());
-  const look = $derived(['letter', letter.kind, isHinted ? 'hinted' : state, { copy: isCopy }]);
+  const look = $derived([
+    'letter',
+    letter.kind,
+    isHinted ? 'hinted' : state,
+    { copy: isCopy, illegal: letter.brokenRule },
+  ]);
   const previous = $derived(
     letter.kind === 'append' && entries.length > 0 && state !== 'captured' ? letter.previousTerm : undefined,
   );
@@ -35,6 +40,7 @@
   const step = $derived('step' in letter && letter.step ? m.raft_board_step({ unit, step: letter.step }) : undefined);
 
   function faceOf(): { title: string; entries?: readonly EntryView[]; note?: string | undefined } {
+    if ('isRefusal' in letter && letter.brokenRule) return { title: m.raft_board_reply(), note: letter.brokenRule };
     if ('isRefusal' in letter)
       return { title: m.raft_board_reply(), note: m.raft_board_answer({ kind: answerOf(letter), step: step ?? '' }) };
     const kind = m.raft_board_letter(letter);
@@ -159,6 +165,10 @@
     outline: 1px dashed;
     box-shadow: none;
     color: var(--red-on-valley);
+  }
+  .illegal {
+    outline: 3px solid var(--red-on-valley);
+    font-weight: 700;
   }
   .letter.hinted {
     z-index: 1;

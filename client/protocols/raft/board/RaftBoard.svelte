@@ -95,7 +95,7 @@
       {#each servers as server, id (id)}
         {@const isActive = picking?.isPicked(id) ?? (last?.at === id && !dawn.ending)}
         <li class="row" data-server={id}>
-          <div class="camp" class:active={isActive}>
+          <div class="camp" class:active={isActive} class:faulty={server.isFaulty}>
             <Standing {id} {server} {names} answer={isActive && !picking ? last?.answer : undefined} />
             {#if !hidesLogs}<Log {server} {steps} {room} {parting} />{/if}
             <div class="powers">
@@ -262,6 +262,9 @@
   }
   .raft .camp.active {
     background: linear-gradient(to right, var(--action) 2px, var(--raised) 2px 85%, transparent) var(--paper);
+  }
+  .raft .camp.faulty {
+    background: linear-gradient(to right, var(--violation) 4px, var(--violation-soft) 4px 85%, transparent) var(--paper);
   }
   .raft .camp.heads {
     row-gap: 0;

@@ -21,6 +21,8 @@ export interface ServerView {
   readonly votedFor?: number | null | undefined;
   /** The entries that it has applied, which set its commit line. Under a flawed plan, its log may have lost them. */
   readonly route?: readonly EntryView[] | undefined;
+  /** It has just broken a rule, or lost something that it must keep. */
+  readonly isFaulty?: boolean | undefined;
   readonly outage?: 'down' | 'cut-off' | undefined;
   /** At most two buttons, with a word on each. */
   readonly powers?: readonly Action[] | undefined;
@@ -54,6 +56,8 @@ export type LetterView = LetterBody & {
   readonly label?: string | undefined;
   /** The same letter has already been delivered. */
   readonly isCopy?: boolean | undefined;
+  /** Says which rule it breaks. A reply shows this in place of its tick. */
+  readonly brokenRule?: string | undefined;
   /** An `idle` letter would change nothing, and folds into a pile. A `captured` one can't be delivered. */
   readonly state?: 'idle' | 'captured' | undefined;
 };

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Params } from '../../../../messages/format.ts';
+  import { ruleOf } from '../../../../shared/protocols/raft/programs/faults.ts';
   import { beatsOf, moralOf, type Say } from '../../../../shared/protocols/raft/programs/story.ts';
   import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -7,6 +8,7 @@
   import Page from '../../../ui/parts/Page.svelte';
   import { countInIndexes } from '../board/log-unit.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
+  import MoveLines from './MoveLines.svelte';
   import { positionAfter } from './positions.ts';
 
   /** A game of `check raft`, move by move on the board. */
@@ -17,6 +19,14 @@
   const beats = $derived(beatsOf(trial, say));
   const moral = $derived(trial.fault && moralOf(trial, trial.fault, say));
   const error = $derived(trial.breakdown && m.raft_replay_error({ reason: trial.breakdown.reason }));
+
+  function markOf(move: number): string | undefined {
+    if (beats[move]?.slip !== undefined) return m.raft_replay_slip();
+    if (move < beats.length - 1 || !trial.hasFailed) return undefined;
+    if (trial.fault === null) return m.raft_replay_invalid();
+    const rule = ruleOf(trial.fault);
+    return rule === null ? m.raft_replay_stalled() : m.raft_replay_broken({ rule });
+  }
 
   let at = $state(0);
   const beat = $derived(beats[at]);
@@ -39,6 +49,10 @@
 
 <svelte:window {onkeydown} />
 
+{#snippet mark(move: number)}
+  {#if markOf(move)}<strong class="fault">{markOf(move)}</strong>{/if}
+{/snippet}
+
 <Page title={m.lab_replay()}>
   <div class="story">
     <h1 class="heading-4 breaks">{moral?.fault ?? error ?? m.raft_replay_passed()}</h1>
@@ -53,28 +67,34 @@
           {m.raft_replay_next()}
         </button>
       </div>
-      <div class="beat breaks" class:broken={isLast && trial.hasFailed} role="status">
-        <p class="bold">{beat?.event}</p>
+      <div class="beat breaks" class:broken={markOf(at)} role="status">
+        <p class="bold">{beat?.event} {@render mark(at)}</p>
         {#each beat?.actions ?? [] as action, i (i)}<p>{action}</p>{/each}
+        {#if beat?.slip}<p>{beat.slip}</p>{/if}
       </div>
-      <p class="small muted">{m.raft_replay_shown()}</p>
     </div>
-    <div class="stack-4">
+    <div class="side">
+      <div>
+        {#if beat && !(isLast && trial.stalledAt !== null)}<MoveLines {trial} at={beat.played - 1} />{/if}
+      </div>
       <ol class="moves small">
         {#each beats as { event }, i (i)}
           <li>
             <button class="breaks" aria-current={i === at ? 'step' : undefined} onclick={() => jumpTo(i)}>
-              <b>{i + 1}</b>{event}
+              <b>{i + 1}</b><span>{event} {@render mark(i)}</span>
             </button>
           </li>
         {/each}
       </ol>
-      {#each moral?.notes ?? [] as [heading, text] (heading)}
-        <section>
-          <h2 class="heading-4">{heading}</h2>
-          <p>{text}</p>
-        </section>
-      {/each}
+      <div class="stack-4">
+        {#each moral?.notes ?? [] as [heading, text] (heading)}
+          <section>
+            <h2 class="heading-4">{heading}</h2>
+            <p>{text}</p>
+          </section>
+        {/each}
+        <p class="small muted">{m.raft_replay_shown()}</p>
+      </div>
     </div>
   </div>
 </Page>
@@ -109,7 +129,19 @@
     background: var(--slip);
   }
   .broken {
-    border-color: var(--captured);
+    border-color: var(--violation);
+  }
+  .fault {
+    padding: 0 0.4em;
+    border-radius: var(--r-paper);
+    background: var(--violation);
+    color: var(--paper);
+    white-space: nowrap;
+  }
+  .side {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-4);
   }
   li button {
     display: grid;
@@ -135,7 +167,8 @@
       top: var(--s-2);
     }
     .moves {
-      max-height: 50vh;
+      order: -1;
+      max-height: 42vh;
       overflow-y: auto;
     }
     .board {

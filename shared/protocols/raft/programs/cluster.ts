@@ -38,6 +38,8 @@ export function delivery({ from, to, rpc, cause, nth }: Message): Move {
   return { do: 'deliver', server: to, from, type: rpc.type, cause, nth };
 }
 
+export const isRefusal = ({ rpc }: Message): boolean => rpc.type === 'appendEntriesReply' && !rpc.success;
+
 export const isUnderWay = ({ deliveredAt }: Message): boolean => deliveredAt.length === 0;
 
 /** A game's messages may take this many characters. A correct program needs a small fraction of them. */

@@ -4,6 +4,7 @@ import {
   crash,
   delivery,
   heartbeat,
+  isRefusal,
   isUnderWay,
   timeout,
   type Cluster,
@@ -74,7 +75,10 @@ export class Director {
       const term = referee.reignOf(server)?.term ?? Infinity;
       const later = messages.filter(({ to, rpc }) => to === server && rpc.type === 'requestVote' && rpc.term > term);
       yield* this.deliver(later.slice(-1));
+      const sent = messages.length;
       yield timeout(server);
+      // It may ask for votes only at a heartbeat.
+      if (messages.length === sent && referee.reignOf(server) === undefined) yield heartbeat(server);
     }
   }
 
@@ -141,6 +145,20 @@ export class Director {
       if (reply.rpc.success) return yield* [delivery(reply), heartbeat(follower), heartbeat(leader)];
       append = yield* this.#repeatRefusal(reply, index);
     }
+  }
+
+  /** A late refusal arrives again and again, until the leader has backed up by more than a batch, or will go no further. */
+  *rewind(leader: Server, follower: Server): Moves {
+    const refusal = this.sent('appendEntriesReply', follower, leader).find(isRefusal);
+    const acknowledged = this.cluster.referee.reignOf(leader)?.acknowledged.get(follower) ?? 0;
+    if (refusal !== undefined) yield* this.#repeatRefusal(refusal, acknowledged - 1);
+  }
+
+  /** The different replies that have ever been sent to those who lead now, oldest first. */
+  repliesToLeaders(): readonly Message[] {
+    const { messages, referee } = this.cluster;
+    const replies = messages.filter(({ asked, to }) => asked !== undefined && referee.reignOf(to) !== undefined);
+    return [...new Map(replies.map((one) => [JSON.stringify([one.from, one.to, one.rpc]), one])).values()];
   }
 
   /** Returns the leader's batch, once it ends by `index` or begins no earlier than the one before. */

@@ -1,5 +1,5 @@
 /** The ways in which a Raft server can fail the check. Each has its own explanation among the messages. */
-import type { Server } from './lines.ts';
+import type { Output, Server } from './lines.ts';
 
 /** For each fault: its rule in the handout, if it has one, and the clause of the paper's Figure 2 that it goes against. */
 export const FAULTS = {
@@ -34,6 +34,7 @@ export const FAULTS = {
   no_leader: [null, 'lead'],
   unsteady: [null, 'lead'],
   unsent: [null, 'send'],
+  resent: [null, 'next_index'],
   unanswered: [null, 'answer'],
   wrongly_refused: [null, 'accept'],
   refused: [null, 'retry'],
@@ -47,12 +48,27 @@ export interface Fault {
   readonly server: Server;
   /** What its explanation refers to. */
   readonly facts: Readonly<Record<string, string | number>>;
+  /** The message that breaks the rule, if one does. */
+  readonly message?: Output['send'][number];
 }
 
 export const ruleOf = ({ kind }: Fault): string | null => FAULTS[kind][0];
 
+export const isAboutTimers = (fault: Fault): boolean => ruleOf(fault) === 'R10';
+
 export const isAboutElections = (fault: Fault): boolean => ['R1', 'R2', 'R3'].includes(ruleOf(fault) ?? '');
 
-/** Whether a server would do this if it had lost what it should have stored. */
-export const isForgetful = ({ kind }: Fault): boolean =>
-  ['two_votes', 'old_term', 'stale_vote', 'stale_append', 'lost_entry', 'behind'].includes(kind);
+export const LOSSES = ['entry', 'vote', 'term'] as const;
+export type Loss = (typeof LOSSES)[number];
+
+/** The faults that a server would commit if it had lost something that it must keep. */
+export const LOSS_BEHIND: Partial<Record<Fault['kind'], Loss>> = {
+  two_votes: 'vote',
+  old_term: 'term',
+  stale_vote: 'term',
+  stale_append: 'term',
+  lost_entry: 'entry',
+  behind: 'entry',
+};
+
+export const isForgetful = ({ kind }: Fault): boolean => kind in LOSS_BEHIND;

@@ -2,10 +2,20 @@
 import { Dice } from '../../../engine/game/dice.ts';
 import { testing, type Game as LabGame } from '../../../learning/lab/role.ts';
 import type { Calm } from './calm.ts';
-import { command, crash, delivery, heartbeat, isUnderWay, timeout } from './cluster.ts';
+import { command, crash, delivery, heartbeat, isRefusal, isUnderWay, timeout } from './cluster.ts';
 import { Director, type Moves, type Style } from './director.ts';
 import { SERVERS, type Server } from './lines.ts';
-import { diverge, ELECTIONS, LOGS, LONG_LOGS, slowFollowers, slowReply, type Scene } from './scenes.ts';
+import {
+  COMMITS,
+  diverge,
+  ELECTIONS,
+  LOGS,
+  LONG_LOGS,
+  longReign,
+  slowFollowers,
+  slowReply,
+  type Scene,
+} from './scenes.ts';
 import type { Setup, Step, Trial } from './trial.ts';
 
 type Game = LabGame<Trial>;
@@ -14,6 +24,8 @@ type Script = (d: Director) => Iterable<Step>;
 const SIZES = [3, 5, 4];
 const STYLES: readonly Style[] = [{}, { lossy: true }, { lossy: true, echoes: 2 }, { echoes: 3 }];
 const CRASHES: Style = { crashes: 'before' };
+/** The most late replies before one calm. */
+const MOST_LATE = 24;
 
 const calm = (goal: Calm['goal'], down: readonly Server[] = [], seed = ''): Calm => ({ do: 'calm', goal, down, seed });
 const elect: Script = (d) => d.elect('A', ...d.cluster.servers.slice(1));
@@ -22,7 +34,7 @@ const revealStorage: Script = ({ cluster }) => new Director(cluster, CRASHES).re
 
 function gameOf(size: number, style: Style, ...scripts: readonly (Script | Calm)[]): Game {
   return {
-    setup: { servers: SERVERS.slice(0, size) },
+    setup: { servers: SERVERS.slice(0, size), timers: true },
     *steps(cluster) {
       for (const script of scripts)
         yield* typeof script === 'function' ? script(new Director(cluster, style)) : [script];
@@ -87,19 +99,23 @@ function crashGames(): readonly Game[] {
     ...staged([...ELECTIONS, ...LOGS], CRASHES, reveal),
     ...staged(LOGS, {}, revealStorage, calm('command')),
     ...staged([...ELECTIONS, ...LOGS, ...LONG_LOGS], { crashes: 'after' }, reveal),
+    ...staged(COMMITS, {}),
     ...restartGames(),
   ];
 }
 
 function progressGames(): readonly Game[] {
   const splitVote: Script = (d) => d.stand(...d.cluster.servers);
-  function* repair(d: Director): Moves {
-    yield* diverge(d, 1, 1, 1);
-    yield* d.elect('C', 'B');
-    yield* d.sync('C', 'A');
-  }
+  const lateRefusals: Script = (d) => d.rewind('B', 'C');
+  const lateAcks: Script = (d) =>
+    d.deliver(
+      d
+        .sent('appendEntriesReply', 'C', 'B')
+        .filter((one) => !isRefusal(one))
+        .slice(0, 4)
+        .toReversed(),
+    );
   return [
-    withSetup(gameOf(3, {}, repair), { timers: true }),
     gameOf(3, {}, elect, calm('steady')),
     gameOf(
       3,
@@ -117,8 +133,28 @@ function progressGames(): readonly Game[] {
     // Only the shorter log, which ends in the later term, can win.
     gameOf(3, {}, (d) => diverge(d, 1, 3, 1), calm('command', ['B'])),
     gameOf(3, {}, (d) => diverge(d, 0, 12, 12), calm('command', ['B']), calm('steady')),
-    ...staged(LOGS, { echoes: 3 }, calm('command')),
+    ...staged(LOGS, { echoes: 3 }, calm('command'), stragglers),
+    ...[4, 16, 128].flatMap((length) =>
+      [lateRefusals, lateAcks].map((late) =>
+        gameOf(3, {}, function* (d) {
+          if (!(yield* longReign(d, length))) return;
+          yield* late(d);
+          yield calm('command');
+        }),
+      ),
+    ),
   ];
+}
+
+/** Once the logs are repaired, the leader gets its old replies again. Each kind has a calm, since one may undo the other's harm. */
+function* stragglers(d: Director): Iterable<Step> {
+  const replies = d.repliesToLeaders();
+  const refusals = replies.filter(isRefusal).slice(-MOST_LATE / 3);
+  const others = replies.filter((one) => !isRefusal(one)).slice(0, MOST_LATE);
+  for (const late of [[...refusals, ...refusals, ...refusals], others.toReversed()]) {
+    yield* d.deliver(late);
+    if (late.length > 0) yield calm('command');
+  }
 }
 
 /** A new process is slow to start, so these few games stand for all that a server has to remember. */
@@ -134,9 +170,18 @@ function restartGames(): readonly Game[] {
   );
 }
 
-function endingOf(dice: Dice, size: number): Script | Calm {
+function endingOf(dice: Dice, size: number): Script {
   const down = dice.shuffled(SERVERS.slice(0, size)).slice(0, dice.below(Math.ceil(size / 2)));
-  return dice.pick([reveal, revealStorage, calm('command', down.toSorted(), String(dice.below(1000)))]);
+  const peace = calm('command', down.toSorted(), String(dice.below(1000)));
+  function* recover(d: Director): Iterable<Step> {
+    // The first calm repairs the logs, so the same replies are later still before the second.
+    for (let left = 2; left > 0; left -= 1) {
+      const replies = d.repliesToLeaders();
+      yield* d.deliver(dice.shuffled([...replies, ...replies]).slice(0, dice.below(MOST_LATE)));
+      yield peace;
+    }
+  }
+  return dice.pick([reveal, revealStorage, recover]);
 }
 
 /** Single events, at rates in percent. Each game draws its own, because bugs need different weather. */

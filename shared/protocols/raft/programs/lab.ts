@@ -5,7 +5,8 @@ import english from '../../../../messages/protocols/raft/lab/en.json' with { typ
 import type { Observer } from '../../../learning/lab/breakdown.ts';
 import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
 import type { Lab, Role } from '../../../learning/lab/role.ts';
-import { isAboutElections, isForgetful, ruleOf } from './faults.ts';
+import { examine } from './examine.ts';
+import { isAboutElections, isAboutTimers, isForgetful, ruleOf } from './faults.ts';
 import { RANDOM_GAMES, randomGame, scriptedGames } from './games.ts';
 import { FIELDS, readOutput, type Init, type Input, type Output } from './lines.ts';
 import { loadGame, saveGame } from './saved-game.ts';
@@ -39,6 +40,13 @@ const role: Role<Trial, Input, Output> = {
   areaOf,
   leftOutAfter: ({ stalledAt, breakdown }, area) =>
     stalledAt !== null ? ['calm'] : breakdown && area === 'crashes' ? ['crash'] : [],
+  pardon: {
+    area: 'progress',
+    isMinor: true,
+    covers: ({ fault }) => fault !== null && isAboutTimers(fault),
+    overlook: (setup) => ({ ...setup, timers: false }),
+  },
+  examine,
   explainFailure,
   explainBreakdown: (trial) => storyLines(trial).join('\n'),
   explainRemark: (id) =>
@@ -60,7 +68,7 @@ function chargeKeys({ fault, steps }: Trial): readonly string[] {
 function areaOf({ steps, fault }: Trial): string {
   const has = (kind: string): boolean => steps.some((step) => step.do === kind);
   if (has('crash')) return 'crashes';
-  if (has('calm') || (fault !== null && ruleOf(fault) === 'R10')) return 'progress';
+  if (has('calm')) return 'progress';
   return fault !== null && isAboutElections(fault) && !has('command') ? 'election' : 'network';
 }
 
@@ -91,9 +99,9 @@ function storyLines(trial: Trial): readonly string[] {
   const { servers, exchanges } = trial;
   return [
     `The shortest game found, with ${servers.length} servers. A message that no move delivers is lost:`,
-    ...beatsOf(trial, say).flatMap(({ event, actions }, i) => [
+    ...beatsOf(trial, say).flatMap(({ event, actions, slip }, i) => [
       `${String(i + 1).padStart(3)}. ${event}`,
-      ...actions.map((action) => `       ${action}`),
+      ...[...actions, ...(slip === undefined ? [] : [slip])].map((action) => `       ${action}`),
     ]),
     ...explainIgnored(
       exchanges.flatMap(({ output }) => output.ignored ?? []),

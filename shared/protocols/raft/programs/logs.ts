@@ -15,6 +15,8 @@ export interface Reign {
   readonly base: Log;
   /** The highest index that each follower has acknowledged in this term, whether or not the reply arrived. */
   readonly acknowledged: Map<Server, number>;
+  /** The same, when a message from that follower last reached the leader. The leader can't know of more. */
+  readonly heard: Map<Server, number>;
 }
 
 export const lastTermOf = (log: Log): number => log.at(-1) ?? 0;

@@ -1,6 +1,9 @@
 /**
  * Judges each answer of a Raft server by what that server has sent and received. It never reads storage, so it keeps two
  * bounds on a log: what the server must still hold, and all that it could hold. A correct program is always between them.
+ *
+ * Sending or applying an entry doesn't show that it is stored, because a leader may write in parallel with its followers
+ * (Ongaro's thesis, §10.2.1). A server must hold an entry once it has acknowledged it, or a commit has relied on its copy.
  */
 import { quorumOf } from '../../../engine/game/seats.ts';
 import type { Fault } from './faults.ts';
@@ -35,7 +38,7 @@ export class ServerState {
   role: 'follower' | 'candidate' | 'leader' = 'follower';
   readonly votes = new Map<number, Server>();
   readonly candidacies = new Map<number, { log: Log; readonly voters: Set<Server> }>();
-  /** The entries that it has acknowledged or applied, and that no later leader has released it from. */
+  /** The entries that it has acknowledged or counted its own copy of, and that no later leader has released it from. */
   kept: Log = [];
   /** Every entry that has reached it, by `entryId`. */
   readonly received = new Set<string>();
@@ -55,13 +58,14 @@ export class Referee {
   readonly commands = new Map<string, string | null>();
   /** The commands that clients have given. */
   readonly given = new Set<string>();
-  committed: Log = [];
+  /** What some server has rightly applied, or announced as committed. */
+  #committed: Log = [];
   readonly #states: ReadonlyMap<Server, ServerState>;
-  readonly #isAboutElections: boolean;
+  readonly isAboutElections: boolean;
 
   /** In a game about elections, a server may overlook appends and their replies, whose handlers come in a later stage. */
   constructor(servers: readonly Server[], isAboutElections = false) {
-    this.#isAboutElections = isAboutElections;
+    this.isAboutElections = isAboutElections;
     this.#states = new Map(servers.map((server) => [server, new ServerState()]));
   }
 
@@ -84,7 +88,10 @@ export class Referee {
     const { server, input, output } = exchange;
     this.#receive(exchange);
     let finding: Finding = null;
-    for (const rpc of output.send) finding ??= this.#term(server, rpc, input) ?? this.#send(server, rpc, input);
+    for (const rpc of output.send) {
+      finding = this.#term(server, rpc, input) ?? this.#send(server, rpc, input);
+      if (finding !== null) return { ...finding, server, message: rpc };
+    }
     const highest = this.stateOf(server).applied.length + output.apply.length;
     for (const applied of output.apply) finding ??= this.#apply(server, applied, highest);
     return finding && { ...finding, server };
@@ -95,17 +102,19 @@ export class Referee {
     if (input.type === 'init') [state.term, state.role, state.applied] = [state.sentTerm, 'follower', []];
     if (input.type === 'command') this.given.add(input.command);
     if (!('from' in input)) return;
+    for (const { leader, acknowledged, heard } of this.reigns.values())
+      if (leader === server) heard.set(input.from, acknowledged.get(input.from) ?? 0);
     const { term } = input;
     // A server may drop a reply that it is no longer waiting for.
     const waiter = input.type === 'requestVoteReply' ? 'candidate' : 'leader';
     const mustRead = asked === undefined || (asked === state.term && state.role === waiter);
-    const isOverlooked = this.#isAboutElections && input.type.startsWith('appendEntries') && output.send.length === 0;
+    const isOverlooked = this.isAboutElections && input.type.startsWith('appendEntries') && output.send.length === 0;
     if (term > state.term && mustRead && !isOverlooked) [state.term, state.role] = [term, 'follower'];
 
     const candidacy = state.candidacies.get(term);
     if (input.type === 'requestVoteReply' && input.voteGranted && candidacy !== undefined) {
       if (candidacy.voters.add(input.from).size < this.quorum || this.reigns.has(term)) return;
-      this.reigns.set(term, { term, leader: server, base: candidacy.log, acknowledged: new Map() });
+      this.reigns.set(term, { term, leader: server, base: candidacy.log, acknowledged: new Map(), heard: new Map() });
       if (state.role === 'candidate' && term === state.term) state.role = 'leader';
     }
     const reign = this.reigns.get(term);
@@ -202,9 +211,38 @@ export class Referee {
     return this.#commitsEarly(reign, leaderCommit);
   }
 
+  /** The server treats this index as committed. Returns the log that is, or null if the acknowledgements don't allow it. */
+  #commit(server: Server, index: number): Log | null {
+    if (index <= this.#committed.length) return this.#committed;
+    const reigns = [...this.reigns.values()].sort((a, b) => b.term - a.term);
+    /** `ends` says how far each follower's copy reaches, and `own` counts the leader's. */
+    const areEnough = ({ base }: Reign, ends: Reign['heard'], own: 0 | 1): boolean =>
+      [...ends.values()].some((reached, _, all) => {
+        const needed = reached > base.length ? this.quorum : this.#states.size;
+        return reached >= index && own + all.filter((end) => end >= reached).length >= needed;
+      });
+    // If a later leader lacks the entry, then its own leader crashed before storing it.
+    const able = reigns.filter(
+      (reign, i) =>
+        areEnough(reign, reign.acknowledged, 1) &&
+        reigns.slice(0, i).every(({ base }) => contains(base, logOf(reign, index))),
+    );
+    const byFollowersAlone = able.find((reign) =>
+      areEnough(reign, reign.leader === server ? reign.heard : reign.acknowledged, 0),
+    );
+    const reign = byFollowersAlone ?? able.find(({ leader }) => leader === server) ?? able[0];
+    if (reign === undefined || !contains(logOf(reign, index), this.#committed)) return null;
+    this.#committed = logOf(reign, index);
+    const leader = this.stateOf(reign.leader);
+    if (byFollowersAlone === undefined) leader.kept = including(leader.kept, this.#committed);
+    return this.#committed;
+  }
+
   #commitsEarly(reign: Reign, index: number): Finding {
-    if (contains(this.committed, logOf(reign, index))) return null;
+    if (contains(this.#commit(reign.leader, index) ?? [], logOf(reign, index))) return null;
     const count = holdersOf(reign, index);
+    // Two entries have been committed at one index, which shows when this one is applied.
+    if (count >= this.quorum && index > reign.base.length) return null;
     return count < this.quorum
       ? found('minority', { index, count, quorum: this.quorum, term: reign.term })
       : found('old_entry', { index, term: reign.term, old: termAt(reign, index) });
@@ -220,11 +258,6 @@ export class Referee {
     if (matchIndex !== end) return found('match_index', { matchIndex, end });
     [state.kept, state.shown] = [including(state.kept, log), including(state.shown, log)];
     reign.acknowledged.set(server, Math.max(end, reign.acknowledged.get(server) ?? 0));
-    for (const reached of reign.acknowledged.values()) {
-      const needed = reached > reign.base.length ? this.quorum : this.#states.size;
-      if (reached > this.committed.length && holdersOf(reign, reached) >= needed)
-        this.committed = logOf(reign, reached);
-    }
     return null;
   }
 
@@ -238,8 +271,8 @@ export class Referee {
     const reign = this.reignOf(server);
     const early = reign && this.#commitsEarly(reign, highest);
     if (early) return early;
-    if (index > this.committed.length) return found('early_apply', facts);
-    const log = this.committed.slice(0, index);
+    const log = this.#commit(server, index)?.slice(0, index);
+    if (log === undefined) return found('early_apply', facts);
     const known = this.commands.get(entryId(index, lastTermOf(log))) ?? null;
     if (command !== null && !this.given.has(command)) return found('invented', facts);
     if (command !== known || this.#firstMissing(server, log) > 0) {
@@ -247,7 +280,7 @@ export class Referee {
       return found(kind, { ...facts, known: commandName(known), term: lastTermOf(log) });
     }
     if (command !== null && state.applied.indexOf(command) < index - 1) return found('repeated', facts);
-    [state.kept, state.shown] = [including(state.kept, log), including(state.shown, log)];
+    state.shown = including(state.shown, log);
     return null;
   }
 

@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { Breakdown } from '../../../learning/lab/breakdown.ts';
 import type { SavedGame } from '../../../learning/lab/role.ts';
 import { GOALS } from './calm.ts';
+import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output } from './lines.ts';
 import { Trial } from './trial.ts';
 
@@ -28,6 +29,15 @@ const HEADER = v.pipe(
     }),
     /** Why the last input got no valid answer. */
     error: v.exactOptional(v.string()),
+    observations: v.exactOptional(
+      v.array(
+        v.object({
+          debug: v.exactOptional(v.string()),
+          state: v.exactOptional(v.object({ term: count, lastLogIndex: count, lastLogTerm: count })),
+          lost: v.exactOptional(v.array(v.picklist(LOSSES))),
+        }),
+      ),
+    ),
     steps: v.array(
       v.variant('do', [
         v.object({ do: v.picklist(['timeout', 'heartbeat', 'command', 'crash']), server, id: count }),
@@ -54,13 +64,15 @@ const linesOf = (text: string): string[] => text.trim().split(/[\r\n]+/);
 const sealOf = (lines: readonly string[]): string =>
   JSON.stringify({ sha256: bytesToHex(sha256(utf8ToBytes(lines.join('\n')))) });
 
-export function saveGame({ setup, steps, exchanges, breakdown }: Trial): string {
-  const header = { format: FORMAT, setup, steps, error: breakdown?.reason };
+export function saveGame({ setup, steps, exchanges, breakdown, observations }: Trial): string {
+  const header = { format: FORMAT, setup, steps, error: breakdown?.reason, observations };
   const lines = [header, ...exchanges.map(({ output }) => output)].map((line) => JSON.stringify(line));
   return [...lines, sealOf(lines), ''].join('\n');
 }
 
-export function loadGame(text: string): (SavedGame<Trial> & { readonly error?: string }) | null {
+export function loadGame(
+  text: string,
+): (SavedGame<Trial> & Pick<v.InferOutput<typeof HEADER>, 'error' | 'observations'>) | null {
   const lines = linesOf(text);
   const read = v.safeParse(v.pipe(v.string(), v.parseJson(), HEADER), lines[0]);
   return read.success && lines.at(-1) === sealOf(lines.slice(0, -1)) ? read.output : null;
@@ -78,5 +90,8 @@ export async function recordedGame(text: string): Promise<Trial | null> {
     },
     restart: () => Promise.resolve(),
   };
-  return game && (await Trial.play(game.setup, recording, () => game.steps));
+  if (game === null) return null;
+  const trial = await Trial.play(game.setup, recording, () => game.steps);
+  trial.observations = game.observations ?? [];
+  return trial;
 }

@@ -1,5 +1,5 @@
 /** Directed scenes, each of which provokes one kind of mistake. The simplest come first, and games.ts plays them in several styles. */
-import { command, heartbeat } from './cluster.ts';
+import { command, crash, heartbeat, isUnderWay, timeout, type Move } from './cluster.ts';
 import type { Director, Moves } from './director.ts';
 import { agreement } from './logs.ts';
 
@@ -275,6 +275,67 @@ function* batchOfOldEntries(d: Director, length: number): Moves {
   yield* d.backUp('A', 'C', 0);
 }
 
+/** A stands in the term that C wins, and has to refuse C's append: its log is too short, or ends in a stale tail. */
+const beatenCandidate = (stale: number) =>
+  function* (d: Director): Moves {
+    yield* diverge(d, 0, stale, 1);
+    yield* d.stand('A');
+    yield* d.elect('C', 'B');
+    yield* d.sync('C', 'A');
+  };
+
+/** The leader has a bare majority, and crashes straight after the nth commit that needs its own copy, or it could still store it. */
+const crashOnCommit = (nth: number, isRushed: boolean) =>
+  function* (d: Director): Moves {
+    const { servers, referee } = d.cluster;
+    const followers = servers.slice(1, referee.quorum);
+    function* replicate(): Moves {
+      yield* d.elect('A', ...followers);
+      for (let left = nth; left > 0; left -= 1) {
+        // A heartbeat or an earlier reply is a chance to store.
+        yield* isRushed ? [command('A')] : d.commands('A');
+        for (let rounds = 3; rounds > 0; rounds -= 1) {
+          for (const follower of followers)
+            yield* d.call(
+              d
+                .sent('appendEntries', 'A', follower)
+                .filter(isUnderWay)
+                .slice(isRushed ? -1 : -8),
+            );
+          yield heartbeat('A');
+        }
+      }
+    }
+    const leader = referee.stateOf('A');
+    let commits = 0;
+    for (const move of replicate()) {
+      const before = leader.kept.length;
+      yield move;
+      if (leader.kept.length > before) commits += 1;
+      if (commits === nth) break;
+    }
+    yield* [crash('A'), timeout('A'), heartbeat('A')];
+  };
+
+export const COMMITS: readonly Scene[] = [3, 5, 4].flatMap((size) =>
+  [1, 2, 3].flatMap((nth) => [true, false].map((isRushed): Scene => [size, crashOnCommit(nth, isRushed)])),
+);
+
+/**
+ * C refuses B's first append, and then B replicates a long log, so C's first replies are far out of date. Returns whether B has
+ * finished, which shows that it could also do so again within a calm.
+ */
+export function* longReign(d: Director, length: number): Generator<Move, boolean> {
+  yield* d.elect('A', 'B');
+  yield* d.commands('A');
+  yield* d.drain('A', 'B');
+  yield* d.elect('B', 'C');
+  yield* d.drain('B', 'A', 'C');
+  yield* d.commands('B', length);
+  yield* d.drain('B', 'A', 'C');
+  return d.cluster.referee.stateOf('C').kept.length > length;
+}
+
 const TAILS = [
   [0, 0, 1],
   [0, 1, 1],
@@ -301,6 +362,8 @@ export const LOGS: readonly Scene[] = [
   [4, voteInKnownTerm],
   [3, unfinishedRepair],
   [4, refusalBeforeCommit],
+  [3, beatenCandidate(0)],
+  [3, beatenCandidate(2)],
 ];
 
 /**

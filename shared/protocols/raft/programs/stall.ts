@@ -4,6 +4,9 @@ import type { Server } from './lines.ts';
 import { logOf, contains, type Reign } from './logs.ts';
 import type { Exchange, Referee } from './referee.ts';
 
+/** A leader that sends one batch more often than this in a calm is stuck on it. */
+const MOST_RETRIES = 50;
+
 const sentIn = (exchanges: readonly Exchange[]) =>
   exchanges.flatMap(({ server, output }) => output.send.map((rpc) => ({ ...rpc, from: server })));
 
@@ -58,7 +61,16 @@ function stuck(referee: Referee, reign: Reign, calm: readonly Exchange[], up: re
     const { prevLogIndex } = last.input;
     const reply = last.output.send.find((rpc) => rpc.type === 'appendEntriesReply');
     if (reply === undefined) return fault('unanswered', follower, {});
-    if (reply.success) continue;
+    if (reply.success) {
+      const batch = appends.findLast(({ to, entries }) => to === follower && entries.length > 0);
+      const end = batch === undefined ? Infinity : batch.prevLogIndex + batch.entries.length;
+      const copies = appends.filter(
+        (one) => one.to === follower && one.entries.length > 0 && one.prevLogIndex === batch?.prevLogIndex,
+      );
+      if (copies.length > MOST_RETRIES && end <= (acknowledged.get(follower) ?? 0))
+        return fault('resent', leader, { follower, end, command });
+      continue;
+    }
     return contains(referee.stateOf(follower).kept, logOf(reign, prevLogIndex))
       ? fault('wrongly_refused', follower, { prevLogIndex })
       : fault('refused', leader, { follower, prevLogIndex });

@@ -2,7 +2,7 @@
 import { cut } from '../../../learning/lab/phrases.ts';
 import { MOST_TICKS } from './calm.ts';
 import { isUnderWay } from './cluster.ts';
-import { FAULTS, isForgetful, ruleOf, type Fault } from './faults.ts';
+import { FAULTS, isForgetful, LOSS_BEHIND, ruleOf, type Fault } from './faults.ts';
 import type { Entry, Input, Output, Server } from './lines.ts';
 import { commandName, type Exchange } from './referee.ts';
 import type { Trial } from './trial.ts';
@@ -16,6 +16,8 @@ export interface Beat {
   readonly actions: readonly string[];
   /** How many exchanges have been played after it, counting one that got no answer. */
   readonly played: number;
+  /** What the server loses in this move, if that leads to the fault in a later one. */
+  readonly slip?: string;
 }
 
 export interface Moral {
@@ -30,7 +32,13 @@ const LONGEST_LIST = 3;
 const LAST_OF_CALM = 5;
 
 /** The exchanges before any stall, as the first and last index of each move. A long run of like exchanges is one move. */
-function movesOf({ exchanges, servers, stalledAt, steps, messages }: Trial): readonly (readonly [number, number])[] {
+export function movesOf({
+  exchanges,
+  servers,
+  stalledAt,
+  steps,
+  messages,
+}: Trial): readonly (readonly [number, number])[] {
   const heard = new Set(messages.filter((one) => !isUnderWay(one)).map(({ sentAt }) => sentAt));
   const kinds = exchanges
     .slice(0, stalledAt ?? undefined)
@@ -52,9 +60,21 @@ function movesOf({ exchanges, servers, stalledAt, steps, messages }: Trial): rea
 /** The number of the move that tells this exchange. */
 const moveOf = (trial: Trial, at: number): number => movesOf(trial).filter(([first]) => first <= at).length;
 
+/** The index of the exchange since which the faulty server has lacked the entry, vote or term that its fault is about. */
+export function slipOf(trial: Trial): number | undefined {
+  const { fault, exchanges, observations } = trial;
+  const loss = fault && LOSS_BEHIND[fault.kind];
+  if (!loss) return undefined;
+  const own = movesOf(trial)
+    .slice(0, -1)
+    .flatMap(([, last]) => (exchanges[last]?.server === fault.server ? last : []));
+  return own[own.findLastIndex((at) => !observations[at]?.lost?.includes(loss)) + 1];
+}
+
 export function beatsOf(trial: Trial, say: Say): readonly Beat[] {
   const { exchanges, servers, stalledAt, steps, breakdown, fault } = trial;
   const hasCrash = steps.some((step) => step.do === 'crash');
+  const slip = slipOf(trial);
   const beats = movesOf(trial).map(([first, last]): Beat => {
     const [{ server, input }, end] = [exchanges[first] as Exchange, exchanges[last] as Exchange];
     const count = last - first + 1;
@@ -68,6 +88,8 @@ export function beatsOf(trial: Trial, say: Say): readonly Beat[] {
       event: count === 1 ? once : run(),
       actions: [...stores, ...actionWords(end.output, say)].slice(0, MOST_ACTIONS),
       played: last + 1,
+      ...(last === slip &&
+        fault && { slip: say(`slip_${LOSS_BEHIND[fault.kind]}`, { ...trial.observations[last]?.state, server }) }),
     };
   });
   const last = steps.at(-1);
@@ -156,7 +178,9 @@ export function moralOf(trial: Trial, fault: Fault, say: Say): Moral {
   const own = trial.exchanges.slice(trial.servers.length).filter((one) => one.server === server);
   const hasForgotten = isForgetful(fault) && own.some(({ input }) => input.type === 'init');
   const suspect = suspectAppend(trial, fault, own);
-  const hint = hasForgotten ? 'crash' : (suspect?.hint ?? hintOn(trial, fault, own));
+  const isOwnEntry =
+    LOSS_BEHIND[kind] === 'entry' && trial.referee.reigns.get(Number(facts['term']))?.leader === server;
+  const hint = hasForgotten ? (isOwnEntry ? 'own_copy' : 'crash') : (suspect?.hint ?? hintOn(trial, fault, own));
   return {
     fault: say(`fault_${kind}`, { ...facts, server }),
     notes: [
@@ -167,9 +191,9 @@ export function moralOf(trial: Trial, fault: Fault, say: Say): Moral {
   };
 }
 
-/** A damaged log shows only later, in an election. The last append before then is the likely cause. */
+/** A damaged log shows only later, in an election. Unless the move is known, the last append is the likely cause. */
 function suspectAppend(trial: Trial, { kind, facts }: Fault, own: readonly Exchange[]) {
-  const last = own.findLast(({ input }) => input.type === 'appendEntries');
+  const last = trial.exchanges[slipOf(trial) ?? -1] ?? own.findLast(({ input }) => input.type === 'appendEntries');
   if (last?.input.type !== 'appendEntries' || (kind !== 'lost_entry' && kind !== 'behind')) return null;
   const move = moveOf(trial, trial.exchanges.indexOf(last));
   const end = last.input.prevLogIndex + last.input.entries.length;
@@ -197,6 +221,7 @@ function hintOn({ referee }: Trial, { kind, server, facts }: Fault, own: readonl
     if (acks.some(isOld)) return 'old_acks';
     return hasCopies(acks) ? 'copies' : (acks.at(-1)?.matchIndex ?? Infinity) < Number(facts['index']) ? 'match' : null;
   }
+  if (kind === 'resent') return 'late_replies';
   if (kind === 'two_votes') return inputs.some(({ type }) => type === 'appendEntries') ? 'cleared' : null;
   const hasLed = [...referee.reigns.values()].some(({ leader }) => leader === server);
   return !hasLed && inputs.some(({ type }) => type === 'command') ? 'command' : null;

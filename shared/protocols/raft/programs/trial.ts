@@ -5,7 +5,7 @@
 import { Breakdown, type Subject } from '../../../learning/lab/breakdown.ts';
 import { calmMoves, type Calm } from './calm.ts';
 import { Cluster, type Move } from './cluster.ts';
-import { isAboutElections, type Fault } from './faults.ts';
+import { isAboutElections, isAboutTimers, type Fault, type Loss } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
 import { resetsNeedlessly, timerFault } from './timers.ts';
 
@@ -14,15 +14,25 @@ export interface Setup {
   readonly servers: readonly Server[];
   /** Every crash really restarts the process. */
   readonly restarts?: boolean;
-  /** Timers are judged. That is left to games about progress, so that such a fault hides no other. */
+  /** Timers are judged. A check stops judging them after one such fault, so that it hides no other. */
   readonly timers?: boolean;
   /** Only elections are judged. No-ops can bring out a bug in replication, which ends the game and is left to later ones. */
   readonly elections?: boolean;
 }
 
+/** What is known about a server after an exchange, beyond its answer. No verdict depends on it. */
+export interface Observation {
+  /** What it wrote to stderr. */
+  readonly debug?: string;
+  /** Its term and the last entry of its log, as an election would show them. */
+  readonly state?: { readonly term: number; readonly lastLogIndex: number; readonly lastLogTerm: number };
+  /** What it should still have, but doesn't. */
+  readonly lost?: readonly Loss[];
+}
+
 export type Step = Move | Calm;
 
-/** A long calm would hold thousands of copies of the log, so later exchanges drop their `store`. */
+/** A long calm would hold thousands of copies of the log, so its later exchanges drop their `store`. */
 const EXCHANGES_WITH_STORE = 200;
 
 export class Trial extends Cluster {
@@ -34,9 +44,12 @@ export class Trial extends Cluster {
   stalledAt: number | null = null;
   breakdown: Breakdown | null = null;
   readonly remarks = new Set<string>();
+  /** By the index of the exchange. Only a game that is to be shown has them. */
+  observations: readonly Observation[] = [];
   readonly #subject: Subject<Input, Output>;
   readonly #stored = new Map<Server, unknown>();
   #lastId = 0;
+  #keepsStoreUntil = Infinity;
 
   private constructor(setup: Setup, subject: Subject<Input, Output>) {
     super(setup.servers.toSorted(), setup.elections === true);
@@ -67,7 +80,8 @@ export class Trial extends Cluster {
 
   get #isAboutEntries(): boolean {
     const { fault, breakdown, referee, stalledAt } = this;
-    if (fault !== null) return referee.reigns.size > 0 && stalledAt === null && !isAboutElections(fault);
+    if (fault !== null)
+      return referee.reigns.size > 0 && stalledAt === null && !isAboutElections(fault) && !isAboutTimers(fault);
     return referee.commands.size > 0 && breakdown?.input.type.startsWith('appendEntries') === true;
   }
 
@@ -77,12 +91,14 @@ export class Trial extends Cluster {
 
   async #calm(calm: Calm): Promise<void> {
     const [steps, exchanges] = [this.steps.length, this.exchanges.length];
+    this.#keepsStoreUntil = exchanges + EXCHANGES_WITH_STORE;
     const moves = calmMoves(this, calm);
     let next = moves.next();
     for (; !next.done; next = moves.next()) {
       await this.#move(next.value);
       if (this.hasFailed) return;
     }
+    this.#keepsStoreUntil = Infinity;
     if (next.value === null) return;
     [this.fault, this.stalledAt] = [next.value, exchanges];
     this.steps.splice(steps, Infinity, calm);
@@ -114,8 +130,8 @@ export class Trial extends Cluster {
     const output = await this.#subject.ask(input, SERVERS.indexOf(server));
     const { store, ...rest } = output;
     if (store !== undefined) this.#stored.set(server, store);
-    const exchange = { server, input, asked, output: this.exchanges.length < EXCHANGES_WITH_STORE ? output : rest };
-    const timer = this.setup.timers === true ? timerFault(this.referee, exchange) : null;
+    const exchange = { server, input, asked, output: this.exchanges.length < this.#keepsStoreUntil ? output : rest };
+    const timer = this.setup.timers === true ? timerFault(this, exchange) : null;
     if (resetsNeedlessly(this.referee, exchange)) this.remarks.add('T1');
     this.fault = this.take(exchange, cause) ?? timer;
   }

@@ -1,4 +1,5 @@
 /** A game that `check raft` has saved, on the board. */
+import { readFileSync } from 'node:fs';
 import { fireEvent } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import LabStory from '../../../../client/protocols/raft/lab/LabStory.svelte';
@@ -52,6 +53,38 @@ test('a lost entry is traced to the late append that deleted it', async () => {
   await showEndOf('alwaysTruncates');
   const [, move] = /deleted the entry in move (\d+)/.exec(document.body.textContent);
   expect(document.querySelector(`.moves li:nth-child(${move})`).textContent).toMatch(/empty append.*sent in move/);
+});
+
+async function showExamined(program) {
+  const { failed } = await checkVariant(program, { randomGames: 0 });
+  await raft.examine(failed, variant(program), []);
+  render(LabStory, { trial: await recordedGame(raft.save(failed)) });
+  return () => document.querySelector(`[data-server="${failed.servers.indexOf(failed.fault.server)}"] .camp`);
+}
+
+test.each([
+  ['alwaysTruncates', /empty append/, 'c1'],
+  ['unstoredLog', /crashes/, 'c1'],
+  ['unstoredVote', /crashes/, 'voted for'],
+  ['appendClearsVote', /append/, 'voted for'],
+])('with %s, the board shows the loss in the move that causes it', async (program, event, lost) => {
+  const camp = await showExamined(program);
+  await fireEvent.click(screen.getByText('Goes wrong here'));
+  expect(document.querySelector('.beat').textContent).toMatch(event);
+  expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([true, false]);
+  await fireEvent.keyDown(window, { key: 'ArrowLeft' });
+  expect([camp().matches('.faulty'), camp().textContent.includes(lost)]).toEqual([false, true]);
+});
+
+test('no earlier move is blamed for a vote that compares logs wrongly', async () => {
+  await showExamined('votesForAnyLog');
+  expect([...document.querySelectorAll('.moves .fault')].map((mark) => mark.textContent)).toEqual(['Breaks R5']);
+});
+
+test('a game that release 0.6.0 saved opens, with its illegal vote marked', async () => {
+  render(LabStory, { trial: await recordedGame(readFileSync('test/support/programs/raft-R1-0.6.0.jsonl', 'utf8')) });
+  await fireEvent.click(screen.getByText('Breaks R1'));
+  expect(document.querySelector('.letter.illegal').textContent).toContain('Breaks R1');
 });
 
 test.each(['1', '2', '3'])(
