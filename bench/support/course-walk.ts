@@ -13,6 +13,7 @@ export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };
 const START = '#app .start a.button';
 const NEXT = '.next a:first-of-type';
 const ONWARD = '.actions button.primary';
+const ON_PAGE = 'main article button:enabled';
 const SUGGESTED = '[data-move].hinted';
 /** A general in the grid of numbers. */
 const ASK = 'td button[aria-pressed]';
@@ -30,6 +31,7 @@ const CONTROLS: Readonly<Partial<Record<string, string>>> = {
 };
 /** The way through each page that suggests no move. `>` is its main button. */
 const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
+  'who-knows': '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2 1',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
   'split-vote': 'tA tB tC > timer > > dice',
@@ -57,7 +59,8 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   for (const move of moves.slice(HEAD_STARTS[id]?.length)) await reader.press(page.locator(`[data-move=${move}]`));
   // The first dawn waits for its protocol to load, which takes real time.
   if (moves.length > 0) await reader.watch(page.locator('.outcome'));
-  if (puzzle.flaw !== null) {
+  if (id === 'no-promise') await follow(reader, '> refuse lower');
+  else if (puzzle.flaw !== null) {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
     // A student who makes no mistakes would predict correctly, but every option costs one press.
@@ -93,13 +96,34 @@ async function writeDesign(reader: Reader, choices: readonly string[]): Promise<
 
 async function follow(reader: Reader, script: string): Promise<void> {
   for (const step of script.split(' ')) {
-    const control = reader.page.locator(CONTROLS[step] ?? `[data-move=${step}]`).first();
+    const control = reader.page.locator(CONTROLS[step] ?? `[data-move="${step}"]`).first();
     await reader.press(control);
     if (step === 'timer') await control.fill('150');
   }
 }
 
+async function sellTwice(reader: Reader): Promise<void> {
+  for (const name of [/^Send/, /Alice.* 1$/, /Bob.* 2$/]) await reader.press(reader.page.getByRole('button', { name }));
+  await pressUntil(reader, ON_PAGE, NEXT);
+}
+
+/** Delivers the stale accept and its refusal, and then two prepares and their promises. */
+async function besiege(reader: Reader): Promise<void> {
+  for (let presses = 0; presses < 6; presses += 1)
+    await reader.press(reader.page.getByRole('button', { name: 'Deliver' }).first());
+}
+
+async function fillLog(reader: Reader): Promise<void> {
+  const timeout = 'button:text-is("If I fall silent")';
+  await pressUntil(reader, ON_PAGE, timeout);
+  await reader.click(reader.page.locator(timeout));
+  await pressUntil(reader, ON_PAGE, NEXT);
+}
+
 function complete(reader: Reader, item: Item): Promise<void> {
+  if (item.id === 'replicas' || item.id === 'last-seat') return sellTwice(reader);
+  if (item.id === 'paxos') return besiege(reader);
+  if (item.id === 'replicated-log') return fillLog(reader);
   if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
   if (item.id === 'raft-workshop') return writeDesign(reader, RAFT_DESIGN);
   if (item.kind === 'workshop')
@@ -110,7 +134,7 @@ function complete(reader: Reader, item: Item): Promise<void> {
   const script = SCRIPTS[item.id];
   if (script !== undefined) return follow(reader, script);
   if (item.id === 'exam') return takeExam(reader);
-  return pressUntil(reader, `main article button:enabled, ${SUGGESTED}, ${ONWARD}`, NEXT);
+  return pressUntil(reader, `${ON_PAGE}, ${SUGGESTED}, ${ONWARD}`, NEXT);
 }
 
 /** `page` is a new visitor's. A press that leads to an item counts towards that item. */

@@ -33,7 +33,7 @@ const WATCH = `{
     }
     for (const [block, text] of blocks) {
       const isPlan = block.closest('.pseudocode .line, .pseudocode .role, [data-choice]');
-      texts.set(text, isPlan ? 'plan' : block.closest('.puzzle, .raft, header') ? 'board' : 'page');
+      texts.set(text, isPlan ? 'plan' : block.closest('.puzzle, .raft, .game, .moves, header') ? 'board' : 'page');
     }
   };
   setInterval(() => {

@@ -104,7 +104,12 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await expect(page.getByText('waits forever for a reply')).toBeVisible();
   await press('Repair the plan', /^Wait for replies/, /^a majority/);
   await press('Face the red army', 'Now cut off a general', 'Skip to the result', 'Take the victory');
+  for (const text of ['You have built Paxos', 'sell it twice', 'Play Paxos in a battle'])
+    await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
+  await check(page, 'the victory');
+  await press('Your plan');
   await expect(page.getByText('a Paxos of your own')).toBeVisible();
+  await page.keyboard.press('Escape');
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
   expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });
   await press('Play Paxos in a battle');

@@ -26,8 +26,8 @@ test('the home page addresses three visitors, and the opening works by keyboard 
     await expect(page.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: 'Start the course' }).press('Enter');
 
-  await press(page, 'Book it for Alice');
-  await press(page, 'Lose the message to replica 3');
+  await press(page, 'Send both bookings');
+  await press(page, /Alice.* 1$/, /Alice.* 2$/, /Bob.* 3$/);
   await expect(picture).toHaveAccessibleName('Replica 1: Alice, Replica 2: Alice, Replica 3: Bob');
   await press(page, 'Enter the valley');
   await press(page, 'Let the letter to general 3 through');
@@ -46,15 +46,18 @@ test('the home page addresses three visitors, and the opening works by keyboard 
 test('who knows and the log work by keyboard without scrolling', async ({ page }) => {
   const next = page.getByRole('link', { name: /^Next: / });
   await page.goto('/course/who-knows');
-  await press(page, /to general 1/, /to general 2/, /from general 1/, /from general 2/, /to general 3/, /to general 2/);
+  await press(page, /to general 1/, /to general 2/, 'my answer', /from general 1/, /from general 2/);
+  await page.getByRole('button', { name: 'officer 1' }).press('Space');
+  expect(await violations(page)).toEqual([]);
+  await press(page, 'my answer', /to general 3/, /to general 2/, 'my answer');
   await press(page, /accept #2.*general 2/, /accept #2.*general 3/);
   expect(await violations(page)).toEqual([]);
   await press(page, /to general 1/, /to general 2/, /to general 3/);
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
 
   await page.goto('/course/replicated-log');
-  await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'Both wait');
-  await press(page, 'Agree on a leader', 'Camp', 'Raid the leader', 'Take over');
+  await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'a minute');
+  await press(page, 'at random', 'Never', 'If I fall silent', 'Camp', 'Cut off the leader', 'Time out');
   expect(await violations(page)).toEqual([]);
   await press(page, 'Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through', 'Leave the valley');
   await expect(next).toHaveAttribute('href', '/course/exam');

@@ -1,6 +1,5 @@
 /** The puzzles and the sandbox, played through the page on a phone. */
 import type { Page } from '@playwright/test';
-import { Dice } from '../../shared/engine/game/dice.ts';
 import { moveId } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
@@ -18,6 +17,13 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 
 async function move(page: Page, ids: readonly string[] | string): Promise<void> {
   for (const id of typeof ids === 'string' ? ids.split(' ') : ids) await page.locator(`[data-move=${id}]`).click();
+}
+
+async function repair(page: Page, id: PuzzleId): Promise<void> {
+  await button(page, 'Repair the plan').click();
+  if (id === 'no-promise') return move(page, 'refuse lower');
+  await page.locator(`[data-choice=${PUZZLES[id].flaw.right}]`).click();
+  await page.locator('[data-guess]').first().click();
 }
 
 /** The moves that overlap another, or that stick out of the window. */
@@ -48,10 +54,8 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
     const puzzle = PUZZLES[id];
     await page.goto(`${home}puzzles/${id}`);
     if (puzzle.isImpossible) {
-      await move(page, 's10 d11 d12 d11 d12');
-      await expect(page.getByText('will hear of 06:00 and adopt it')).toBeVisible();
-      await button(page, 'I’m convinced').click();
-      await expect(page.getByText('The red army tried every attack')).toBeVisible();
+      for (let letter = 0; letter < 6; letter += 1) await button(page, 'Deliver').first().click();
+      await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
     }
     if (puzzle.repeats) await button(page, 'Skip to the result').click();
@@ -65,10 +69,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
       await page.getByRole('link', { name: 'Back to the puzzle' }).click();
     }
     if (puzzle.flaw !== null) {
-      await button(page, 'Repair the plan').click();
-      const choices = new Dice(`${id}/repairs`).shuffled(puzzle.flaw.repairs);
-      await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
-      await page.locator('[data-guess]').first().click();
+      await repair(page, id);
     }
     if (id === 'one-reply') {
       await button(page, 'Continue').click();
@@ -133,8 +134,8 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await deliver(1, 3);
   await page.reload();
   await deliver(2, 2);
-  await expect(page.getByRole('heading', { name: 'You did it, with 1 extra move' })).toBeVisible();
-  await expect(page.getByRole('list', { name: '1 of 3 stars' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You did it in 6 moves' })).toBeVisible();
+  await expect(page.getByRole('list', { name: '2 of 3 stars' })).toBeVisible();
   await expect(page.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00/)).toBeAttached();
   await check(page, 'a won puzzle');
   expect(await fits()).toBe(true);
@@ -194,6 +195,19 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await lookAround(page, 'sandbox-rules');
 });
 
+test('the stale accept and the attack on Paxos have room', async ({ page }) => {
+  await page.goto('/puzzles/no-promise');
+  await move(page, solutionOf('no-promise'));
+  await button(page, 'Repair the plan').click();
+  await move(page, 'refuse others');
+  await lookAround(page, 'stale-accept');
+  await page.goto('/puzzles/paxos');
+  await page.locator('[data-letter]').first().click();
+  await page.locator('.fates button').first().click();
+  await expect(page.locator('.say')).toContainText('#2');
+  await lookAround(page, 'siege');
+});
+
 test('no move covers another or needs scrolling, on a phone held either way or on a laptop', async ({ page }) => {
   for (const query of [
     'off=senders.store&generals=5&moves=s10.d11.d12.d13.s20.d24.d21.s30',
@@ -220,10 +234,8 @@ test('on a small phone, a repair’s new line stays in view with its verdict', a
   for (const id of ['memory-only', 'no-promise'] as const) {
     await page.goto(`/puzzles/${id}`);
     await move(page, solutionOf(id));
-    await button(page, 'Repair the plan').click();
-    await page.locator(`[data-choice=${PUZZLES[id].flaw?.right}]`).click();
-    await page.locator('[data-guess]').first().click();
-    await expect(page.locator('.guess')).toBeVisible();
+    await repair(page, id);
+    await expect(page.locator('.next')).toBeAttached();
     await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight), id).toBe(640);
   }
 });
@@ -258,13 +270,12 @@ test('a reply travels back to its officer, and the focus moves to the next lette
 
 test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
-  await expect(page.getByText('fewest 10')).toBeVisible();
   await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1');
   await check(page, 'commit-board');
   await move(page, 't1');
   await button(page, 'Hint').click();
-  await expect(page.getByText('You can’t win from here.')).toBeVisible();
+  await expect(page.getByText('The plan survives this attack.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
   await expect(page.getByText('At dawn, army 1 attacks, army 2 goes home and army 3')).toBeAttached();

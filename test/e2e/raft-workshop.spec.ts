@@ -37,5 +37,6 @@ test('the played pages lead on to puzzles, and in the workshop a design of Raft 
   await press('Repair the plan', 'Hint', 'Face the red army');
   await expect(page.getByRole('progressbar')).toBeVisible();
   await press('Now cut off a general', 'Skip to the result', 'Take the victory');
-  await expect(page.getByText('You have built Raft’s core.')).toBeVisible();
+  await expect(page.getByText('You have built Raft')).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Program it in the lab' })).toBeInViewport({ ratio: 1 });
 });

@@ -68,7 +68,12 @@
     .caption {
       min-height: 9.75rem;
     }
-    /* The board needs the whole width to name its generals. */
+    .picture {
+      --board-size: 0.75rem;
+    }
+  }
+  /* The board needs the whole width for its generals' names and cards. */
+  @media (max-width: 26rem) {
     .picture {
       margin-inline: calc(-1 * var(--s-4));
     }

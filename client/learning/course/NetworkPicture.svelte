@@ -4,7 +4,8 @@
   import { CLIENTS, REPLICAS, valueAt, type Message } from './opening-messages.ts';
 
   /** Three replicas and two clients on a network. They stand where the board has its generals and officers. */
-  let { messages, onlose }: { messages: readonly Message[]; onlose?: (replica: number) => void } = $props();
+  let { messages, ondeliver }: { messages: readonly Message[]; ondeliver?: ((message: Message) => void) | undefined } =
+    $props();
 
   const WIDTH = 360;
   const HEIGHT = 320;
@@ -18,11 +19,10 @@
     ).join(m.list_comma()),
   );
 
-  function placeOf({ from, to, fate }: Message): Point {
-    const [start, end] = [clientAt(from), replicaAt(to)];
-    const part = { unsent: 0, travelling: 0.5, lost: 0.5, delivered: 1 }[fate];
-    return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
-  }
+  /** Both clients' messages wait side by side, below their replica. */
+  const queueAt = (from: number, to: number): Point => ({ x: replicaAt(to).x + (from === 1 ? -28 : 28), y: 150 });
+  const placeOf = ({ from, to, fate }: Message): Point =>
+    fate === 'unsent' ? clientAt(from) : fate === 'delivered' ? replicaAt(to) : queueAt(from, to);
 </script>
 
 <div class="frame">
@@ -30,7 +30,8 @@
     <rect class="ground" y="110" width={WIDTH} height="140" />
     {#each CLIENTS as number (number)}
       {#each REPLICAS as to (to)}
-        <path class="wire" d="M{clientAt(number).x} {clientAt(number).y}L{replicaAt(to).x} {replicaAt(to).y}" />
+        {@const points = [clientAt(number), queueAt(number, to), replicaAt(to)]}
+        <polyline class="wire" points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
       {/each}
       <g transform="translate({clientAt(number).x} 0)">
         <path class="machine" d="M-32 238h64v40h-64zM-32 278l-8 8h80l-8 -8z" />
@@ -49,18 +50,17 @@
       </g>
     {/each}
   </svg>
-  {#each messages as message (`${message.from} ${message.to}`)}
+  {#each messages.toSorted((a, b) => a.to - b.to || a.from - b.from) as message (`${message.from} ${message.to}`)}
     {@const { x, y } = placeOf(message)}
-    {@const active = onlose !== undefined && message.fate === 'travelling'}
+    {@const active = ondeliver !== undefined && message.fate === 'travelling'}
     <button
       class="message bare-button {message.fate}"
-      class:second={message.from === 2}
       style:left="{(100 * x) / WIDTH}%"
       style:top="{(100 * y) / HEIGHT}%"
       disabled={!active}
       aria-hidden={!active}
-      aria-label={m.replicas_lose_button({ number: message.to })}
-      onclick={() => onlose?.(message.to)}
+      aria-label={m.replicas_deliver({ name: message.value, number: message.to })}
+      onclick={() => ondeliver?.(message)}
     >
       <span>{message.value}</span>
     </button>
@@ -81,6 +81,7 @@
     fill: var(--sunk);
   }
   .wire {
+    fill: none;
     stroke: var(--line);
     stroke-dasharray: 2 4;
   }
@@ -121,7 +122,7 @@
     position: absolute;
     display: grid;
     align-items: center;
-    width: 15%;
+    width: 14%;
     min-height: var(--touch);
     padding: 0;
     transform: translate(-50%, -50%);
@@ -147,17 +148,7 @@
       0 0 0 2px var(--focus),
       var(--lift-2);
   }
-  /* The second client writes after the first. */
-  .second {
-    transition-delay: var(--t-mark);
-  }
   .delivered {
     visibility: hidden;
-  }
-  .lost span {
-    border: 1px dashed var(--captured);
-    background: var(--sunk);
-    color: var(--captured);
-    text-decoration: line-through;
   }
 </style>

@@ -9,7 +9,7 @@
   import { keepPlace } from './keep-place.svelte.ts';
   import NetworkPicture from './NetworkPicture.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { broadcast, inValley, REPLICAS, type Fate } from './opening-messages.ts';
+  import { broadcast, inValley, REPLICAS, valueAt, type Message } from './opening-messages.ts';
 
   /**
    * A track's first page. The student makes three replicas disagree. On Paxos's track, the picture then turns into
@@ -19,7 +19,8 @@
 
   const CAPTIONS = {
     write: { heading: m.replicas_write_heading, words: m.replicas_write },
-    lose: { heading: m.replicas_lose_heading, words: m.replicas_lose },
+    race: { heading: m.replicas_race_heading, words: m.replicas_race },
+    agree: { heading: m.replicas_agree_heading, words: m.replicas_agree },
     disagree: { heading: m.replicas_disagree_heading, words: m.replicas_disagree },
     cast: { heading: m.replicas_cast_heading, words: m.replicas_cast },
     choose: { heading: m.replicas_choose_heading, words: m.replicas_choose },
@@ -30,16 +31,20 @@
   const FIRST = '06:00';
 
   let step = $state<Step>('write');
-  /** The replica that missed the first booking. */
-  let missed = $state<number | null>(null);
+  /** The bookings that have been delivered, in order. */
+  let arrived = $state.raw<readonly Pick<Message, 'from' | 'to'>[]>([]);
   /** The generals who have accepted the proposal. */
   let accepted = $state.raw<readonly number[]>([]);
   const isOver = $derived(step === (id === 'replicas' ? 'chosen' : 'disagree'));
   keepPlace(
     untrack(() => id),
     {
-      read: () => ({ step, missed, accepted }),
-      restore: (place) => ({ step, missed, accepted } = place),
+      read: () => ({ step, arrived, accepted }),
+      restore(place) {
+        ({ step, arrived, accepted } = place);
+        // Up to 0.6.0, a place had a lost message instead of arrivals.
+        if (['lose', 'disagree'].includes(step) && arrived.length === 0) step = 'race';
+      },
       isAtEnd: () => isOver,
     },
   );
@@ -54,18 +59,29 @@
       const letters = broadcast(1, FIRST, (to) => (accepted.includes(to) ? 'delivered' : 'travelling'));
       return letters.toSorted((a, b) => accepted.indexOf(a.to) - accepted.indexOf(b.to));
     }
-    const fate = (to: number): Fate => (missed === null ? 'travelling' : to === missed ? 'lost' : 'delivered');
-    return [
-      ...broadcast(1, m.replicas_first(), step === 'write' ? () => 'unsent' : fate),
-      ...broadcast(2, m.replicas_second(), () => (missed === null ? 'unsent' : 'delivered')),
-    ];
+    const rankOf = ({ from, to }: Message): number => arrived.findIndex((one) => one.from === from && one.to === to);
+    return [m.replicas_first(), m.replicas_second()]
+      .flatMap((name, index) => broadcast(index + 1, name, () => (step === 'write' ? 'unsent' : 'travelling')))
+      .map((one): Message => (rankOf(one) < 0 ? one : { ...one, fate: 'delivered' }))
+      .toSorted((a, b) => rankOf(a) - rankOf(b));
   });
 
-  const words = $derived(CAPTIONS[step].words());
+  const words = $derived.by(() => {
+    const number = step === 'race' ? arrived.at(-1)?.to : undefined;
+    if (number === undefined) return CAPTIONS[step].words();
+    const isLate = arrived.filter(({ to }) => to === number).length > 1;
+    return (isLate ? m.replicas_late : m.replicas_sold)({ number, name: valueAt(number, messages) ?? '' });
+  });
 
-  function lose(replica: number): void {
-    missed = replica;
-    step = 'disagree';
+  function book({ from, to }: Message): void {
+    arrived = [...arrived, { from, to }];
+    const buyers = REPLICAS.flatMap((replica) => valueAt(replica, messages) ?? []);
+    if (buyers.some((buyer) => buyer !== buyers[0])) step = 'disagree';
+    else if (buyers.length === REPLICAS.length) step = 'agree';
+  }
+
+  function race(): void {
+    [step, arrived] = ['race', []];
   }
 
   function deliver(general: string): void {
@@ -74,17 +90,18 @@
   }
 </script>
 
-{#snippet onward(label: string, next: Step)}
-  <button class="button primary main-button" onclick={() => (step = next)}>{label}<Icon name="forward" /></button>
+{#snippet onward(label: string, onclick: () => void)}
+  <button class="button primary main-button" {onclick}>{label}<Icon name="forward" /></button>
 {/snippet}
 
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
     <PuzzleBoard scene={inValley(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
-  {:else}<NetworkPicture {messages} onlose={lose} />{/if}
+  {:else}<NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />{/if}
   {#snippet action()}
-    {#if step === 'write'}{@render onward(m.replicas_write_button(), 'lose')}
+    {#if step === 'write'}{@render onward(m.replicas_write_button(), race)}
+    {:else if step === 'agree'}{@render onward(m.keep_again(), race)}
     {:else if isOver}<NextInCourse after={id} />
-    {:else if step === 'disagree'}{@render onward(m.replicas_disagree_button(), 'cast')}{/if}
+    {:else if step === 'disagree'}{@render onward(m.replicas_disagree_button(), () => (step = 'cast'))}{/if}
   {/snippet}
 </Explorable>

@@ -20,7 +20,7 @@ export function broadcast(from: number, value: string, fateOf: (to: number) => F
   return REPLICAS.map((to) => ({ from, to, value, fate: fateOf(to) }));
 }
 
-/** A replica keeps the value of the first message delivered to it. `messages` are in the order sent. */
+/** A replica keeps the value of the first message delivered to it. `messages` are in the order of arrival. */
 export function valueAt(replica: number, messages: readonly Message[]): string | undefined {
   return messages.find(({ to, fate }) => to === replica && fate === 'delivered')?.value;
 }

@@ -43,6 +43,8 @@
 
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
+  /** A lost attack may go on for this many moves before the page says so, so that the student sees it fail. */
+  const LEEWAY = 3;
 
   const protocols = playableProtocols();
   const sentHint = sentHintHere();
@@ -72,17 +74,25 @@
   });
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
-  /** In a lost position, the hint is how many moves to go back. */
-  const undo = $derived(askedAfter === moves ? (search.result?.undo ?? null) : null);
   /** The board itself shows that the attack has failed. */
   const hasRunOut = $derived(
     kit.model.legalMoves(challenge, position).length === 0 || kit.model.isHopeless?.(challenge, position) === true,
   );
-  const isDeadEnd = $derived(hasRunOut || Boolean(search.result?.undo));
+  /** The student knows that this attack has failed. That lasts until they have gone back far enough. */
+  let isTold = $state(false);
+  $effect(() => {
+    if (search.result === null) return;
+    const lostFor = search.result.undo ?? 0;
+    isTold = lostFor > 0 && (untrack(() => isTold) || askedAfter === moves || hasRunOut || lostFor >= LEEWAY);
+  });
+  /** How many moves to go back. */
+  const undo = $derived((isTold && search.result?.undo) || null);
+
+  /** Every move that the student has tried, whether or not it was undone. */
+  let tries = $state(0);
   /** A hint that the page suggests costs no star, and neither does one that the instructor sends. */
-  const suggestsHint = $derived(isDeadEnd || (attempt.spent >= LONG && asked === 0));
+  const suggestsHint = $derived(tries >= LONG && asked === 0);
   let isHintFree = $state(false);
-  let undoneTo = $state.raw<readonly T['move'][] | null>(null);
 
   /** The plan opens at the line that the brief is about, not at whichever one the prologue ran last. */
   const featured = $derived(hint?.line ?? (isAtStart ? won.faulty : undefined));
@@ -91,6 +101,7 @@
   function play(id: string): void {
     const move = kit.model.legalMove(challenge, position, id);
     if (move !== undefined) attempt.play(move);
+    tries += 1;
   }
 
   function askHint(): void {
@@ -106,11 +117,6 @@
   $effect(() => {
     if (askedAfter !== moves) untrack(sentHint.heed);
   });
-
-  function takeBack(): void {
-    attempt.undo();
-    undoneTo = attempt.moves;
-  }
 
   $effect(() => {
     if (!isHintFree && hint !== undefined) attempt.isAided = true;
@@ -170,7 +176,7 @@
       {#if isWon}
         <Note tone="good">{won.words}</Note>
       {:else if undo !== null}
-        <Note tone="bad">
+        <Note>
           <b>{m.puzzle_lost()}</b>{sentenceGap()}{kit.lossWords(
             challenge,
             positions.slice(0, positions.length - undo + 1),
@@ -182,20 +188,17 @@
         <Note tone="bad">{m.puzzle_search_failed()}</Note>
       {:else if isAtStart}
         <p>{intro}</p>
-      {:else if undoneTo === moves && won.stars !== undefined && !isDeadEnd}
-        <p>{m.puzzle_undo_counts()}</p>
       {:else}
         <p>{kit.turnWords(challenge, positions)}</p>
-        {#if isDeadEnd && unaided === undefined}<Note>{m.puzzle_dead_end()}</Note>
-        {:else if remark !== null}<Note>{remark}</Note>
-        {:else if hasRunOut}<Note>{m.puzzle_run_out()}</Note>{/if}
+        {#if remark !== null}<Note>{remark}</Note>
+        {:else if hasRunOut && unaided !== undefined}<Note>{m.puzzle_run_out()}</Note>{/if}
       {/if}
     </div>
     {#snippet actions()}
       {#if isWon}
         {@render onward()}
       {:else}
-        <button class="button" aria-disabled={isAtStart} onclick={takeBack}>
+        <button class="button" aria-disabled={isAtStart} onclick={() => attempt.undo()}>
           {m.puzzle_undo()}
         </button>
         {#if onleave && isAtStart}

@@ -49,7 +49,8 @@
     display: flex;
     align-items: center;
     justify-content: center;
-    gap: 0.3em;
+    flex-wrap: wrap;
+    gap: 0 0.3em;
     min-height: var(--line-height);
     text-align: center;
   }
@@ -68,6 +69,17 @@
     border-radius: var(--r-paper);
     font-size: 1.15em;
     white-space: nowrap;
+  }
+  /* “accepted #1 06:00” has to fit a third of a phone's width. */
+  :global(.narrow) p {
+    column-gap: 0.2em;
+  }
+  :global(.narrow) .label:not(:last-child) {
+    letter-spacing: -0.04em;
+  }
+  :global(.narrow) .label + .hand {
+    padding: 0 1px;
+    font-size: 1em;
   }
   .note {
     color: var(--ink-2);

@@ -7,6 +7,7 @@
   import { roadOf } from '../../ui/board/layout.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
   import { Dawn, fromCommanders } from './dawn.svelte.ts';
@@ -22,6 +23,7 @@
   /** The letter's share of a trip. */
   const OUTWARD = 0.2;
 
+  const cast = castHere();
   const dawn = new Dawn(() => ending && fromCommanders(ending, scene));
 
   let board = $state<HTMLElement>();
@@ -129,6 +131,15 @@
             onpress={() => press(start.id, seat)}
           />
         {:else}<CampLines {camp} active={seat === scene.active} />{/if}
+        {#if camp.isPicked !== undefined}
+          <button
+            class="pick bare-button"
+            data-move={seat}
+            aria-label={cast.label(seat)}
+            aria-pressed={camp.isPicked}
+            onclick={() => onmove?.(seat)}
+          ></button>
+        {/if}
       </div>
     {/snippet}
     {#snippet gate(seat)}
@@ -194,6 +205,16 @@
   .camp {
     display: flex;
     min-height: calc(var(--room) * var(--line-height) + 2px);
+  }
+  /* It covers the whole camp, with its name. */
+  .pick {
+    position: absolute;
+    inset: 0 1px;
+    border: 2px dashed var(--action);
+    border-radius: var(--r-control);
+  }
+  .pick[aria-pressed='true'] {
+    border: 2px solid var(--known);
   }
   path {
     fill: none;

@@ -33,7 +33,7 @@
 
   const score = $derived.by(() => {
     const par = run.attempt.par(search.win?.length);
-    if (run.stage !== 'attack') return '';
+    if (run.stage !== 'attack' || !run.isScored || run.puzzle.isImpossible) return '';
     const count = run.attempt.spent;
     return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });
   });

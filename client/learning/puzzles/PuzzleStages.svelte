@@ -1,9 +1,12 @@
 <script lang="ts">
   import { protocolOfPuzzle } from '../../../shared/learning/puzzles/puzzles.ts';
+  import { conceptOfPuzzle } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../progress/progress.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
+  import Later from '../../ui/parts/Later.svelte';
+  import WithViewer from '../../ui/parts/WithViewer.svelte';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
@@ -17,7 +20,7 @@
   import ReplayLink from './ReplayLink.svelte';
   import type { Search } from './search.svelte.ts';
 
-  /** `search` runs from the puzzle's first position. It gives the par, or shows that there is no break. */
+  /** `search` runs from the puzzle's first position. It gives the par. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
   const { kit, id, puzzle, attempt, stage } = $derived(run);
@@ -27,6 +30,16 @@
   const protocols = offeredProtocols();
   const { outline } = $derived(protocolOfPuzzle(protocols, id));
   const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
+  const Discovery = $derived(flaw && kit.discoveryOf?.(flaw.right));
+
+  /** Practice counts only the first answer, and only in an unfinished puzzle. */
+  let hasAnswered = false;
+  function onanswer(isRight: boolean): void {
+    const concept = conceptOfPuzzle(protocols, id);
+    if (concept !== undefined && !hasAnswered && !progress.isDone(id)) progress.answered(concept, isRight);
+    hasAnswered = true;
+    if (isRight) run.finish();
+  }
 
   $effect(() => {
     if (flaw === null && stage === 'attack' && attempt.isWon) run.markDone();
@@ -36,14 +49,12 @@
 {#snippet repair()}
   <button class="button primary" onclick={() => (run.stage = 'choose')}>{m.puzzle_repair()}</button>
 {/snippet}
-{#snippet giveUp()}
-  {@const hasTried = kit.hasTried?.(attempt.position) ?? true}
-  <button class={['button', { primary: hasTried }]} aria-disabled={!hasTried} onclick={() => hasTried && run.finish()}>
-    {m.puzzle_give_up()}
-  </button>
-{/snippet}
 
-{#if stage === 'old-attack'}
+{#if puzzle.isImpossible && kit.impossible}
+  <Later part={kit.impossible}>
+    {#snippet children(Attack)}<WithViewer of={{ protocol: outline.id }}><Attack /></WithViewer>{/snippet}
+  </Later>
+{:else if stage === 'old-attack'}
   <FilmScreen
     {kit}
     task={kit.taskWords(id)}
@@ -64,7 +75,6 @@
     task={kit.taskWords(id, attempt.position)}
     intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
     firstHint={words.hint}
-    unaided={puzzle.isImpossible ? giveUp : undefined}
     won={{
       heading: scoreWords(attempt.spent, attempt.par(search.win?.length), attempt.isAided),
       stars: attempt.stars(search.win?.length),
@@ -81,6 +91,8 @@
       {/if}
     {/snippet}
   </AttackScreen>
+{:else if stage === 'choose' && Discovery}
+  <Discovery attack={run.attack} {onanswer} />
 {:else if stage === 'choose' && flaw !== null}
   <RepairChoice {run} {flaw} />
 {:else if typeof stage === 'object' && stage.step === 'predict'}
@@ -90,5 +102,5 @@
 {:else if stage === 'interlude' && run.Interlude !== undefined}
   <run.Interlude><NextInCourse after={id} /></run.Interlude>
 {:else}
-  <PuzzleSummary {run} {search} />
+  <PuzzleSummary {run} />
 {/if}

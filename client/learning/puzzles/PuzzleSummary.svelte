@@ -8,12 +8,9 @@
   import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import ReplayLink from './ReplayLink.svelte';
-  import Screen from './Screen.svelte';
-  import type { Search } from './search.svelte.ts';
-  import SearchStatus from './SearchStatus.svelte';
 
   /** What a puzzle teaches: the attack, stopped where the repair defeats it, and the takeaway. */
-  let { run, search }: { run: PuzzleRun; search: Search } = $props();
+  let { run }: { run: PuzzleRun } = $props();
 
   const uid = $props.id();
   const { kit, id, puzzle, attempt } = $derived(run);
@@ -50,29 +47,22 @@
   {/if}
 {/snippet}
 
-{#if puzzle.isImpossible}
-  <Screen task={kit.taskWords(id)} heading={words.earned} code={{ plan: kit.planOf(puzzle) }} actions={onward}>
-    <SearchStatus {search} />
-    {@render verdict()}
-  </Screen>
-{:else}
-  <FilmScreen
-    {kit}
-    task={kit.taskWords(id)}
-    conclusion={words.earned}
-    setup={film.challenge}
-    positions={film.positions}
-    added={film.added}
-    attackEnds={film.attackEnds}
-    stopAt={film.stopAt}
-    opensAtStop={guess === undefined}
-    {guess}
-    dawn
-    intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
-    {verdict}
-    {onward}
-  />
-{/if}
+<FilmScreen
+  {kit}
+  task={kit.taskWords(id)}
+  conclusion={words.earned}
+  setup={film.challenge}
+  positions={film.positions}
+  added={film.added}
+  attackEnds={film.attackEnds}
+  stopAt={film.stopAt}
+  opensAtStop={guess === undefined}
+  {guess}
+  dawn
+  intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
+  {verdict}
+  {onward}
+/>
 
 <style>
   .more {

@@ -324,6 +324,25 @@
     .fitted .board {
       max-height: none;
     }
+    /* Without a plan, the text stands beside the board. */
+    .playing:not(.planned) {
+      display: grid;
+      grid-template: 1fr auto 1fr / minmax(0, 3fr) minmax(0, 2fr);
+      gap: var(--s-4) var(--s-6);
+      max-width: 74rem;
+      height: auto;
+      padding: var(--s-6) var(--s-5) 0;
+    }
+    .playing:not(.planned) .board {
+      grid-area: 1 / 1 / -1;
+      min-height: calc(var(--tall) + 7rem);
+    }
+    .playing:not(.planned) .head {
+      align-self: end;
+    }
+    .playing:not(.planned) .actions {
+      margin-block: 0 auto;
+    }
   }
   @media (max-height: 500px) {
     .actions {

@@ -18,7 +18,7 @@
 
 {#if search.progress !== null}
   <label class="stack-1">
-    {m.puzzle_searching({ count: search.progress.searched, depth: search.progress.depth, most: MOST_POSITIONS })}
+    {m.puzzle_searching({ count: search.progress.searched, depth: search.progress.depth })}
     <progress max={MOST_POSITIONS} value={search.progress.searched}></progress>
   </label>
 {/if}

@@ -3,7 +3,7 @@
   import { STARS, type Earned } from '../progress/stored-progress.ts';
   import Star from '../../ui/parts/Star.svelte';
 
-  /** A puzzle's three stars. */
+  /** A puzzle's stars. A win shows only those that it has earned, and the course's list shows all three. */
   interface Props {
     earned: Earned;
     /** For a challenge whose stars mean something else. */
@@ -15,7 +15,8 @@
 
   const LABELS = { solved: m.puzzle_star_solved, par: m.puzzle_star_par, unaided: m.puzzle_star_unaided };
 
-  const total = $derived(m.library_stars({ stars: STARS.filter((star) => earned[star]).length, most: STARS.length }));
+  const won = $derived(STARS.filter((star) => earned[star]));
+  const total = $derived(m.library_stars({ stars: won.length, most: STARS.length }));
 </script>
 
 {#if small}
@@ -24,8 +25,8 @@
   </span>
 {:else}
   <ul aria-label={total}>
-    {#each STARS as star, order (star)}
-      <li class:missed={!earned[star]}><Star earned={earned[star]} {order} />{labels[star] ?? LABELS[star]()}</li>
+    {#each won as star, order (star)}
+      <li><Star earned {order} />{labels[star] ?? LABELS[star]()}</li>
     {/each}
   </ul>
 {/if}
@@ -50,10 +51,5 @@
     display: flex;
     align-items: center;
     gap: 0.2em;
-  }
-  .missed {
-    color: var(--ink-2);
-    font-weight: 400;
-    text-decoration: line-through;
   }
 </style>

@@ -3,14 +3,12 @@ import { startIn, type Types } from '../../../shared/learning/puzzles/part.ts';
 import type { Earned } from '../progress/stored-progress.ts';
 import type { Kit } from './kit.ts';
 
-const [UNDONE, AIDED] = ['undone=', 'aided'];
+const AIDED = 'aided';
 
 export class Attempt<T extends Types = Types> {
   readonly kit: Kit<T>;
   readonly challenge: T['challenge'];
   moves = $state.raw<readonly T['move'][]>([]);
-  /** Moves that were taken back since the attack last started. They count against par. */
-  undone = $state(0);
   /** The student has had help. Starting again doesn't make them forget it, unless they have won. */
   isAided = $state(false);
   /** The latest search to finish found no win from its position. */
@@ -38,16 +36,13 @@ export class Attempt<T extends Types = Types> {
     const attempt = new Attempt(kit, challenge, named(ids));
     attempt.#headStart = named(headStart);
     if (attempt.moves.length === 0) attempt.moves = attempt.#headStart;
-    const undone = Number(ids.find((id) => id.startsWith(UNDONE))?.slice(UNDONE.length));
-    attempt.undone = Number.isSafeInteger(undone) && undone > 0 ? undone : 0;
     attempt.isAided = ids.includes(AIDED);
     return attempt;
   }
 
   /** The ids of the moves, and then what the stars depend on, joined by dots. */
   get saved(): string {
-    const notes = [...(this.undone > 0 ? [UNDONE + this.undone] : []), ...(this.isAided ? [AIDED] : [])];
-    return [...this.moveIds, ...notes].join('.');
+    return [...this.moveIds, ...(this.isAided ? [AIDED] : [])].join('.');
   }
 
   /** How many moves can't be undone. A stored game may have begun without the head start. */
@@ -62,9 +57,9 @@ export class Attempt<T extends Types = Types> {
     return this.moves.length === this.#fixed;
   }
 
-  /** The student's own moves, including those that were undone. */
+  /** The student's own moves. Those that were undone don't count. */
   get spent(): number {
-    return this.moves.length - this.#fixed + this.undone;
+    return this.moves.length - this.#fixed;
   }
 
   /** The student's share of the shortest win, which has `shortest` moves and begins with the head start. */
@@ -95,7 +90,6 @@ export class Attempt<T extends Types = Types> {
     const left = this.moves.length - count;
     const restarts = left <= this.#fixed;
     if (restarts && this.isWon) this.isAided = false;
-    this.undone = restarts ? 0 : this.undone + count;
     this.moves = restarts ? [...this.#headStart] : this.moves.slice(0, left);
   }
 }

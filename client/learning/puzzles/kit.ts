@@ -40,6 +40,13 @@ export interface Prediction {
   readonly outcome: string;
 }
 
+/** For a screen on which the student works out a repair from their own attack. */
+export interface RepairProps {
+  readonly attack: readonly object[];
+  /** Called for each wrong answer, and once the repair is found. */
+  readonly onanswer: (isRight: boolean) => void;
+}
+
 /** How a protocol shows its puzzles. */
 export interface Kit<T extends Types = Types> {
   readonly model: Model<T>;
@@ -104,6 +111,8 @@ export interface Kit<T extends Types = Types> {
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
   /** A screen that follows the right repair. It is given the control that leads on. */
   readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
-  /** Whether the student has tried an impossible puzzle for long enough to give up. */
-  readonly hasTried?: (position: T['position']) => boolean;
+  /** Takes the place of the choice of repairs and of the prediction. */
+  readonly discoveryOf?: (repair: string) => Component<RepairProps> | undefined;
+  /** The one screen of a puzzle that can't be won. */
+  readonly impossible?: () => Promise<{ readonly default: Component }>;
 }

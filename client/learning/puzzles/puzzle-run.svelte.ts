@@ -49,6 +49,8 @@ export class PuzzleRun {
   /** The student is only reading the summary of an unfinished puzzle, so nothing is stored. */
   readonly isPreview: boolean;
   stage = $state.raw<Stage>('attack');
+  /** Moves are counted against the fewest only for a student who comes back to a finished puzzle. */
+  isScored = $state(false);
   tried = $state.raw<readonly string[]>([]);
   /** The index of the option that the student has just predicted. Without one, the summary opens at its verdict. */
   #picked = $state<number | null>(null);
@@ -62,6 +64,7 @@ export class PuzzleRun {
     const isDone = progress.isDone(id);
     const isOver = stage === 'end' || stage === 'interlude';
     this.isPreview = atSummary && !isDone;
+    this.isScored = isDone;
     this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
     // The student has cleared their progress since.
@@ -141,6 +144,7 @@ export class PuzzleRun {
   begin(): void {
     this.attempt.undo(this.attempt.moves.length);
     this.tried = [];
+    this.isScored = progress.isDone(this.id);
     this.stage = 'attack';
   }
 

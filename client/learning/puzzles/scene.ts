@@ -33,6 +33,8 @@ export interface Camp {
   /** Takes the place of the lines. */
   readonly start?: Action | undefined;
   readonly powers?: readonly Action[];
+  /** Makes the lines a toggle, for a question about seats. Its move is named after the seat. */
+  readonly isPicked?: boolean | undefined;
 }
 
 export interface Road {

@@ -1,5 +1,7 @@
 <script lang="ts" generics="T extends Types, D extends Design">
   import { untrack, type Snippet } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
+  import { Dice } from '../../../shared/engine/game/dice.ts';
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import type { Design } from '../../../shared/learning/puzzles/workshop.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -35,6 +37,7 @@
   const outage = $derived(kit.outageOf(attack, down));
   const safety = new Search(board);
   const liveness = new Search(board);
+  let screen = $state<ReturnType<typeof Screen>>();
   let test = $state<'safety' | 'liveness'>('safety');
 
   const search = $derived(test === 'safety' ? safety : liveness);
@@ -55,6 +58,21 @@
     const before = model.positionsOf(outage, moves);
     return [...before, ...kit.freshRound(outage, before.at(-1) ?? model.opening(outage), down)];
   }
+
+  /** While the search runs, the board plays random attacks, as a sample of those that it covers. */
+  const [PROBE_MS, PROBE_MOVES] = [400, 10];
+  const dice = new Dice('probes');
+  const start = $derived(model.positionsOf(attack, played));
+  let probe = $derived(start);
+  const isSearching = $derived(search.progress !== null);
+  $effect(() => {
+    const last = probe.at(-1) ?? model.opening(attack);
+    const moves = probe.length < start.length + PROBE_MOVES ? model.legalMoves(attack, last) : [];
+    if (prefersReducedMotion.current || (moves.length === 0 && !isSearching)) return undefined;
+    const next = () => (moves.length === 0 ? start : [...probe, model.play(attack, last, dice.pick(moves))]);
+    const timer = setTimeout(() => (probe = next()), PROBE_MS);
+    return () => clearTimeout(timer);
+  });
 
   const heading = $derived(
     test === 'safety' ? m.workshop_test_safety() : down === 1 ? m.workshop_test_down() : m.workshop_test_progress(),
@@ -85,7 +103,7 @@
     {heading}
     setup={outage}
     positions={outageFilm(liveness.win ?? [])}
-    dawn
+    dawn={!isLive}
     intro={words.outage()}
   >
     {#snippet verdict()}
@@ -95,11 +113,11 @@
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>
 {:else}
-  <Screen {heading}>
+  <Screen bind:this={screen} {heading} isFitted board={{ scene: board.sceneOf(attack, probe), tripMs: PROBE_MS }}>
     <SearchStatus {search} unbroken={words.unbroken} undecided={words.undecided} />
     {#if test === 'safety' && (isSafe || isUndecided)}
       <p class="small muted">{words.searched(attack)}</p>
-      {#if isSafe}<p>{words.safe()}</p>{/if}
+      {#if isSafe}<p {@attach (text) => void untrack(() => screen?.reveal(text))}>{words.safe()}</p>{/if}
     {:else if search.result?.undo}<p>{m.sandbox_undo({ count: search.result.undo })}</p>{/if}
     {#snippet actions()}
       <button class="button" onclick={onleave}>{m.sandbox_back()}</button>

@@ -12,12 +12,14 @@
   import ReplayLink from '../puzzles/ReplayLink.svelte';
   import Screen from '../puzzles/Screen.svelte';
   import Stars from '../puzzles/Stars.svelte';
+  import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { pageTitle } from '../../ui/words/course.ts';
   import Battle from './Battle.svelte';
   import { Bench } from './bench.svelte.ts';
   import DesignEditor from './DesignEditor.svelte';
   import { choicesIn, gapOf, planOf, type Task, type WorkshopKit } from './kit.ts';
   import type { Fault } from './stored-work.ts';
+  import Victory from './Victory.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
   /**
@@ -27,12 +29,10 @@
   interface Props extends WorkshopProps {
     kit: WorkshopKit<T, D>;
     task: Task;
-    /** Follows the takeaway. */
-    children?: Snippet;
-    /** Replaces the link to the course's next item after a win. */
-    onward?: Snippet | undefined;
+    /** The control that leads from a track's ending into a game or a lab. */
+    lead: Snippet;
   }
-  let { kit, task, id, homework, children, onward }: Props = $props();
+  let { kit, task, id, homework, lead }: Props = $props();
 
   const title = $derived(pageTitle(id));
   const isChallenge = $derived(Object.keys(task.locked).length > 0);
@@ -46,6 +46,10 @@
   let isEarly = $state(false);
   let taskHeight = $state(0);
   const attack = $derived(kit.attackOn(bench.design));
+  const code = $derived({
+    plan: planOf(kit, bench.design),
+    added: changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line),
+  });
 
   const firstBlankWords = $derived.by(() => {
     const [line] = bench.blanks;
@@ -107,6 +111,13 @@
   });
 </script>
 
+{#snippet stars()}<Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />{/snippet}
+
+{#snippet notes()}
+  {#each task.notes(bench.design) as note (note)}<p>{note}</p>{/each}
+  <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
+{/snippet}
+
 {#snippet body()}
   {#if stage !== 'won'}
     <div class="task sticky-top" bind:offsetHeight={taskHeight}>
@@ -129,20 +140,19 @@
             {m.workshop_victory()}
           </button>{/snippet}
       </Battle>
+    {:else if stage === 'won' && task.built && !homework}
+      <Victory heading={task.built(bench.design)} {stars}>
+        {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
+        {#snippet onward()}
+          {@render lead()}
+          <NextInCourse after={id} primary={false} />
+        {/snippet}
+      </Victory>
     {:else if stage === 'won'}
-      {@const added = changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line)}
-      <Screen
-        heading={isChallenge ? m.workshop_challenge_won() : m.workshop_won()}
-        code={{ plan: planOf(kit, bench.design), added }}
-      >
-        <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
-        <p>{task.takeaway(bench.design)}</p>
-        {#each task.notes?.(bench.design) ?? [] as note (note)}<p>{note}</p>{/each}
-        {@render children?.()}
-        <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
-        {#snippet actions()}{#if homework}{@render homework.leave()}{:else if onward}{@render onward()}{:else}<NextInCourse
-              after={id}
-            />{/if}{/snippet}
+      <Screen heading={task.built?.(bench.design) ?? m.workshop_challenge_won()} {code}>
+        {@render stars()}
+        {@render notes()}
+        {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
       </Screen>
     {:else}
       {@const { seed, draft, battles } = bench.work}

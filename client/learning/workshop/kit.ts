@@ -13,9 +13,10 @@ export interface Task extends Demands {
   /** It stays on screen until the task is won. */
   readonly goal: () => string;
   readonly brief: () => string;
-  readonly takeaway: (design: Design) => string;
-  /** Paragraphs that follow the takeaway. */
-  readonly notes?: (design: Design) => readonly string[];
+  /** For the task that ends a track: names what the student has built. */
+  readonly built?: (design: Design) => string;
+  /** Paragraphs on a winning design. */
+  readonly notes: (design: Design) => readonly string[];
 }
 
 /** For each line and choice, what the red army made of it. */

@@ -133,6 +133,10 @@
   .slip > * {
     color: var(--ink);
   }
+  :global(.narrow) .slip span {
+    font-size: 0.75rem;
+    letter-spacing: -0.05em;
+  }
   .captured {
     background: var(--violation-soft);
     rotate: -6deg;

@@ -5,13 +5,15 @@
   /** What stands under a name on a board without fog. At dawn, the army's `order` replaces the note. */
   let { standing, order }: { standing: Standing | null | undefined; order?: string | undefined } = $props();
 
-  const { title = '', detail = '', look, note } = $derived<Partial<Standing>>(standing ?? {});
+  const { title = '', label, detail = '', look, note } = $derived<Partial<Standing>>(standing ?? {});
 </script>
 
 {#if title !== '' || detail !== ''}
   <p class={['page', look]}>
     <span>{title}</span>
-    {#if detail !== ''}<b>{detail}</b>{/if}
+    {#if detail !== ''}<span>
+        {#if label}<small>{label}</small>{/if} <b>{detail}</b>
+      </span>{/if}
     {#if look === 'chosen' || look === 'conflict'}<span class="hidden">{m.replay_chosen()}</span>{/if}
   </p>
 {/if}
@@ -33,9 +35,20 @@
     background: var(--notebook);
   }
   .page b {
-    justify-self: center;
+    display: inline-block;
     padding: 0 2px;
     border-radius: var(--r-paper);
+  }
+  small {
+    font-size: inherit;
+  }
+  /* “accepted #1 06:00” has to fit a third of a phone's width. Less than that leaves no room for the label. */
+  :global(.narrow) :is(small, small + b) {
+    font-size: 0.6875rem;
+    letter-spacing: -0.03em;
+  }
+  :global(.crowded) small {
+    display: none;
   }
   .blank {
     border-style: dashed;

@@ -34,6 +34,8 @@ export interface Stop {
 
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */
 export interface Standing extends Face {
+  /** Says what the detail is, if the title doesn't. */
+  readonly label?: string;
   /** `chosen`: the detail is one number's majority. `conflict`: so is another value. `blank`: nothing is written. */
   readonly look?: 'chosen' | 'conflict' | 'blank' | undefined;
   /** `known`: the seat has proof. `fault`: the notebook isn't what the seat's letters bind it to. */

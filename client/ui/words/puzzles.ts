@@ -2,6 +2,5 @@
 import { m } from '../../platform/i18n/generated/messages.js';
 
 export function scoreWords(count: number, par: number | undefined, isAided: boolean): string {
-  if (par === undefined || (isAided && count <= par)) return m.puzzle_won({ count });
-  return count > par ? m.puzzle_won_over({ count: count - par }) : m.puzzle_won_par();
+  return par === undefined || isAided || count > par ? m.puzzle_won({ count }) : m.puzzle_won_par();
 }

@@ -45,7 +45,7 @@ export function generalStanding({ promised, accepted }: Notebook, owed: Notebook
   const title = promised === 0 ? '' : m.face_promised({ n: promised });
   return accepted === null
     ? { title, note }
-    : { title, detail: pairSign(accepted), look: lookOf(accepted, chosen), note };
+    : { title, label: m.puzzle_vote(), detail: pairSign(accepted), look: lookOf(accepted, chosen), note };
 }
 
 /** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */

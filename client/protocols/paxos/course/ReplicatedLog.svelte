@@ -10,7 +10,7 @@
   import LeadTheLog from './LeadTheLog.svelte';
   import LogTable from './LogTable.svelte';
 
-  /** From one chosen time to Multi-Paxos: the student fills a log, fights a duel and ends it, raids the leader and takes over. */
+  /** From one chosen time to Multi-Paxos: the student fills a log, ends a duel, cuts off the leader and takes over. */
   const CAPTIONS = {
     first: { heading: m.log_first_heading, words: m.log_first },
     second: { heading: m.log_second_heading, words: m.log_second },
@@ -19,6 +19,9 @@
     elect: { heading: m.log_elect_heading, words: m.log_elect },
     higher: { heading: m.log_higher_heading, words: m.log_higher },
     pause: { heading: m.log_pause_heading, words: m.log_pause },
+    chance: { heading: m.log_chance_heading, words: m.log_chance },
+    always: { heading: m.log_always_heading, words: m.log_always },
+    never: { heading: m.log_never_heading, words: m.log_never },
     lead: { heading: m.log_lead_heading, words: m.log_lead },
     raid: { heading: m.log_raid_heading, words: m.log_raid },
     succeed: { heading: m.log_succeed_heading, words: m.log_succeed },
@@ -102,9 +105,10 @@
     tried = [...tried, remedy];
   }
 
-  function elect(): void {
+  /** The student's wait is the shorter one, and their prepare covers all remaining pages. */
+  function waitAtRandom(): void {
     log = commit(prepare(log, leader, open), leader, open, delayed);
-    step = 'lead';
+    step = 'chance';
   }
 
   function raid(): void {
@@ -186,7 +190,13 @@
         {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}
           {@render button(label(), () => prolong(remedy))}
         {/each}
-        {@render button(m.log_elect_button(), elect)}
+        {@render button(m.log_chance_button(), waitAtRandom)}
+      </div>
+    {:else if step === 'chance' || step === 'always' || step === 'never'}
+      <div class="choices" role="group" aria-label={m.log_takeovers()}>
+        {@render button(m.log_always_button(), () => (step = 'always'))}
+        {@render button(m.log_silence_button(), () => (step = 'lead'))}
+        {@render button(m.log_never_button(), () => (step = 'never'))}
       </div>
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
     {:else if step === 'succeed'}{@render button(m.log_succeed_button(successor), succeed)}
@@ -206,6 +216,7 @@
   .choices .button {
     min-width: 0;
     padding-inline: var(--s-1);
+    font-size: var(--text-3);
   }
   .systems {
     display: grid;

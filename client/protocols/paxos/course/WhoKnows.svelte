@@ -1,48 +1,73 @@
 <script lang="ts">
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import Explorable from '../../../learning/course/Explorable.svelte';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import PuzzleBoard from '../../../learning/puzzles/PuzzleBoard.svelte';
-  import { deliver, NOTHING_DELIVERED, PROPOSAL, sceneOf, waitingKind } from './who-knows.ts';
+  import { deliver, NOTHING_DELIVERED, objectionTo, PROPOSAL, questionAt, sceneOf, waitingKind } from './who-knows.ts';
 
   /** `first` introduces a kind of letter, and `more` follows each one that isn't yet enough. */
   const CAPTIONS = {
-    accept: { heading: m.knows_accept_heading, first: m.knows_accept, more: m.knows_accept_more },
+    accept: { heading: m.knows_accept_heading, first: m.knows_accept, more: m.knows_more },
     accepted: { heading: m.knows_reply_heading, first: m.knows_reply, more: m.knows_reply_more },
-    prepare: { heading: m.knows_ask_heading, first: m.knows_ask, more: m.knows_ask_more },
-    propose: { heading: m.knows_propose_heading, first: m.knows_propose, more: m.knows_propose_more },
-    announce: { heading: m.knows_tell_heading, first: m.knows_tell, more: m.knows_tell_more },
+    prepare: { heading: m.knows_ask_heading, first: m.knows_ask, more: m.knows_more },
+    propose: { heading: m.knows_propose_heading, first: m.knows_propose, more: m.knows_more },
+    announce: { heading: m.knows_tell_heading, first: m.knows_tell, more: m.knows_more },
   };
+  const QUESTIONS = { accept: m.knows_who_chosen, accepted: m.knows_who_replied, prepare: m.knows_who_asked };
 
   let delivered = $state.raw(NOTHING_DELIVERED);
+  /** The last question that the student got right. */
+  let answered = $state<string | null>(null);
+  /** Knowledge is never lost, so each question begins with the answer to the one before. */
+  let picked = $state.raw<readonly Seat[]>([]);
+  /** The wrong answer that the caption is explaining. */
+  let wrong = $state.raw<readonly Seat[] | null>(null);
   keepPlace('who-knows', {
-    read: () => ({ delivered }),
-    restore: (place) => (delivered = { ...NOTHING_DELIVERED, ...place.delivered }),
+    read: () => ({ delivered, answered, picked }),
+    restore(place) {
+      ({ answered, picked } = place);
+      delivered = { ...NOTHING_DELIVERED, ...place.delivered };
+    },
     isAtEnd: () => waitingKind(delivered) === null,
   });
 
   const kind = $derived(waitingKind(delivered));
+  const question = $derived(questionAt(delivered) === answered ? null : questionAt(delivered));
+  const heading = $derived.by(() => {
+    if (question !== null) return wrong === null ? m.knows_who_heading() : m.knows_wrong_heading();
+    return kind === null ? m.knows_done_heading() : CAPTIONS[kind].heading();
+  });
   const words = $derived.by(() => {
+    if (question !== null) return (wrong && objectionTo(delivered, wrong)) ?? QUESTIONS[question](PROPOSAL);
     if (kind === null) return m.knows_done();
-    const general = delivered[kind].at(-1);
-    if (general === undefined)
+    if (delivered[kind].length === 0)
       return delivered.propose.length > 0 ? m.knows_tell_proposed() : CAPTIONS[kind].first(PROPOSAL);
-    if (delivered.announce.length === 2) return m.knows_tell_last(PROPOSAL);
-    if (kind === 'prepare' && !delivered.accept.includes(general)) return m.knows_ask_empty({ general });
-    return CAPTIONS[kind].more({ ...PROPOSAL, general });
+    return delivered.announce.length === 2 ? m.knows_tell_last() : CAPTIONS[kind].more();
   });
 
   function onmove(general: string): void {
     delivered = deliver(delivered, Number(general));
     if (kind === null) progress.finish('who-knows');
   }
+
+  function pick(seat: string): void {
+    picked = picked.includes(seat as Seat) ? picked.filter((one) => one !== seat) : [...picked, seat as Seat];
+  }
+
+  function answer(): void {
+    wrong = objectionTo(delivered, picked) === null ? null : picked;
+    if (wrong === null) answered = question;
+  }
 </script>
 
-<Explorable heading={kind === null ? m.knows_done_heading() : CAPTIONS[kind].heading()} {words}>
-  <PuzzleBoard scene={sceneOf(delivered)} {onmove} />
+<Explorable {heading} {words}>
+  <PuzzleBoard scene={sceneOf(delivered, question ? picked : undefined)} onmove={question ? pick : onmove} />
   {#snippet action()}
-    {#if kind === null}<NextInCourse after="who-knows" />{/if}
+    {#if question !== null}
+      <button class="button primary main-button" data-move="answer" onclick={answer}>{m.knows_answer()}</button>
+    {:else if kind === null}<NextInCourse after="who-knows" />{/if}
   {/snippet}
 </Explorable>

@@ -10,6 +10,7 @@ const VOTE = `${ballotLabel(PROPOSAL.n)} ${PROPOSAL.value}`;
 const SECOND_BALLOT = ballotLabel(PROPOSAL.n + 1);
 const SECOND_VOTE = `${SECOND_BALLOT} ${PROPOSAL.value}`;
 const GENERALS = armiesOf(3);
+const OFFICERS: readonly Seat[] = ['P1', 'P2'];
 const QUORUM = quorumOf(GENERALS.length);
 
 /**
@@ -50,14 +51,31 @@ export function deliver(delivered: Delivered, general: number): Delivered {
   return kind === null ? delivered : { ...delivered, [kind]: [...delivered[kind], general] };
 }
 
-/** A letter's move is named after its general. */
-export function sceneOf(delivered: Delivered): Scene {
+/** The student is asked who knows each time that a majority's letters of one of these kinds have just arrived. */
+export function questionAt(delivered: Delivered): 'accept' | 'accepted' | 'prepare' | null {
+  const last = KINDS.findLast((kind) => delivered[kind].length > 0);
+  if (last === undefined || last === 'propose' || last === 'announce') return null;
+  return delivered[last].length === QUORUM ? last : null;
+}
+
+/** What is wrong with picking these seats as those who know. Null if they are right. */
+export function objectionTo(delivered: Delivered, picked: readonly Seat[]): string | null {
+  const wrong = picked.find((seat) => !knows(delivered, seat));
+  if (wrong === undefined)
+    return OFFICERS.some((seat) => knows(delivered, seat) && !picked.includes(seat)) ? m.knows_missed() : null;
+  const army = armyOf(wrong);
+  if (isAcceptor(wrong)) return m.knows_not_general({ general: army });
+  return (repliesTo(delivered, wrong).length === 0 ? m.knows_not_heard : m.knows_not_proven)({ officer: army });
+}
+
+/** A letter's move is named after its general. During a question, the seats that are `picked` replace the truth. */
+export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
   const kind = waitingKind(delivered);
   const letters = (kind === 'accepted' ? delivered.accept : GENERALS).flatMap((general) =>
-    kind === null || delivered[kind].includes(general) ? [] : [letterOf(kind, general)],
+    kind === null || picked !== undefined || delivered[kind].includes(general) ? [] : [letterOf(kind, general)],
   );
   // The acceptances turn gold in the valley and not in the notebooks, where no general could see it happen.
   const traces = delivered.accept.map((general): Stop => ({
@@ -67,9 +85,9 @@ export function sceneOf(delivered: Delivered): Scene {
   return {
     turn: arrived.length,
     far: GENERALS.map(acceptorOf),
-    near: ['P1', 'P2'],
-    campOf: (seat) => campOf(delivered, seat),
-    active: road?.to,
+    near: OFFICERS,
+    campOf: (seat) => campOf(delivered, seat, picked?.includes(seat)),
+    active: picked ? undefined : road?.to,
     rows: 2,
     stops: [...traces, ...letters],
     used: road ? [road] : [],
@@ -106,18 +124,27 @@ function reportOf({ accept, propose }: Delivered, general: number): string {
   return accept.includes(general) ? VOTE : m.puzzle_vote_none();
 }
 
-function campOf(delivered: Delivered, seat: Seat): Camp {
-  const knowledge: Line = knows(delivered, seat)
-    ? { entry: m.knows_yes({ value: PROPOSAL.value }), look: 'known' }
-    : { entry: m.knows_no(), look: 'note' };
+function knowledgeOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): readonly Line[] {
+  // Before the first question, a card would give its answer away.
+  if (delivered.accept.length < QUORUM) return [];
+  if (isPicked ?? knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];
+  return [{ entry: isPicked === undefined ? m.knows_no() : '?', look: 'note' }];
+}
+
+function campOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): Camp {
+  const knowledge = knowledgeOf(delivered, seat, isPicked);
   if (isAcceptor(seat)) {
-    const vote = { spoken: m.puzzle_vote(), entry: reportOf(delivered, armyOf(seat)) };
-    return { lines: [vote, knowledge], room: 2, kept: 'notebook' };
+    const vote = { label: m.puzzle_vote(), entry: reportOf(delivered, armyOf(seat)) };
+    return { lines: [vote, ...knowledge], room: 2, kept: 'notebook', isPicked };
   }
   const heard = repliesTo(delivered, seat).map(({ general, vote }) => ({
     spoken: m.puzzle_reported(),
     badges: [acceptorOf(general)],
     entry: vote ?? m.puzzle_vote_none(),
   }));
-  return { lines: [...(heard.length > 0 ? heard : [{ label: m.knows_no_news() }]), knowledge], room: QUORUM + 1 };
+  return {
+    lines: [...(heard.length > 0 ? heard : [{ label: m.knows_no_news() }]), ...knowledge],
+    room: QUORUM + 1,
+    isPicked,
+  };
 }

@@ -13,6 +13,7 @@ import Comeback from './Comeback.svelte';
 import { highlight, newsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
+import StaleAccept from './StaleAccept.svelte';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
@@ -76,7 +77,8 @@ const kit: Kit<Types> = {
   redefinesChosen: ({ plan }) => plan.chosen !== 'majority',
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => INTERLUDES[repair as RepairId],
-  hasTried: ({ chosen }) => chosen.length > 0,
+  discoveryOf: (repair) => (repair === 'promise' ? StaleAccept : undefined),
+  impossible: () => import('../course/Siege.svelte'),
 };
 
 export default kit;

@@ -66,7 +66,7 @@ function generalCamp(game: Game, general: number): Camp {
   else if (accepted === null) lines.push({ label: earlier ? m.puzzle_no_memory() : m.puzzle_no_vote() });
   else {
     const look = isChosen(game, accepted) ? 'chosen' : undefined;
-    lines.push({ spoken: m.puzzle_vote(), entry: proposalLabel(plan, accepted), look });
+    lines.push({ label: m.puzzle_vote(), entry: proposalLabel(plan, accepted), look });
   }
   if (earlier) {
     // This line is history, which the general won't report.
@@ -124,7 +124,7 @@ function officerLines(game: Game, officer: number, idle: string): readonly Line[
   return [
     value === null
       ? { entry: m.puzzle_replies({ n, got: heard.length, count: repliesNeeded(game) }), look: 'note' }
-      : { spoken: m.puzzle_proposes(), entry: proposalLabel(game.plan, { n, value }) },
+      : { label: m.puzzle_proposes(), entry: proposalLabel(game.plan, { n, value }) },
     ...heard.map(({ general, accepted }): Line => ({
       spoken: m.puzzle_reported(),
       badges: [acceptorOf(general)],

@@ -7,7 +7,7 @@ import { goalWords } from './words.ts';
 
 type Message = () => string;
 
-/** A puzzle without a flaw has no `question`, and one without a win has no `hint` or `why`. */
+/** Only a puzzle with a choice of repairs has a `question`, and one without a win has no `hint` or `why`. */
 type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> &
   Partial<Record<keyof PuzzleWords | 'task', Message>>;
 
@@ -53,7 +53,6 @@ const TEXTS: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     task: m.puzzle_no_promise_task,
     hint: m.puzzle_no_promise_hint,
     why: m.puzzle_no_promise_why,
-    question: m.puzzle_no_promise_question,
     earned: m.puzzle_no_promise_earned,
     takeaway: m.puzzle_no_promise_takeaway,
   },
@@ -147,8 +146,6 @@ const FAILURES: Readonly<Partial<Record<RepairId, Message>>> = {
   ask_outranking: m.puzzle_fix_outranking_report_verdict,
   ask_all: m.puzzle_fix_ask_all_verdict,
   ask_first_general: m.puzzle_fix_ask_first_general_verdict,
-  lock: m.puzzle_fix_lock_verdict,
-  promise_any: m.puzzle_fix_promise_any_verdict,
   last_report: m.puzzle_fix_last_report_verdict,
   commonest_report: m.puzzle_fix_commonest_report_verdict,
   leap: m.puzzle_fix_leap_verdict,

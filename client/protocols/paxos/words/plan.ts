@@ -53,8 +53,6 @@ const RETRY: Words<'refused'> = {
 };
 const PROMISE: Words<'promise'> = {
   none: m.pseudocode_report,
-  first: m.pseudocode_promise_first,
-  any: m.pseudocode_promise_any,
   higher: m.pseudocode_promise,
 };
 const ACCEPT: Words<'accept'> = {
@@ -114,8 +112,7 @@ function waitWords({ wait, count }: Plan): string {
   return wait === 'all' ? m.pseudocode_wait_all_letters() : m.pseudocode_wait_letters();
 }
 
-function acceptWords({ accept, promise }: Plan, promises: boolean): string {
-  if (promise === 'first') return m.pseudocode_accept_locked();
+function acceptWords({ accept }: Plan, promises: boolean): string {
   return promises && accept === 'higher' ? m.pseudocode_accept() : ACCEPT[accept]();
 }
 

@@ -15,7 +15,8 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     par: 5,
     goal: m.workshop_task_down,
     brief: m.workshop_brief,
-    takeaway: (design) => (writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()),
+    built: () => m.workshop_built(),
+    notes: (design) => [writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()],
   },
   'one-acceptance': {
     ...DEMANDS['one-acceptance'],
@@ -23,7 +24,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     par: 2,
     goal: m.workshop_task,
     brief: m.workshop_one_acceptance_brief,
-    takeaway: () => m.workshop_one_acceptance_takeaway(),
+    notes: () => [m.workshop_one_acceptance_takeaway()],
   },
   'never-raise': {
     ...DEMANDS['never-raise'],
@@ -31,7 +32,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     par: 2,
     goal: m.workshop_task_down,
     brief: m.workshop_never_raise_brief,
-    takeaway: () => m.workshop_never_raise_takeaway(),
+    notes: () => [m.workshop_never_raise_takeaway()],
   },
   'trust-first': {
     ...DEMANDS['trust-first'],
@@ -39,7 +40,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     par: 2,
     goal: m.workshop_task,
     brief: m.workshop_trust_first_brief,
-    takeaway: ({ quorum }) => (quorum === '3' ? m.workshop_trust_first_accept() : m.workshop_trust_first_ask()),
+    notes: ({ quorum }) => [quorum === '3' ? m.workshop_trust_first_accept() : m.workshop_trust_first_ask()],
   },
 };
 

@@ -40,8 +40,8 @@ export const task: Task = {
   par: 5,
   goal: m.raft_workshop_goal,
   brief: m.raft_workshop_brief,
-  takeaway: (design) => (notes(design).length === 0 ? m.raft_workshop_textbook() : m.raft_workshop_variant()),
-  notes,
+  built: (design) => (notes(design).length === 0 ? m.raft_workshop_textbook() : m.raft_workshop_variant()),
+  notes: (design) => [...notes(design), m.raft_workshop_promise()],
 };
 
 function planOf(challenge: Challenge): readonly PlanSection[] {

@@ -102,3 +102,30 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
   }
   return null;
 }
+
+/** An acceptance that made a general's earlier reply to a higher number untrue. */
+export interface StaleAccept {
+  /** The index of the position that it led to. */
+  readonly at: number;
+  readonly move: Move;
+  readonly general: number;
+  readonly proposal: Pair;
+  /** The officer who relies on that reply, and its number. */
+  readonly officer: number;
+  readonly n: number;
+}
+
+/** The first in a game. Every win against a plan that asks a majority but makes no promises has one. */
+export function staleAcceptIn(positions: readonly Position[]): StaleAccept | null {
+  for (const [at, position] of positions.entries()) {
+    const { move, reply } = position.last ?? {};
+    if (move?.kind !== 'deliver' || reply?.kind !== 'accepted') continue;
+    const { general } = move;
+    const proposal = generalIn(position, general).accepted;
+    for (const [index, { n, heard }] of position.officers.entries()) {
+      if (proposal !== null && n > proposal.n && heard.some((report) => report.general === general))
+        return { at, move, general, proposal, officer: index + 1, n };
+    }
+  }
+  return null;
+}

@@ -157,7 +157,6 @@ function propose({ plan, cast }: Setup, position: Position, officer: number, ado
 /** Whether a general refuses this letter. A prepare has no value. */
 export function refuses(plan: Plan, general: General, n: number, value: string | null): boolean {
   const { promised, accepted } = general;
-  if (plan.promise === 'first' && promised > 0) return n !== promised;
   if (value === null) return plan.promise === 'higher' && n < promised;
   switch (plan.accept) {
     case 'all':
@@ -293,7 +292,7 @@ function withOfficer(position: Position, officer: number, change: Partial<Office
   };
 }
 
-function withGeneral(position: Position, general: number, change: Partial<General>): Position {
+export function withGeneral(position: Position, general: number, change: Partial<General>): Position {
   return {
     ...position,
     generals: position.generals.map((one, i) => (i === general - 1 ? { ...one, ...change } : one)),

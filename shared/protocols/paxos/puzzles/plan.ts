@@ -13,8 +13,8 @@ export interface Plan {
   readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'latest' | 'outranking' | 'highest';
   /** What a refused officer does. `leap` retries with a far higher number. Left out, each officer tries only once. */
   readonly refused?: 'retry' | 'pause' | 'leap' | 'leader-retries';
-  /** What a general promises when asked. With `first`, it serves only the first officer who asks. */
-  readonly promise: 'none' | 'first' | 'any' | 'higher';
+  /** What a general promises when asked. */
+  readonly promise: 'none' | 'higher';
   /** The number that a general reports with its time: the one that it accepted, or the one that it had promised. */
   readonly report?: 'accepted' | 'promised' | 'nothing';
   /**

@@ -38,8 +38,6 @@ const REPAIRS = {
   ask_all: { plan: { wait: 'all' }, ...FRAGILE },
   ask_majority: { plan: { wait: 'majority' } },
   ask_first_general: { plan: { wait: 'first-general' } },
-  lock: { plan: { promise: 'first' }, ...FRAGILE },
-  promise_any: { plan: { promise: 'any' } },
   promise: { plan: { promise: 'higher' } },
   last_report: { plan: { pick: 'last' } },
   highest_report: { plan: { pick: 'highest' } },
@@ -110,7 +108,7 @@ const noPromise: Puzzle = {
   plan: planAfter(oneReply),
   cast: TWO,
   goal: SPLIT,
-  flaw: { line: 'promise', repairs: ['promise', 'lock', 'promise_any'], right: 'promise' },
+  flaw: { line: 'promise', repairs: ['promise'], right: 'promise' },
 };
 const firstReport: Puzzle = {
   plan: planAfter(noPromise),

@@ -38,7 +38,7 @@ const caption = (): string => document.querySelector('.caption')?.textContent ??
 
 describe('a page that is opened again', () => {
   test.each([
-    ['the opening', Opening, ['Book it for Alice', /replica 2$/]],
+    ['the opening', Opening, [/^Send/, /Bob.* 2$/]],
     ['who knows', WhoKnows, [/to general 3$/, /to general 1$/]],
     ['the log', ReplicatedLog, ['Scout', 'March', 'Outbid with #4']],
     ['the proof', WhyHighest, ['#3, 06:00', 'Continue', 'Ask general 1']],
@@ -57,7 +57,7 @@ describe('a page that is opened again', () => {
 
   test('starts afresh if it was left at its end, or if its place is damaged', async () => {
     render(Opening);
-    await press(/^Book/, /replica 2$/, 'Enter the valley', /general 1/, /general 2/);
+    await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley', /general 1/, /general 2/);
     cleanup();
     render(Opening);
     expect(caption()).toContain('One seat left');
@@ -68,7 +68,47 @@ describe('a page that is opened again', () => {
   });
 });
 
+test('in the opening, a tap delivers a booking, and replicas that happen to agree offer another try', async () => {
+  const replicas = () =>
+    screen
+      .getByRole('img')
+      .getAttribute('aria-label')
+      .replaceAll(/Replica \d: /g, '');
+  tabMemory.remember('place:last-seat', JSON.stringify({ step: 'lose', missed: null, accepted: [] }));
+  render(Opening, { id: 'last-seat' });
+  await press(/Bob.* 2$/, /Alice.* 2$/);
+  expect([replicas(), caption()]).toEqual(['empty, Bob, empty', expect.stringContaining('Too late')]);
+  await press(/Bob.* 1$/, /Bob.* 3$/);
+  expect(progress.isDone('last-seat')).toBe(false);
+  await press('Try again', /Bob.* 1$/, /Alice.* 3$/);
+  expect([replicas(), progress.isDone('last-seat')]).toEqual(['Bob, empty, Alice', true]);
+});
+
 describe('who knows', () => {
+  const ANSWER = 'That’s my answer';
+
+  test('asks before any card tells, and explains a wrong answer', async () => {
+    render(WhoKnows);
+    await press(/to general 1$/, /to general 2$/);
+    expect(document.body.textContent).not.toContain('doesn’t know');
+    await press('general 2', ANSWER);
+    expect(caption()).toContain('General 2 can’t see');
+    await press('general 2', 'officer 1', ANSWER);
+    expect(caption()).toContain('No reply has reached officer 1');
+    await press('officer 1', ANSWER, /from general 1/, /from general 2/, ANSWER);
+    expect(caption()).toContain('has proof');
+  });
+
+  test.each([
+    [2, 'so officer 2 knows'],
+    [3, 'just one acceptance'],
+  ])('whether officer 2 knows depends on whom it asks: generals 1 and %i', async (general, words) => {
+    render(WhoKnows);
+    await press(/to general 1$/, /to general 2$/, ANSWER, /from general 1/, /from general 2/, 'officer 1', ANSWER);
+    await press(/to general 1$/, new RegExp(`to general ${general}$`), 'officer 2', ANSWER);
+    expect(caption()).toContain(words);
+  });
+
   test('opens a place that was kept before officer 2 could propose', () => {
     const delivered = { accept: [1, 2], accepted: [1, 2], prepare: [3, 1, 2], announce: [] };
     tabMemory.remember('place:who-knows', JSON.stringify({ delivered }));
@@ -98,17 +138,15 @@ describe('who knows', () => {
   test('officer 2 learns without one of the witnesses by proposing, and the page is finished when everyone knows', async () => {
     render(WhoKnows);
     await press(/to general 3$/, /to general 1$/);
-    expect(caption()).toMatch(/^Help officer 1.*no general can tell/);
-    await press(/from general 1/, /from general 3/, /to general 2$/);
-    expect(caption()).toMatch(/^Now help officer 2.*General 2 promises, but has nothing to report/);
+    await press(ANSWER, /from general 1/, /from general 3/, 'officer 1', ANSWER, /to general 2$/);
     const card = () => document.querySelector('[data-seat=P2]').textContent;
     expect(card()).toMatch(/general 2\s*nothing/);
-    await press(/to general 1$/, /accept #2 06:00.*general 1$/);
+    await press(/to general 1$/, ANSWER, /accept #2 06:00.*general 1$/);
     expect(card()).toContain('doesn’t know');
     await press(/accept #2 06:00.*general 2$/);
     expect(card()).toContain('knows 06:00');
     await press(/to general 1$/, /to general 2$/);
-    expect(caption()).toContain('were lost? 06:00 stays chosen');
+    expect(caption()).toContain('could ask later');
     expect(progress.isDone('who-knows')).toBe(false);
     await press(/to general 3$/);
     expect(caption()).toContain('or get an announcement');
@@ -147,11 +185,11 @@ describe('the replicated log', () => {
       await press(name);
       for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
     }
-    await press('Agree on a leader');
+    await press('Both wait at random', 'If I fall silent');
     const before = trips();
     await press('Camp');
     expect(trips()).toBe(before + 1);
-    await press('Raid the leader', 'Take over with #8');
+    await press('Cut off the leader', 'Time out, and prepare #8');
     expect(row(1)).not.toContain('Attack');
     await press('Put Rest on page 4');
     expect(caption()).toContain('It may be chosen already');
@@ -170,30 +208,40 @@ describe('the replicated log', () => {
   test('bidding higher and equal waits only prolong the duel, and later numbers stay above it', async () => {
     const row = (): string => screen.getAllByRole('row')[2].textContent.replaceAll(/chosen|\s/g, '');
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait');
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait a minute');
     expect(row()).toContain('Scout#8promisedempty');
-    expect(screen.queryByRole('button', { name: 'Both wait' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Both wait a minute' })).toBeNull();
     await press('Bid higher');
     expect(row()).toContain('Scout#11promisedempty');
     cleanup();
     render(ReplicatedLog);
-    await press('Agree on a leader', 'Camp', 'Raid the leader', 'Take over with #14');
+    await press('Both wait at random', 'If I fall silent', 'Camp', 'Cut off the leader', 'Time out, and prepare #14');
     await press('Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through');
     expect(row()).toMatch(/ScoutMarchCampAttackRest$/);
+  });
+
+  test('random waits end the duel, and only a timeout makes a leader', async () => {
+    render(ReplicatedLog);
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait at random');
+    expect(screen.getAllByRole('row')[1].children[2].textContent).toMatch(/March\s*chosen/);
+    await press('Never', 'On every page');
+    expect(screen.queryByRole('button', { name: 'Camp' })).toBeNull();
+    await press('If I fall silent');
+    expect(caption()).toMatch(/leader.*timeout/);
   });
 
   test('an order is marked as chosen before anyone knows, and a student who skips its page must still finish it', async () => {
     const page = (number: number): readonly string[] =>
       REPLICAS.map((general) => screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''));
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Agree on a leader');
-    await press('Camp', 'Raid the leader');
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait at random', 'If I fall silent');
+    await press('Camp', 'Cut off the leader');
     expect(page(4)).toEqual(['Attack#7chosen', 'Attack#7chosen', '#7promised']);
-    await press('Take over with #8', 'Put Rest on page 5');
+    await press('Time out, and prepare #8', 'Put Rest on page 5');
     expect(page(4)).toEqual(['?noanswer', 'Attack#7accepted', '#8promised']);
     expect(page(5)).toEqual(['?noanswer', 'Restchosen', 'Restchosen']);
     await press('Propose Attack on page 4');
-    expect(caption()).toContain('you kept it on page 4');
+    expect(caption()).toContain('You kept Attack on page 4');
     expect(page(4)).toEqual(['Attack#7chosen', 'Attackchosen', 'Attackchosen']);
   });
 });

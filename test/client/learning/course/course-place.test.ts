@@ -31,12 +31,12 @@ async function open(Page, id: string) {
 }
 
 test.each([
-  ['replicas', CoursePage, '1 of 13 · Paxos'],
-  ['exam', CoursePage, '12 of 13 · Paxos'],
-  ['workshop', CoursePage, '13 of 13 · Paxos'],
-  ['no-promise', PuzzlePage, '6 of 13 · Paxos'],
+  ['replicas', CoursePage, '1 of 14 · Paxos'],
+  ['exam', CoursePage, '13 of 14 · Paxos'],
+  ['workshop', CoursePage, '14 of 14 · Paxos'],
+  ['no-promise', PuzzlePage, '6 of 14 · Paxos'],
   ['crossing', LessonPage, '2 of 2 · The story'],
-  ['one-officer', LessonPage, '2 of 5 · Extras · Promises and reports'],
+  ['one-officer', LessonPage, '2 of 4 · Extras · Promises and reports'],
   ['quiet-term', CoursePage, '2 of 14 · Raft'],
   ['leave-after-yes', PuzzlePage, '3 of 8 · Two-phase commit'],
 ])('the header of %s counts within its own path', async (id, Page, words) => {
@@ -72,7 +72,7 @@ test('a lesson outside the course has no place, even under a puzzle’s id', asy
 const LESSON = { id: 'one-general', own: null, played: 'one-general', saboteurs: [] };
 
 test.each([
-  ['a lesson of the course', {}, '1 of 5 · Extras · Promises and reports'],
+  ['a lesson of the course', {}, '1 of 4 · Extras · Promises and reports'],
   ['a friend’s room', { code: 'K7Q4MX' }, null],
   ['a class’s room', { code: 'K7Q4MX', class: 'C7Q4MX' }, null],
   ['homework', { code: 'K7Q4MX', class: 'C7Q4MX', attempt: 1 }, null],

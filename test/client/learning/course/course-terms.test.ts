@@ -21,11 +21,15 @@ const KEYS = {
   'who-knows': 'knows_',
   'why-highest': 'highest_',
   'replicated-log': 'log_',
+  'no-promise': 'stale_',
+  paxos: 'siege_',
   exam: 'exam_',
   'side-by-side': 'compare_',
   workshop: 'workshop_',
   sandbox: 'sandbox_',
 };
+
+const messagesOf = (id) => Object.entries(en).flatMap(([key, text]) => (key.startsWith(KEYS[id]) ? [text] : []));
 
 const englishIn = (part): string[] =>
   typeof part !== 'object' || part === null ? [] : 'en' in part ? [part.en] : Object.values(part).flatMap(englishIn);
@@ -36,13 +40,15 @@ function puzzleTexts(id: string): string[] {
   const { brief, headStart, hint, why, question, earned, takeaway } = kit.puzzleWords(id);
   const linesOf = (plan) => kit.planOf(plan).flatMap(({ lines }) => lines.map(({ text }) => text));
   const repairs = (puzzle.flaw?.repairs ?? []).flatMap((repair) => linesOf(kit.model.repaired(puzzle, repair)));
-  return [headStart ?? brief, ...linesOf(puzzle), hint, why, question, ...repairs, takeaway, earned];
+  // A repair that the student discovers is first shown as a line beside its takeaway.
+  const ending = kit.discoveryOf?.(puzzle.flaw?.right) ? [takeaway, ...repairs] : [...repairs, takeaway];
+  return [headStart ?? brief, ...linesOf(puzzle), hint, why, question, ...messagesOf(id), ...ending, earned];
 }
 
 /** What an item says, in the order in which a student meets it. */
 function textsOf({ kind, id }: Item): string[] {
   if (kind === 'puzzle') return puzzleTexts(id);
-  if (kind !== 'lesson') return Object.entries(en).flatMap(([key, text]) => (key.startsWith(KEYS[id]) ? [text] : []));
+  if (kind !== 'lesson') return messagesOf(id);
   const { before, scene, after, idea, cards } = ALL_LESSONS.find((lesson) => lesson.id === id);
   return englishIn([before, scene, after, idea, cards]);
 }
@@ -64,7 +70,7 @@ const TERMS = [
   [/\brounds?\b/, /and starts a round/],
   [/\bphases?\b/, /prepare letter \(phase 1\).*propose \(phase 2\)/],
   [/\bcop(y|ies|ied)\b/, /lost, late or copied/],
-  [/\bpromis/, /To promise n is to refuse/],
+  [/\bpromis/, /is a promise to refuse/],
   [/\bnotebook/, /notebook survives a raid|remember only what you write in your notebook/],
   [/\braid/, /its general forgets everything|red army raided the camp/],
   [/\bstable storage/, /That is stable storage/],
@@ -95,7 +101,7 @@ describe.each([
     ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
     ['replies count once, in their own round', /count replies: one per general, and only for this round/],
-    ['accepting raises the promise', /Accepting n also promises n, so .* overwrite/],
+    ['accepting raises the promise', /accepting #2 also promised #2, so .* overwrite/],
     ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
   ])('teaches that %s before the workshop tests it', (_, sentence) => {
     const before = items.slice(
@@ -125,7 +131,9 @@ test('a plan asks for one number only once “Almost chosen” is won, and alway
   language.choose('en');
   const { planOf, model } = paxos.puzzleKit;
   const asks = (...game) => /(same|one) (number|proposal)/.test(planOf(...game).at(-1).lines[0].text);
-  const ids = FIRST_TRACK.items.filter(({ kind }) => kind === 'puzzle').map(({ id }) => id);
+  const ids = FIRST_TRACK.items
+    .filter(({ kind, id }) => kind === 'puzzle' && !model.puzzle(id).isImpossible)
+    .map(({ id }) => id);
   for (const [at, id] of ids.entries()) {
     const puzzle = model.puzzle(id);
     for (const plan of [puzzle, ...(puzzle.flaw?.repairs ?? []).map((repair) => model.repaired(puzzle, repair))])

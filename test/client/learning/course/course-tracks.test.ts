@@ -32,7 +32,8 @@ test('the opening page leads on into the chosen track, and the home page continu
   cleanup();
   render(Opening, { id: 'last-seat' });
   await fireEvent.click(document.querySelector('button.primary'));
-  await press('Lose the message to replica 2');
+  await press(/Alice.* 1$/);
+  await press(/Bob.* 2$/);
   expect(hrefOf(/^Next/)).toBe('/course/quiet-term');
   history.replaceState(null, '', '/');
   render(CourseStart);

@@ -18,6 +18,8 @@ import {
 } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { analyse, finish } from '../../../../shared/learning/puzzles/search.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { randomWin } from '../../../support/puzzles.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
 import { tap } from '../../support/desk.ts';
 
 afterEach(() => {
@@ -63,11 +65,43 @@ test.each([
   expect(screen.getByRole('heading', { name })).toBeTruthy();
 });
 
-test('the repair that lowers a promise says that it overwrites the earlier one', async () => {
-  open('no-promise', 'attack').stage = 'choose';
-  await tick();
-  expect(text()).toContain('Only the latest promise counts');
-  expect(screen.getByRole('button', { name: /overwriting any earlier promise/ })).toBeTruthy();
+describe('the promise', () => {
+  test.each(seedsFrom(1, 60))('is found at the stale accept of any win, and only then named: seed %i', async (seed) => {
+    const win = randomWin(paxosKit.model.puzzle('no-promise'), seed);
+    open('no-promise', `choose ${win.map(paxosKit.model.moveId).join('.')} `);
+    const [, general] = /now you’re general (\d)/.exec(text());
+    const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
+    expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*nothing`));
+    expect(document.querySelector('.hinted').textContent).toContain('#1 06:00');
+    for (const name of ['Refuse it', 'All below #2']) {
+      expect(card(`A${general}`)).toContain('nothing accepted');
+      expect(text()).not.toMatch(/promis/i);
+      await press(name);
+    }
+    expect(text()).toContain('You’ve invented the promise');
+    expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [true] }]);
+  });
+
+  test('isn’t reached by a wrong answer, which shows its harm and counts once', async () => {
+    open('no-promise', `choose ${shortestSolution(PROTOCOLS, 'no-promise').join('.')} lock.promise_any`);
+    for (const name of ['Accept it', /warn/]) {
+      await press(name);
+      expect(document.querySelector('.head').textContent).toMatch(/06:00.*07:00/);
+      await press('Rewind again');
+    }
+    for (const name of ['Refuse it', 'All of them', 'All except #2']) await press(name);
+    expect(text()).toContain('deadlock');
+    expect(progress.isDone('no-promise')).toBe(false);
+    expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [false] }]);
+  });
+});
+
+test('moves are scored only once the student plays a finished puzzle again', () => {
+  const run = open('accept-everything', `attack ${ATTACK}`);
+  run.finish();
+  expect(run.isScored).toBe(false);
+  run.begin();
+  expect(run.isScored).toBe(true);
 });
 
 const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
@@ -264,11 +298,13 @@ describe('before a repair is replayed', () => {
   });
 });
 
-test.each(allPuzzles(PROTOCOLS))('the task of %s is its own, and stays after a move and a hint', async (id) => {
+const WINNABLE = allPuzzles(PROTOCOLS).filter((id) => !kitOf(id).model.puzzle(id).isImpossible);
+
+test.each(WINNABLE)('the task of %s is its own, and stays after a move and a hint', async (id) => {
   const run = open(id, 'attack  ');
   const task = run.kit.taskWords(id);
   await tap(document.querySelector('[data-move]'));
-  if (!run.puzzle.isImpossible) await press('Hint');
+  await press('Hint');
   expect(screen.getByRole('heading', { name: `Goal: ${task}` })).toBeTruthy();
   expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
 });
@@ -333,7 +369,7 @@ test.each([
 test('a game that was stored without the head start goes on, and restarts with it', async () => {
   const { attempt } = open('first-report', 'attack s20.d21 ');
   await press('Undo');
-  expect([attempt.moveIds, attempt.spent, attempt.par(14)]).toEqual([['s20'], 2, 14]);
+  expect([attempt.moveIds, attempt.spent, attempt.par(14)]).toEqual([['s20'], 1, 14]);
   await press('Restart');
   expect(attempt.saved).toBe('s10.d11.d12.d11');
 });

@@ -186,19 +186,16 @@ test('a card tells a forgotten acceptance from a replaced one', () => {
     { label: 'nothing to report' },
     { label: 'forgot', entry: '#1 06:00', look: 'struck' },
   ]);
+  expect(linesOf(after(FIRST, WIN))[0]).toMatchObject({ label: 'accepted', entry: '07:00' });
   expect(linesOf(after(FIRST, WIN))[1]).toEqual({ label: 'was', entry: '06:00', look: 'chosen struck' });
 });
 
 describe('stars', () => {
-  test('undone moves count against par, even after a reload, until the attack starts again', () => {
-    const before = after(FIRST, 's10 d13');
-    before.undo();
-    const attempt = after(FIRST, before.saved);
+  test('undone moves cost nothing, including those that an earlier release counted', () => {
+    const attempt = after(FIRST, 's10 d13 undone=2');
+    attempt.undo();
     play(attempt, 'd11 d12 s20 d22 d23');
-    expect(attempt.stars(6)).toEqual({ solved: true, par: false, unaided: true });
-    attempt.undo(6);
-    play(attempt, WIN);
-    expect(attempt.stars(6).par).toBe(true);
+    expect(attempt.stars(6)).toEqual({ solved: true, par: true, unaided: true });
   });
 
   test('a hint outlasts a restart and a reload, but not a win', async () => {
@@ -216,38 +213,44 @@ describe('stars', () => {
 });
 
 describe('a lost position', () => {
-  const isInviting = () => screen.getByRole('button', { name: 'Hint' }).classList.contains('primary');
+  const wayBack = () => screen.queryByRole('button', { name: /^Go back/ })?.textContent.trim();
+  const move = (id) => fireEvent.click(document.querySelector(`[data-move=${id}]`));
 
-  test('is announced, and a free hint offers the way back', async () => {
-    const attempt = after(FIRST, 's10 d11 d12 s20 d21');
+  test('may be played on for a while, and then offers the way back until it is left', async () => {
+    attack(after(PUZZLES['first-report'], 's20 d21 d22'));
+    await move('d21');
+    expect(wayBack()).toBeUndefined();
+    await move('d22');
+    expect(wayBack()).toBe('Go back 3 moves');
+    await press('Undo');
+    await press('Go back 2 moves');
+    expect(wayBack()).toBeUndefined();
+  });
+
+  test('is explained at once by a hint, which is free', async () => {
     const lost = after(PUZZLES['first-report'], 's20 d21 d22');
-    attack(attempt);
-    expect([isInviting(), screen.queryByText(/^Dead end/)]).toEqual([false, null]);
-    cleanup();
     attack(lost);
-    expect([isInviting(), screen.queryAllByText(/^Dead end/).length]).toEqual([true, 1]);
     await press('Hint');
-    expect(screen.getByText('You can’t win from here.')).toBeTruthy();
+    expect(screen.getByText('The plan survives this attack.')).toBeTruthy();
     await press('Go back 1 move');
     expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], false]);
   });
 
-  test.each([
-    ['no move is left', 'no-report', 's20 d21 d22 d23 s10 d11 d12 d13'],
-    ['the student has made many moves', 'no-report', 's10 undone=23'],
-    ['a time is chosen, and none should be', 'first-order-wins', 's10 d11 d12'],
-  ] as const)('invites a free hint once %s', async (_, id, ids) => {
-    const attempt = after(PUZZLES[id], ids);
-    attack(attempt);
-    expect(isInviting()).toBe(true);
-    await press('Hint');
-    expect([screen.queryByRole('button', { name: 'Hint' }), attempt.isAided]).toEqual([null, false]);
+  test('offers the way back as soon as the board shows the failure', () => {
+    attack(after(PUZZLES['first-order-wins'], 's10 d11 d12'));
+    expect(wayBack()).toBe('Go back 1 move');
   });
 
-  test('a further hint, which the page doesn’t suggest, costs the star', async () => {
-    const attempt = after(PUZZLES['no-report'], 's10 undone=23');
+  test('many tries invite one free hint, and a further one costs the star', async () => {
+    const attempt = after(PUZZLES['no-report'], 's10');
     attack(attempt);
+    for (let tries = 0; tries < 24; tries += 1) {
+      await move('d11');
+      await press('Undo');
+    }
+    expect(count('.actions .primary')).toBe(1);
     await press('Hint');
+    expect(attempt.isAided).toBe(false);
     expect(count('.actions .primary')).toBe(0);
     await fireEvent.click(screen.getByRole('button', { name: /Another hint|Show a move/ }));
     expect(attempt.isAided).toBe(true);

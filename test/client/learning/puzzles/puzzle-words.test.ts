@@ -44,11 +44,7 @@ describe('a lost game is explained by the rule at work', () => {
   test.each([
     ['first-order-wins', 's10 d11 d12', '06:00 is chosen, and that can’t be taken back.'],
     ['no-report', 's20 d21 d22', 'Officer 1 can’t get #1 06:00 past generals 1 and 2, who accepted a higher number.'],
-    [
-      'one-reply',
-      's10 d11 d11 d12 d13',
-      'Whichever generals you let through now, officer 2 will hear of 06:00 and adopt it.',
-    ],
+    ['one-reply', 's10 d11 d11 d12 d13', 'Whichever generals reply, officer 2 hears of 06:00 and adopts it.'],
     ['one-reply', 's10 d11 d11 d12 s20 d21', 'Officer 2 has adopted 06:00, so those letters can only confirm it.'],
     ['first-report', 's20 d21 d22', 'Officer 1 can’t get #1 past generals 1 and 2, who promised a higher number.'],
     ['memory-only', 'r01', 'Your only raid is spent, and that general forgot nothing that you can use.'],

@@ -233,7 +233,10 @@ describe('the page', () => {
     bench.win();
     progress.finish('workshop', { stars: bench.stars });
     render(Workshop, { id: 'workshop' });
-    screen.getByText(/^You have built Paxos.*Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
+    expect(document.activeElement.textContent).toBe('You have built Paxos');
+    expect(screen.queryByText(/Lamport/)).toBeNull();
+    await tap(button('Your plan'));
+    screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
     await tap(button('Start over'));
     expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
   });

@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
@@ -42,13 +42,15 @@ test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within t
   expect(passes(kit, 'raft-workshop', text)).toBe(true);
 });
 
-test.each(task.answers)('the winning design %j is told why each of its own lines is safe', (changes) => {
+test.each(task.answers)('the winning design %j is told why each of its own lines is safe', async (changes) => {
   const draft = { ...designOf(([first]) => first), ...changes };
   progress.finish('raft-workshop');
   localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
   render(Workshop, { id: 'raft-workshop' });
   const { length } = Object.keys(changes);
-  screen.getByText(length === 0 ? 'You have built Raft’s core.' : /it is safe too/);
+  screen.getByText(length === 0 ? 'You have built Raft' : /a Raft of your own/);
+  expect(screen.getByRole('link', { name: /in the lab/ }).getAttribute('href')).toBe('/lab/raft');
+  await fireEvent.click(screen.getByRole('button', { name: 'Your plan' }));
   expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
   screen.getByText(/^Majorities overlap.*a majority within reach/);
 });
