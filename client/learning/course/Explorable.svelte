@@ -76,6 +76,7 @@
   @media (max-width: 26rem) {
     .picture {
       margin-inline: calc(-1 * var(--s-4));
+      aspect-ratio: 5 / 4;
     }
   }
   @media (min-width: 900px) {
