@@ -109,6 +109,7 @@ async function sellTwice(reader: Reader): Promise<void> {
 
 /** Delivers the stale accept and its refusal, and then two prepares and their promises. */
 async function besiege(reader: Reader): Promise<void> {
+  await reader.press(reader.page.locator(ONWARD));
   for (let presses = 0; presses < 6; presses += 1)
     await reader.press(reader.page.getByRole('button', { name: 'Deliver' }).first());
 }

@@ -57,11 +57,24 @@ test('who knows and the log work by keyboard without scrolling', async ({ page }
 
   await page.goto('/course/replicated-log');
   await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'a minute');
-  await press(page, 'at random', 'Never', 'If I fall silent', 'Camp', 'Cut off the leader', 'Time out');
+  await press(
+    page,
+    'at random',
+    'Never',
+    'If I fall silent',
+    'accept',
+    'prepare',
+    'Camp',
+    'Cut off the leader',
+    'Time out',
+  );
   expect(await violations(page)).toEqual([]);
   await press(page, 'Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through', 'Leave the valley');
   await expect(next).toHaveAttribute('href', '/course/exam');
-  await page.getByRole('button', { name: 'Lead a log yourself' }).press('Enter');
+  await page.getByRole('button', { name: 'Try it in a timed game' }).press('Enter');
   await expect(page.getByRole('img', { name: /one long letter/ })).toBeInViewport();
+  await page.locator('dialog .primary').press('Enter');
   await expect(page.getByText('Night 4/5')).toBeVisible();
+  await page.goBack();
+  await expect(next).toHaveAttribute('href', '/course/exam');
 });

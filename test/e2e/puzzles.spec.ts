@@ -54,6 +54,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
     const puzzle = PUZZLES[id];
     await page.goto(`${home}puzzles/${id}`);
     if (puzzle.isImpossible) {
+      await button(page, 'Attack this plan').click();
       for (let letter = 0; letter < 6; letter += 1) await button(page, 'Deliver').first().click();
       await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
@@ -202,8 +203,8 @@ test('the stale accept and the attack on Paxos have room', async ({ page }) => {
   await move(page, 'refuse others');
   await lookAround(page, 'stale-accept');
   await page.goto('/puzzles/paxos');
+  await button(page, 'Attack this plan').click();
   await page.locator('[data-letter]').first().click();
-  await page.locator('.fates button').first().click();
   await expect(page.locator('.say')).toContainText('#2');
   await lookAround(page, 'siege');
 });

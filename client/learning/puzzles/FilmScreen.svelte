@@ -17,7 +17,7 @@
     kit: Kit<T>;
     task?: string;
     heading?: string;
-    /** Replaces the heading once the verdict is shown, because it would give that away. */
+    /** Replaces the task and the heading once the verdict is shown, because it would give that away. */
     conclusion?: string;
     setup: T['challenge'];
     positions: readonly T['position'][];
@@ -72,13 +72,16 @@
 
   /** A stop at the last position is the film's end, so that dawn follows. */
   const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);
+  /** A prediction is answered from the position in which it was asked. */
+  const first = $derived(Math.max(from, (guess?.at ?? 0) - 1));
   /** The index of the position shown. One past the last shows the verdict. */
-  let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : from);
+  let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : first);
   let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
   let screen = $state<ReturnType<typeof Screen>>();
   let text = $state<HTMLElement>();
   const isOver = $derived(frame >= positions.length);
   const isStopped = $derived(frame === stop);
+  const concludes = $derived(conclusion !== undefined && (isOver || isStopped));
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
   const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
@@ -132,8 +135,8 @@
 
 <Screen
   bind:this={screen}
-  {task}
-  heading={isOver || isStopped ? (conclusion ?? heading) : heading}
+  task={concludes ? undefined : task}
+  heading={concludes ? conclusion : heading}
   isFitted={stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),

@@ -160,6 +160,9 @@
     font-size: 0.875rem;
     line-height: 1.15;
   }
+  .playing .head h2:not(.task) {
+    font: 700 var(--text-3) / 1 var(--font-display);
+  }
   .head .task {
     font: 0.875rem / 1.15 var(--font-body);
   }
@@ -228,7 +231,11 @@
   }
   .actions > :global(.next > .button + .button) {
     flex-basis: 100%;
+    border: 0;
+    background: none;
+    box-shadow: none;
     font-size: var(--text-1);
+    text-decoration: underline;
   }
   .actions > :global(.button) {
     flex: 1 1 auto;
@@ -299,7 +306,8 @@
       margin-top: var(--s-3);
       margin-bottom: auto;
     }
-    .playing h2 {
+    .playing h2,
+    .playing .head h2:not(.task) {
       font: 700 var(--text-4) / 1.2 var(--font-display);
     }
     .head .task {

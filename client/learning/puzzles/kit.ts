@@ -77,7 +77,7 @@ export interface Kit<T extends Types = Types> {
   ) => readonly Hint<T>[];
 
   readonly puzzleWords: (id: string) => PuzzleWords;
-  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen in every stage. */
+  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen until the plan is repaired. */
   readonly taskWords: (id: string, position?: T['position']) => string;
   /** Why a wrong repair fails. */
   readonly failureWords: (repair: string) => string;

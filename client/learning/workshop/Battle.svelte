@@ -69,7 +69,11 @@
     const last = probe.at(-1) ?? model.opening(attack);
     const moves = probe.length < start.length + PROBE_MOVES ? model.legalMoves(attack, last) : [];
     if (prefersReducedMotion.current || (moves.length === 0 && !isSearching)) return undefined;
-    const next = () => (moves.length === 0 ? start : [...probe, model.play(attack, last, dice.pick(moves))]);
+    // Following up the last move gets further than starting one election or round after another.
+    const before = probe.at(-2) ?? last;
+    const fresh = moves.filter((move) => model.legalMove(attack, before, model.moveId(move)) === undefined);
+    const pick = () => dice.pick(fresh.length > 0 ? fresh : moves);
+    const next = () => (moves.length === 0 ? start : [...probe, model.play(attack, last, pick())]);
     const timer = setTimeout(() => (probe = next()), PROBE_MS);
     return () => clearTimeout(timer);
   });

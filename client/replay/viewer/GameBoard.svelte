@@ -29,7 +29,13 @@
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
     /** Lets a pointer pick a seat or a letter. The keyboard has the same moves in a list beside the board. */
-    hand?: { fates: Snippet<[RoadLetter]>; onseat: (seat: Seat) => void; onletter: () => void } | undefined;
+    hand?:
+      | {
+          fates: Snippet<[RoadLetter]> | undefined;
+          onseat: (seat: Seat) => void;
+          onletter: (letter: RoadLetter) => void;
+        }
+      | undefined;
   }
   let {
     setting,
@@ -70,7 +76,8 @@
     if (hand === undefined || !(target instanceof Element)) return;
     const { letter = null, seat } = target.closest<HTMLElement>('[data-letter], [data-seat]')?.dataset ?? {};
     if (seat !== undefined) hand.onseat(seat as Seat);
-    if (letter !== null) hand.onletter();
+    const flight = letters.find(({ key }) => key === letter);
+    if (flight !== undefined) hand.onletter(flight);
     picked = letter === picked ? null : letter;
   }
 
@@ -105,7 +112,7 @@
         <b aria-hidden="true">{title}</b><span aria-hidden="true">{detail}</span>
         {#if captured}<Icon name="close" />{/if}
       </p>
-      {#if hand && key === picked}
+      {#if hand?.fates && key === picked}
         <div class="fates floating" {@attach place}>
           <p class="capital" data-cuts>{m.letter_way(partiesTo(one, words, cast))}</p>
           <div>{@render hand.fates(flight)}</div>

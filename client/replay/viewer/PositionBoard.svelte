@@ -12,7 +12,13 @@
   import SeatTable from './SeatTable.svelte';
 
   /** The board at the playhead: without fog, or as one player's table. With `analysis`, its pieces can be moved. */
-  let { position, analysis }: { position: Position; analysis?: Analysis | undefined } = $props();
+  interface Props {
+    position: Position;
+    analysis?: Analysis | undefined;
+    /** A tap delivers a letter, as in a puzzle, instead of offering its fates. */
+    tapDelivers?: boolean;
+  }
+  let { position, analysis, tapDelivers = false }: Props = $props();
 
   const { game, head, track, halts, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
@@ -44,6 +50,11 @@
     () => names,
   );
 
+  function onletter({ letter, captured }: RoadLetter): void {
+    head.pause();
+    if (tapDelivers && !captured) void analysis?.play({ type: 'deliver', letter: letter.id });
+  }
+
   function ask(seat: Seat): void {
     if (analysis === undefined) return;
     head.pause();
@@ -65,6 +76,6 @@
     {down}
     {battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
-    hand={analysis && { fates, onseat: ask, onletter: () => head.pause() }}
+    hand={analysis && { fates: tapDelivers ? undefined : fates, onseat: ask, onletter }}
   />
 {/if}

@@ -25,10 +25,11 @@
   const running = $derived(lines.filter(({ id }) => active.includes(id)));
 </script>
 
-{#snippet words({ id, text, term }: PlanLine)}
+{#snippet words({ id, text, term }: PlanLine, isAlone = false)}
   <span>
     {#if faulty.includes(id)}<b class="mark">{m.pseudocode_mark_faulty()}</b>
-    {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>{/if}
+    {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>
+    {:else if isAlone}<b class="rule">{m.pseudocode_mark_rule()}</b>{/if}
     {text}
   </span>
   {#if term !== '' && !text.includes(term)}<i class="term">{term}</i>{/if}
@@ -67,7 +68,7 @@
         <span class="running">
           {#each running as line (line.id)}
             <span class="line" class:faulty={faulty.includes(line.id)} class:added={added.includes(line.id)}>
-              {@render words(line)}
+              {@render words(line, true)}
             </span>
           {:else}
             <span class="line bold">{m.pseudocode_unfold()}</span>
@@ -106,6 +107,9 @@
     flex: none;
     color: var(--ink-3);
     font: var(--slanted) 1em / 1.3 var(--font-display);
+  }
+  .rule {
+    display: inline-block;
   }
   .locked {
     color: var(--ink-2);

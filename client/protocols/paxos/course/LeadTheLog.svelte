@@ -1,6 +1,6 @@
 <script lang="ts">
   import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
-  import { campaignSettings, PREVIEW_MS } from '../../../../shared/engine/room/campaign.ts';
+  import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -10,29 +10,25 @@
   import { OfficerGame } from './officer-game.svelte.ts';
 
   /** Leads from the course to the march's night of Multi-Paxos, which the student plays as an officer among bots. */
+  let { onleave }: { onleave: () => void } = $props();
+
   const game = new OfficerGame();
-  /** For how much longer the night's picture is shown. Null until the student asks to play. */
-  let seconds = $state<number | null>(null);
+  let isBriefing = $state(false);
 
-  // The student has skipped three nights of practice.
-  const play = () => game.open(campaignSettings(outline, undefined, LONG_LETTER, { clock: 'relaxed' }));
-
-  $effect(() => {
-    if (seconds === null) return undefined;
-    const left = seconds;
-    const timer = setTimeout(() => (left > 1 ? (seconds = left - 1) : void play()), 1000);
-    return () => clearTimeout(timer);
-  });
+  function play(): Promise<void> {
+    onleave();
+    // The student has skipped three nights of practice.
+    return game.open(campaignSettings(outline, undefined, LONG_LETTER, { clock: 'relaxed' }));
+  }
 </script>
 
-<button class="button" onclick={() => (seconds = PREVIEW_MS / 1000)}><Icon name="play" />{m.log_play()}</button>
-{#if seconds !== null}
-  <Dialog title={m.log_play()} onclose={() => (seconds = null)}>
+<button class="button" onclick={() => (isBriefing = true)}><Icon name="play" />{m.log_play()}</button>
+{#if isBriefing}
+  <Dialog title={m.log_play()} onclose={() => (isBriefing = false)}>
     <NightCard {cast} mission={LONG_LETTER} words={m.log_play_words()} />
     <button class="button primary main-button" aria-disabled={game.isOpening} onclick={() => void play()}>
       {m.mission_start()}
     </button>
-    {#if game.refusal !== null}<p class="fault-text" role="alert">{refusalWords(game.refusal)}</p>
-    {:else}<p class="muted" role="timer">{m.mission_next_in({ seconds })}</p>{/if}
+    {#if game.refusal !== null}<p class="fault-text" role="alert">{refusalWords(game.refusal)}</p>{/if}
   </Dialog>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
+  import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
   import { seatLabel } from '../../../ui/words/seats.ts';
@@ -72,6 +72,7 @@
           <td>
             <span class="cell {state}">
               {text}
+              {#if state === 'promised' && n}<Badge seat={proposerOf(n % REPLICAS.length)} />{/if}
               {#if n !== undefined}<small>{ballotLabel(n)}</small>{/if}
               <span class="hidden">{STATES[state]()}</span>
             </span>
@@ -161,6 +162,11 @@
     background: var(--notebook);
     font-weight: 700;
     transition: background var(--t-mark) var(--ease);
+  }
+  .cell > :global(.badge) {
+    justify-self: center;
+    width: 1.6em;
+    height: 1.6em;
   }
   .empty,
   .unseen {

@@ -6,6 +6,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import { kindWords } from '../words/letters.ts';
   import { accept, commit, EMPTY_LOG, firstOpen, prepare, REPLICAS, reportedIn, type Proposer } from './log.ts';
   import LeadTheLog from './LeadTheLog.svelte';
   import LogTable from './LogTable.svelte';
@@ -22,6 +23,8 @@
     chance: { heading: m.log_chance_heading, words: m.log_chance },
     always: { heading: m.log_always_heading, words: m.log_always },
     never: { heading: m.log_never_heading, words: m.log_never },
+    ahead: { heading: m.log_ahead_heading, words: m.log_ahead },
+    early: { heading: m.log_ahead_heading, words: m.log_early },
     lead: { heading: m.log_lead_heading, words: m.log_lead },
     raid: { heading: m.log_raid_heading, words: m.log_raid },
     succeed: { heading: m.log_succeed_heading, words: m.log_succeed },
@@ -63,10 +66,12 @@
   /** The order that the duel holds up. */
   let delayed = $state('');
   let tried = $state.raw<readonly string[]>([]);
+  /** The student has gone to lead a log, and comes back to this page's end. */
+  let isAway = false;
   keepPlace('replicated-log', {
     read: () => ({ step, log, delayed, tried }),
     restore: (place) => ({ step, log, delayed, tried } = place),
-    isAtEnd: () => step === 'systems',
+    isAtEnd: () => step === 'systems' && !isAway,
   });
 
   /** Officer 1's next bid in the duel, with which it goes on to lead. */
@@ -105,10 +110,15 @@
     tried = [...tried, remedy];
   }
 
-  /** The student's wait is the shorter one, and their prepare covers all remaining pages. */
+  /** The student's wait is the shorter one. */
   function waitAtRandom(): void {
-    log = commit(prepare(log, leader, open), leader, open, delayed);
+    log = commit(prepare(log, leader, open, open), leader, open, delayed);
     step = 'chance';
+  }
+
+  function prepareAhead(): void {
+    log = prepare(log, leader, open);
+    step = 'lead';
   }
 
   function raid(): void {
@@ -195,14 +205,21 @@
     {:else if step === 'chance' || step === 'always' || step === 'never'}
       <div class="choices" role="group" aria-label={m.log_takeovers()}>
         {@render button(m.log_always_button(), () => (step = 'always'))}
-        {@render button(m.log_silence_button(), () => (step = 'lead'))}
+        {@render button(m.log_silence_button(), () => (step = 'ahead'))}
         {@render button(m.log_never_button(), () => (step = 'never'))}
+      </div>
+    {:else if step === 'ahead' || step === 'early'}
+      <div class="choices">
+        {@render button(kindWords('accept'), () => (step = 'early'))}
+        {@render button(kindWords('prepare'), prepareAhead)}
       </div>
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
     {:else if step === 'succeed'}{@render button(m.log_succeed_button(successor), succeed)}
     {:else if step === 'return'}{@render button(m.log_return_button(), overwrite)}
     {:else if step === 'safe'}{@render button(m.log_safe_button(), leave)}
-    {:else if step === 'systems'}<div class="stack-3"><NextInCourse after="replicated-log" /><LeadTheLog /></div>{/if}
+    {:else if step === 'systems'}<div class="stack-3">
+        <NextInCourse after="replicated-log" /><LeadTheLog onleave={() => (isAway = true)} />
+      </div>{/if}
   {/snippet}
 </Explorable>
 

@@ -1,19 +1,19 @@
 <script lang="ts">
-  import { tick } from 'svelte';
   import { writeRecord, type RecordEvent } from '../../../../shared/engine/game/record.ts';
-  import { isProposer } from '../../../../shared/engine/game/seats.ts';
-  import { sharedBy } from '../../../../shared/engine/replay/side-line.ts';
   import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
+  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
   import {
     EMPTY_RECORD,
-    firstProposalIn,
+    proposalAfter,
     siegeOpening,
+    withCheat,
     withReactions,
   } from '../../../../shared/protocols/paxos/replay/siege.ts';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import Note from '../../../learning/puzzles/Note.svelte';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
   import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../../protocol.ts';
@@ -28,12 +28,13 @@
   import { sentenceGap } from '../../../ui/words/text.ts';
   import byHand from '../replay/what-if/analyser.ts';
   import WhatIf from '../replay/what-if/WhatIf.svelte';
+  import { planSections } from '../words/plan.ts';
 
   /** The student attacks the finished Paxos on the analysis board: first as the red army, and then by breaking a rule. */
   const OPENING = siegeOpening();
 
   let list = $state<HTMLElement>();
-  let mayCheat = $state(false);
+  let hasBegun = $state(false);
   /** How many events the game had before each of the student's moves. */
   let marks = $state.raw<readonly number[]>([]);
 
@@ -42,11 +43,9 @@
     playOn(record, seq, action) {
       const events = byHand.playOn(record, seq, action);
       if (typeof events === 'function') return events;
-      // Delivering a letter that was just lost takes its capture back.
-      const shared = sharedBy(record.events, events);
-      marks = [...marks.filter((mark) => mark < shared), shared];
-      if (action.type === 'move' && isProposer(action.seat)) list?.scrollTo(0, 0);
-      return mayCheat ? events : withReactions(events, shared);
+      marks = [...marks, seq];
+      if (!('letter' in action)) list?.scrollTo(0, 0);
+      return withReactions(events, seq);
     },
   };
   const { session } = sessionFrom([viewerProtocol()], writeRecord(EMPTY_RECORD)) as { session: FullSession };
@@ -64,8 +63,9 @@
 
   const events = $derived(analysis.game.side?.line.events ?? OPENING);
   const latest = $derived(events.slice(marks.at(-1) ?? Infinity) as GameEvent[]);
-  const proposalAt = $derived(firstProposalIn(events.slice(OPENING.length)));
+  const proposalAt = $derived(proposalAfter(events, OPENING.length));
   const isDone = $derived(progress.isDone('paxos'));
+  const hasCheated = $derived((analysis.game.account?.mistakes.length ?? 0) > 0);
   const blamed = $derived(position.story?.upset === 'broken' ? analysis.game.account?.blame[0] : undefined);
   /** General 3 has refused because of #2, which they accepted without ever being asked. */
   const showsRaise = $derived(
@@ -73,9 +73,9 @@
   );
 
   keepPlace('paxos', {
-    read: () => ({ events, marks, mayCheat }),
+    read: () => ({ events, marks, hasBegun }),
     restore(place) {
-      ({ marks, mayCheat } = place);
+      ({ marks, hasBegun } = place);
       show(place.events);
     },
     isAtEnd: () => isDone,
@@ -87,44 +87,61 @@
     if (analysis.seat !== null) list?.scrollTo(0, 0);
   });
 
-  /** Cheating begins just before the first proposal, where an officer could ignore the reports. */
-  function switchRules(): void {
-    mayCheat = !mayCheat;
-    show(!mayCheat ? OPENING : proposalAt < 0 ? events : events.slice(0, OPENING.length + proposalAt));
-    marks = [];
-    void tick().then(() => list?.querySelector(mayCheat ? '.wrong' : '.row')?.scrollIntoView({ block: 'nearest' }));
+  /** Undo then returns to the position before the promise that led to the proposal. */
+  function cheat(): void {
+    marks = marks.filter((mark) => mark < proposalAt);
+    show(withCheat(events, proposalAt));
   }
 </script>
 
-<div class="siege">
-  <h2><b>{m.puzzle_goal()}</b>{sentenceGap()}{m.puzzle_paxos_task()}</h2>
-  <div class="picture"><PositionBoard {position} {analysis} /></div>
-  <div class="say stack-1" role="status">
-    {#if analysis.error}<p class="fault-text">{analysis.error()}</p>
-    {:else if blamed}<Note tone="bad">{m.siege_broken({ rule: ruleWords(blamed.rule) })}</Note>
-    {:else if marks.length === 0}<p>{mayCheat ? m.siege_cheat() : m.puzzle_paxos_brief()}</p>
-    {:else if !mayCheat && firstProposalIn(latest) >= 0}
-      <Note tone="good"><b>{m.puzzle_paxos_earned()}</b>{sentenceGap()}{m.puzzle_paxos_takeaway()}</Note>
-    {:else if !mayCheat && showsRaise}<Note>{m.siege_raise()}</Note>
-    {:else}<p>{position.caption}</p>{/if}
+{#if !hasBegun}
+  <Screen heading={m.siege_heading()} code={{ plan: planSections(PAXOS) }}>
+    <p>{m.siege_intro()}</p>
+    {#snippet actions()}<button class="button primary" onclick={() => (hasBegun = true)}>
+        {m.puzzle_begin()}
+      </button>{/snippet}
+  </Screen>
+{:else}
+  <div class="siege">
+    <h2 class="no-outline" tabindex="-1" {@attach (title) => title.focus()}>
+      <b>{m.puzzle_goal()}</b>{sentenceGap()}{m.puzzle_paxos_task()}
+    </h2>
+    <div class="picture"><PositionBoard {position} {analysis} tapDelivers /></div>
+    <div class="say stack-1" role="status">
+      {#if analysis.error}<p class="fault-text">{analysis.error()}</p>
+      {:else if blamed}<Note tone="bad">{m.siege_broken({ rule: ruleWords(blamed.rule) })}</Note>
+      {:else if marks.length === 0}<p>{m.puzzle_paxos_brief()}</p>
+      {:else if hasCheated}<p>{marks.every((mark) => mark < proposalAt) ? m.siege_cheat() : position.caption}</p>
+      {:else if proposalAfter(latest, 0) >= 0}
+        <Note tone="good"><b>{m.puzzle_paxos_earned()}</b>{sentenceGap()}{m.puzzle_paxos_takeaway()}</Note>
+      {:else if showsRaise}<Note>{m.siege_raise()}</Note>
+      {:else}<p>{position.caption}</p>{/if}
+    </div>
+    <div class="list" bind:this={list}><WhatIf {analysis} {position} isRedArmy /></div>
+    <div class="actions">
+      <button class="button" aria-disabled={marks.length === 0} onclick={() => show(events.slice(0, marks.at(-1)))}>
+        {m.puzzle_undo()}
+      </button>
+      {#if proposalAt >= 0 && !hasCheated}<button class="button" onclick={cheat}>{m.siege_cheat_button()}</button>
+      {:else}<button
+          class="button"
+          aria-disabled={marks.length === 0}
+          onclick={({ detail }) => detail < 2 && show(OPENING)}
+        >
+          {m.puzzle_restart()}
+        </button>{/if}
+      {#if isDone}
+        <NextInCourse after="paxos" />
+      {/if}
+    </div>
   </div>
-  <div class="list" bind:this={list}><WhatIf {analysis} {position} isRedArmy={!mayCheat} /></div>
-  <div class="actions">
-    <button class="button" aria-disabled={marks.length === 0} onclick={() => show(events.slice(0, marks.at(-1)))}>
-      {m.puzzle_undo()}
-    </button>
-    {#if isDone}
-      <button class="button" onclick={switchRules}>{mayCheat ? m.puzzle_restart() : m.siege_cheat_button()}</button>
-      <NextInCourse after="paxos" />
-    {/if}
-  </div>
-</div>
+{/if}
 
 <style>
   /* The list scrolls by itself, so that the board stays in sight. */
   .siege {
     display: grid;
-    grid-template: auto minmax(min-content, 3fr) auto minmax(6.5rem, 1fr) auto / minmax(0, 1fr);
+    grid-template: auto minmax(min-content, 2fr) auto minmax(4.5rem, 1fr) auto / minmax(0, 1fr);
     gap: 2px;
     max-width: 40rem;
     height: calc(100dvh - 3.25rem);
@@ -139,7 +156,11 @@
     color: var(--violation);
   }
   .picture {
-    --valley-height: 9.5rem;
+    --valley-height: 10rem;
+  }
+  /* Who knows what is beside the point here, and a phone needs the room. */
+  .picture :global(.camps .note) {
+    display: none;
   }
   .say {
     align-content: center;

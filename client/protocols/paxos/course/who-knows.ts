@@ -134,7 +134,8 @@ function knowledgeOf(delivered: Delivered, seat: Seat, isPicked: boolean | undef
 function campOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): Camp {
   const knowledge = knowledgeOf(delivered, seat, isPicked);
   if (isAcceptor(seat)) {
-    const vote = { label: m.puzzle_vote(), entry: reportOf(delivered, armyOf(seat)) };
+    const entry = reportOf(delivered, armyOf(seat));
+    const vote = entry === m.puzzle_vote_none() ? { label: m.puzzle_no_vote() } : { label: m.puzzle_vote(), entry };
     return { lines: [vote, ...knowledge], room: 2, kept: 'notebook', isPicked };
   }
   const heard = repliesTo(delivered, seat).map(({ general, vote }) => ({

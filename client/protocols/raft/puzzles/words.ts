@@ -77,9 +77,19 @@ function changesTo(turn: Turn, id: Id): readonly string[] {
   const isHarmless =
     move.kind === 'append' && erased.every(({ term, place }) => term < move.term && !committed.includes(place));
   const places = placesIn(now.route.slice(was.route.length));
+  const isMisled =
+    move.kind === 'append' &&
+    now.route.some(
+      ({ place }, index) => index >= was.route.length && after.generals[move.to].log[index]?.place !== place,
+    ) &&
+    now.route.at(-1)?.place === after.generals[move.to].log[move.step - 1]?.place;
   const marches =
     now.role === 'leader'
-      ? m.raft_turn_commits({ who, places, count: holdersOf(now, now.route.length) })
+      ? (isMisled ? m.raft_turn_commits_blind : m.raft_turn_commits)({
+          who,
+          places,
+          count: holdersOf(now, now.route.length),
+        })
       : m.raft_turn_marches({ who, places });
   return [
     erased.length > 0 ? (isHarmless ? m.raft_turn_drops : m.raft_turn_erases)({ who, places: placesIn(erased) }) : '',

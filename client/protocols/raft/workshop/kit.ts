@@ -41,7 +41,7 @@ export const task: Task = {
   goal: m.raft_workshop_goal,
   brief: m.raft_workshop_brief,
   built: (design) => (notes(design).length === 0 ? m.raft_workshop_textbook() : m.raft_workshop_variant()),
-  notes: (design) => [...notes(design), m.raft_workshop_promise()],
+  notes: (design) => [...notes(design), m.raft_workshop_promise(), m.raft_workshop_terms()],
 };
 
 function planOf(challenge: Challenge): readonly PlanSection[] {

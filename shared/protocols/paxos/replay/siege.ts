@@ -68,6 +68,18 @@ export function siegeOpening(): readonly RecordEvent[] {
   return board.events;
 }
 
-/** The index of the first of these events in which an officer proposes, or -1. */
-export const firstProposalIn = (events: readonly RecordEvent[]): number =>
-  (events as readonly GameEvent[]).findIndex((event) => letterSentBy(event)?.kind === 'accept');
+/** The index of the first proposal after `count` events, or -1. */
+export const proposalAfter = (events: readonly RecordEvent[], count: number): number =>
+  (events as readonly GameEvent[]).findIndex(
+    (event, index) => index >= count && letterSentBy(event)?.kind === 'accept',
+  );
+
+/** The game up to the proposal at this index, whose officer now ignores the reports. */
+export function withCheat(events: readonly RecordEvent[], index: number): readonly RecordEvent[] {
+  const board = boardAfter({ ...EMPTY_RECORD, events } as SessionRecord, index);
+  for (const officer of proposersOf(board.state.header.armies)) {
+    const proposal = proposalOf(board, officer, '');
+    if (proposal !== null) play(board, officer, { ...proposal, value: '08:00' });
+  }
+  return board.events;
+}

@@ -185,7 +185,7 @@ describe('the replicated log', () => {
       await press(name);
       for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
     }
-    await press('Both wait at random', 'If I fall silent');
+    await press('Both wait at random', 'If I fall silent', 'prepare');
     const before = trips();
     await press('Camp');
     expect(trips()).toBe(before + 1);
@@ -215,7 +215,14 @@ describe('the replicated log', () => {
     expect(row()).toContain('Scout#11promisedempty');
     cleanup();
     render(ReplicatedLog);
-    await press('Both wait at random', 'If I fall silent', 'Camp', 'Cut off the leader', 'Time out, and prepare #14');
+    await press(
+      'Both wait at random',
+      'If I fall silent',
+      'prepare',
+      'Camp',
+      'Cut off the leader',
+      'Time out, and prepare #14',
+    );
     await press('Put Rest on page 5', 'Propose Attack on page 4', 'Let the letters through');
     expect(row()).toMatch(/ScoutMarchCampAttackRest$/);
   });
@@ -234,7 +241,15 @@ describe('the replicated log', () => {
     const page = (number: number): readonly string[] =>
       REPLICAS.map((general) => screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''));
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait at random', 'If I fall silent');
+    await press(
+      'Scout',
+      'March',
+      'Outbid with #4',
+      'Send March again',
+      'Both wait at random',
+      'If I fall silent',
+      'prepare',
+    );
     await press('Camp', 'Cut off the leader');
     expect(page(4)).toEqual(['Attack#7chosen', 'Attack#7chosen', '#7promised']);
     await press('Time out, and prepare #8', 'Put Rest on page 5');

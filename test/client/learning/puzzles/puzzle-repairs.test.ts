@@ -205,9 +205,8 @@ test('the right repair runs to the move that fails, and waits there for the stud
   await press(/hold one already/);
   await press('Refuse');
   expect(progress.isDone('accept-everything')).toBe(true);
-  await vi.advanceTimersByTimeAsync(2500);
   expect(text()).toContain('Replaying the attack');
-  await vi.advanceTimersByTimeAsync(60_000);
+  await vi.advanceTimersByTimeAsync(2500);
   expect(text()).toContain('General 1 refuses 07:00');
   expect(document.querySelector('.added')?.textContent).toContain('hold one already');
   await press('Play on');
@@ -254,7 +253,6 @@ describe('before a repair is replayed', () => {
         for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
         await next();
       }
-      expect(text()).toContain(kit.taskWords(id));
       expect(text()).toContain(mark);
     },
   );

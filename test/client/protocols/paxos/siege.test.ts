@@ -24,19 +24,24 @@ async function press(...names) {
 
 test('Paxos holds against the red army, and falls to one broken rule', async () => {
   render(Siege);
-  await press('Deliver');
+  await press('Attack this plan', 'Deliver');
   expect(textOf('.say')).toContain('accepting #2 also promised #2');
   await press('Lose', 'Deliver', 'Deliver', 'Deliver');
   expect(progress.isDone('paxos')).toBe(false);
   await press('Deliver');
   expect(textOf('[data-seat=P3]')).toMatch(/#3\s07:00/);
   expect(progress.isDone('paxos')).toBe(true);
-  await press('Cheat', 'Propose 08:00', 'Deliver all', 'Answer all correctly');
+  await press('Cheat');
+  for (let letter = 0; letter < 2; letter += 1)
+    await click(
+      [...document.querySelectorAll('[data-letter]')].find((one) => /accept\s#3,\s08:00/.test(one.textContent)),
+    );
   expect(textOf('.say')).toContain('Use a reported time');
 });
 
 test('a reload keeps the attack, and Undo goes back no further than its start', async () => {
   render(Siege);
+  await press('Attack this plan');
   const start = textOf('.list');
   await press('Copy', 'Deliver');
   const left = textOf('.list');
@@ -50,6 +55,7 @@ test('a reload keeps the attack, and Undo goes back no further than its start', 
 test.each(seedsFrom(1, 30))('whatever the red army does, every later proposal is 07:00: seed %i', async (seed) => {
   const dice = new Dice(`${seed}`);
   render(Siege);
+  await press('Attack this plan');
   for (let move = 0; move < 40; move += 1) {
     const all = [...document.querySelectorAll('.list button')];
     const deliveries = all.filter((one) => one.textContent.includes('Deliver'));
