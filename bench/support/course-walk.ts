@@ -69,7 +69,7 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
     for (const general of (await page.locator('[data-pick]').all()).slice(0, 2)) await reader.press(general);
     await reader.press(page.locator('[data-guess]').first());
   }
-  if (id === 'longest-log') return follow(reader, '> E A > A');
+  if (id === 'longest-log') return follow(reader, '> E A > A > >');
   await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}, ${PICK}`);
   for (const general of (await page.locator(PICK).all()).slice(-3).toReversed()) await reader.press(general);
   while ((await page.locator(NEXT).count()) === 0) {

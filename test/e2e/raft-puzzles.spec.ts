@@ -43,10 +43,10 @@ test('a prediction is tapped on the board, and the picture of five generals is p
   await repair('empty-handed', 'tC vCB2 oC aCB2-1');
   await press('General A', 'General B');
   await look(page, 'raft-prediction', 'phone');
-  await press('Answer: A and B');
+  await press('My answer: A and B');
   await expect(page.getByText('You predicted it!')).toBeVisible();
   await repair('longest-log', 'tA vAB3 aAB3-1');
-  await press(/^1$/, 'Continue', 'General E', 'General A', 'Continue', 'General C');
+  await press(/^1$/, 'Continue', 'General E', 'General A', 'Continue', 'General C', 'Send Lake', 'Back up');
   await look(page, 'raft-completeness', 'phone');
   await expect(page.getByRole('link', { name: 'Next: A late copy' })).toBeInViewport();
 });

@@ -163,7 +163,7 @@
           {#if bench.defeatWords !== null}
             <Note tone="bad">{sentences([bench.defeatWords, bench.isUnchanged ? m.workshop_which_line() : ''])}</Note>
           {/if}
-          <p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>
+          {#if battles > 0}<p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>{/if}
           <DesignEditor
             bind:this={editor}
             {kit}

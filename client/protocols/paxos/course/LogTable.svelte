@@ -48,6 +48,12 @@
   }
 </script>
 
+{#snippet trip()}
+  <svg class="trip" viewBox="0 0 24 18" role="img" aria-label={m.log_trip()}>
+    <path d="M4 5.5h15l-4-3M20 12.5H5l4 3" />
+  </svg>
+{/snippet}
+
 <table>
   <thead>
     <tr>
@@ -88,11 +94,18 @@
         <th scope="row">{kindWords(kind)}</th>
         {#each log as { trips }, at (at)}
           <td>
+            {#if phase === 1 && trips.includes('onward')}
+              <span
+                class="onward"
+                class:second={log.slice(0, at).some((slot) => slot.trips.includes('onward'))}
+                style:--pages={log.length - at}
+              >
+                {@render trip()}
+              </span>
+            {/if}
             <span class="trips">
               {#each trips.filter((one) => one === phase), i (i)}
-                <svg class="trip" viewBox="0 0 24 18" role="img" aria-label={m.log_trip()}>
-                  <path d="M4 5.5h15l-4-3M20 12.5H5l4 3" />
-                </svg>
+                {@render trip()}
               {/each}
             </span>
           </td>
@@ -206,6 +219,21 @@
     stroke-linecap: round;
     stroke-linejoin: round;
     animation: trip var(--t-seal) var(--ease);
+  }
+  /* One prepare for all remaining pages is a bar across them. A later leader's lies below it. */
+  .onward {
+    position: absolute;
+    bottom: 52%;
+    left: 3px;
+    width: calc(var(--pages) * 100% - 6px);
+  }
+  .second {
+    top: 52%;
+  }
+  .onward .trip {
+    display: block;
+    width: 100%;
+    height: 1em;
   }
   /* A duel's round trips fit in two rows. */
   .trips:has(> :nth-child(2)) .trip {

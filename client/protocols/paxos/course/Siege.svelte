@@ -33,8 +33,11 @@
   /** The student attacks the finished Paxos on the analysis board: first as the red army, and then by breaking a rule. */
   const OPENING = siegeOpening();
 
+  let title = $state<HTMLElement>();
   let list = $state<HTMLElement>();
   let hasBegun = $state(false);
+  /** The length of the game when the student gave up. */
+  let gaveUpAt = $state(0);
   /** How many events the game had before each of the student's moves. */
   let marks = $state.raw<readonly number[]>([]);
 
@@ -44,7 +47,7 @@
       const events = byHand.playOn(record, seq, action);
       if (typeof events === 'function') return events;
       marks = [...marks, seq];
-      if (!('letter' in action)) list?.scrollTo(0, 0);
+      if (action.type === 'move') list?.scrollTo(0, 0);
       return withReactions(events, seq);
     },
   };
@@ -81,8 +84,9 @@
     isAtEnd: () => isDone,
   });
   $effect(() => {
-    if (proposalAt >= 0) progress.finish('paxos');
+    if (proposalAt >= 0 || gaveUpAt > 0) progress.finish('paxos');
   });
+  $effect(() => title?.focus());
   $effect(() => {
     if (analysis.seat !== null) list?.scrollTo(0, 0);
   });
@@ -91,6 +95,11 @@
   function cheat(): void {
     marks = marks.filter((mark) => mark < proposalAt);
     show(withCheat(events, proposalAt));
+  }
+
+  function giveUp(): void {
+    gaveUpAt = events.length;
+    title?.focus();
   }
 </script>
 
@@ -103,13 +112,15 @@
   </Screen>
 {:else}
   <div class="siege">
-    <h2 class="no-outline" tabindex="-1" {@attach (title) => title.focus()}>
+    <h2 class="no-outline" tabindex="-1" bind:this={title}>
       <b>{m.puzzle_goal()}</b>{sentenceGap()}{m.puzzle_paxos_task()}
     </h2>
     <div class="picture"><PositionBoard {position} {analysis} tapDelivers /></div>
     <div class="say stack-1" role="status">
       {#if analysis.error}<p class="fault-text">{analysis.error()}</p>
       {:else if blamed}<Note tone="bad">{m.siege_broken({ rule: ruleWords(blamed.rule) })}</Note>
+      {:else if gaveUpAt === events.length}<Note tone="good">{m.siege_holds()}</Note>
+      {:else if latest.some(({ type }) => type === 'crashed')}<p>{m.siege_raid()}</p>
       {:else if marks.length === 0}<p>{m.puzzle_paxos_brief()}</p>
       {:else if hasCheated}<p>{marks.every((mark) => mark < proposalAt) ? m.siege_cheat() : position.caption}</p>
       {:else if proposalAfter(latest, 0) >= 0}
@@ -132,6 +143,7 @@
         </button>{/if}
       {#if isDone}
         <NextInCourse after="paxos" />
+      {:else if marks.length > 0}<button class="button" onclick={giveUp}>{m.siege_give_up()}</button>
       {/if}
     </div>
   </div>

@@ -11,8 +11,8 @@ export interface Slot {
   readonly notebooks: readonly Notebook[];
   /** The command that each replica knows to be chosen. */
   readonly learned: readonly (string | null)[];
-  /** The phase of each round trip that began at this slot. */
-  readonly trips: readonly (1 | 2)[];
+  /** The phase of each round trip that began at this slot. `onward` is phase 1 for all later slots too. */
+  readonly trips: readonly (1 | 2 | 'onward')[];
 }
 export type Log = readonly Slot[];
 
@@ -40,7 +40,11 @@ export function prepare(log: Log, proposer: Proposer, first: number, last = Infi
   return log.map((slot, at) =>
     at < first || at > last
       ? slot
-      : { ...slot, notebooks: granted(slot, proposer), trips: at === first ? [...slot.trips, 1] : slot.trips },
+      : {
+          ...slot,
+          notebooks: granted(slot, proposer),
+          trips: at === first ? [...slot.trips, last === Infinity ? 'onward' : 1] : slot.trips,
+        },
   );
 }
 

@@ -100,7 +100,9 @@
         </button>
       {/each}
     {:else if reached}
-      <button class="button primary" onclick={() => rewind(reached)}>{m.raft_endings_rewind()}</button>
+      <button class="button primary" onclick={() => rewind(reached)}>
+        {sought.length > 1 ? m.raft_endings_rewind() : m.puzzle_continue()}
+      </button>
     {:else}
       <button
         class={['button', { primary: isStuck }]}

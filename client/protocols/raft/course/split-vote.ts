@@ -22,13 +22,12 @@ export function candidatesOf(waits: Each<number>): readonly Id[] {
 /** Anyone who isn't a candidate votes for the quickest, and that makes a majority. */
 export const isSplit = (waits: Each<number>): boolean => candidatesOf(waits).length === GENERALS.length;
 
-/** One term's election among generals with equal logs, whose timers start together. It ends when somebody has won. */
+/** One term's election among generals with equal logs, whose timers start together. It ends when the winner has asked everybody. */
 export function election(term: number, waits: Each<number>): readonly Timed[] {
   const candidates = candidatesOf(waits);
-  const voter = GENERALS.find((id) => !candidates.includes(id));
   const timeouts = candidates.map((at) => ({ at: waits[at], move: moveId({ kind: 'timeout', at }) }));
   const requests = candidates.flatMap((from) => GENERALS.filter((to) => to !== from).map((to) => ({ from, to })));
-  const needed = voter === undefined ? requests.length : requests.findIndex(({ to }) => to === voter) + 1;
+  const needed = isSplit(waits) ? requests.length : GENERALS.length - 1;
   return [
     ...timeouts,
     ...requests.slice(0, needed).map(({ from, to }) => ({

@@ -26,21 +26,29 @@
 
   let asked = $state.raw<readonly number[]>([RIVAL]);
   let isElecting = $state(false);
+  /** How many times the new leader has written to the rival. The first append doesn't fit. */
+  let appends = $state(0);
   let candidate = $state(RIVAL);
 
   const votes = $derived(votersFor(candidate).filter((id) => asked.includes(id)));
   const hasWon = $derived(votes.length >= MAJORITY);
   const hasAskedMajority = $derived(asked.length >= MAJORITY);
-  const logs = $derived(logsUnder(hasWon ? candidate : null));
+  const isRepaired = $derived(appends > 1);
+  const logs = $derived(
+    logsUnder(hasWon ? candidate : null).map((log, id) =>
+      id === RIVAL && !isRepaired ? (logsUnder(null)[id] ?? log) : log,
+    ),
+  );
   const news = $derived.by(() => {
     const who = FIVE[candidate] ?? '';
-    if (hasWon) return m.raft_complete_inherited({ who });
+    if (isRepaired) return m.raft_complete_inherited();
+    if (hasWon) return appends === 0 ? m.raft_complete_wins({ who }) : m.raft_complete_unfit();
     if (hasAskedMajority) return isElecting ? m.raft_complete_loses({ who }) : m.raft_complete_overlap();
     return votes.length < asked.length ? m.raft_complete_refused() : '';
   });
 
   function tap(id: number): void {
-    if (isElecting) [candidate, asked] = [id, [...FIVE.keys()]];
+    if (isElecting) [candidate, asked, appends] = [id, [...FIVE.keys()], 0];
     else if (!asked.includes(id)) asked = [...asked, id];
   }
 
@@ -93,11 +101,14 @@
     {/each}
   </div>
   <div class="result" role="status">
-    {#if news !== ''}<Note tone={hasWon || (hasAskedMajority && !isElecting) ? 'good' : 'plain'}>{news}</Note>{/if}
+    {#if news !== ''}<Note tone={isRepaired || (hasAskedMajority && !isElecting) ? 'good' : 'plain'}>{news}</Note>{/if}
   </div>
   {#snippet actions()}
     {@const isReady = hasAskedMajority && !isElecting}
-    {#if hasWon}{@render children()}
+    {#if isRepaired}{@render children()}
+    {:else if hasWon}<button class="button primary" onclick={() => (appends += 1)}>
+        {appends === 0 ? m.raft_complete_send() : m.raft_complete_back_up()}
+      </button>
     {:else}
       <button class={['button', { primary: isReady }]} aria-disabled={!isReady} onclick={goOn}>
         {m.puzzle_continue()}

@@ -60,11 +60,11 @@ describe('a page that is opened again', () => {
     await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley', /general 1/, /general 2/);
     cleanup();
     render(Opening);
-    expect(caption()).toContain('One seat left');
+    expect(caption()).toContain('last seat');
     cleanup();
     tabMemory.remember('place:replicas', '{');
     render(Opening);
-    expect(caption()).toContain('One seat left');
+    expect(caption()).toContain('last seat');
   });
 });
 
@@ -146,7 +146,7 @@ describe('who knows', () => {
     await press(/accept #2 06:00.*general 2$/);
     expect(card()).toContain('knows 06:00');
     await press(/to general 1$/, /to general 2$/);
-    expect(caption()).toContain('could ask later');
+    expect(caption()).toContain('could miss the attack');
     expect(progress.isDone('who-knows')).toBe(false);
     await press(/to general 3$/);
     expect(caption()).toContain('or get an announcement');
@@ -160,7 +160,7 @@ describe('the replicated log', () => {
 
   test('a leader pays for phase 1 once', () => {
     const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, 'a'), prepare(EMPTY_LOG, leader, 0));
-    expect(log.map(({ trips }) => trips)).toEqual([[1, 2], [2], [2], [], []]);
+    expect(log.map(({ trips }) => trips)).toEqual([['onward', 2], [2], [2], [], []]);
     expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([1, 1, 1]);
   });
 

@@ -39,6 +39,12 @@ test('Paxos holds against the red army, and falls to one broken rule', async () 
   expect(textOf('.say')).toContain('Use a reported time');
 });
 
+test('a student who only stalls can give up', async () => {
+  render(Siege);
+  await press('Attack this plan', 'Lose', 'Give up');
+  expect([progress.isDone('paxos'), textOf('.say')]).toEqual([true, expect.stringContaining('Nobody can')]);
+});
+
 test('a reload keeps the attack, and Undo goes back no further than its start', async () => {
   render(Siege);
   await press('Attack this plan');

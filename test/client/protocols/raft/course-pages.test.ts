@@ -47,7 +47,7 @@ describe('Figure 8', () => {
     render(TwoEndings);
     for (const [moves, panel] of endings) {
       expect(await play(moves)).toContain(panel);
-      await press('Rewind');
+      await press(/^(Try another ending|Continue)$/);
     }
     for (const idea of ['copy', 'wait']) {
       await play(idea);
@@ -65,7 +65,7 @@ describe('Figure 8', () => {
     expect(await play('aAC3-1')).toContain('nothing can overwrite Mill');
     await press('Undo');
     await play(LOST[0]);
-    await press('Rewind');
+    await press(/^(Try another ending|Continue)$/);
     expect(await play('tC vCB4')).toContain('can’t commit any more');
     await press('Undo');
     for (let hints = 0; hints < 3; hints += 1) {

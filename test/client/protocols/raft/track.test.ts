@@ -103,7 +103,7 @@ describe('predictions', () => {
     const run = new PuzzleRun(kit, 'empty-handed');
     render(RepairPrediction, { run, repair: run.id });
     for (const name of taps) await tap(`General ${name}`);
-    await tap(`Answer: ${answer}`);
+    await tap(`My answer: ${answer}`);
     expect(run.guess(run.id).isRight).toBe(isRight);
   });
 });
@@ -168,6 +168,9 @@ test('a rival can neither avoid a committed entry’s holders nor get a later en
     expect(screen.queryByText('Next')).toBeNull();
   }
   await fireEvent.click(general('C'));
+  await tap('Send Lake to D');
+  expect(general('D').textContent).not.toContain('Lake');
+  await tap('Back up, and send both');
   expect(general('D').textContent).toMatch(/Pass.*Lake/s);
   screen.getByText('Next');
 });
