@@ -13,7 +13,7 @@ const seeds = (count) => Array.from({ length: isLong ? count : 1 }, (_, i) => St
 const sample = (cases) => cases.filter((_, i) => isLong || i % 3 === 0);
 const mixtures = sample(seedsFrom(1, 60)).map((seed) => new Dice(String(seed)).shuffled(CHOICES).slice(0, 6).join(' '));
 const CORRECT = [
-  ...(isLong ? [...FREEDOMS, 'followerCountsLeader'] : ['storesNextAnswer']),
+  ...(isLong ? [...FREEDOMS, 'followerCountsLeader', 'dropsLateVotes'] : ['storesNextAnswer']),
   'textbook',
   CHOICES.join(' '),
 ];

@@ -36,6 +36,8 @@ export class ServerState {
   /** The same, or a higher one that it has heard of since its last crash. */
   term = 0;
   role: 'follower' | 'candidate' | 'leader' = 'follower';
+  /** Since its last message, it may have moved to a later term without showing it, and so have left that role. */
+  mayHaveMovedOn = false;
   readonly votes = new Map<number, Server>();
   readonly candidacies = new Map<number, { log: Log; readonly voters: Set<Server> }>();
   /** The entries that it has acknowledged or counted its own copy of, and that no later leader has released it from. */
@@ -101,15 +103,17 @@ export class Referee {
     const state = this.stateOf(server);
     if (input.type === 'init') [state.term, state.role, state.applied] = [state.sentTerm, 'follower', []];
     if (input.type === 'command') this.given.add(input.command);
+    if (input.type === 'timeout' && state.role !== 'leader') state.mayHaveMovedOn = true;
     if (!('from' in input)) return;
     for (const { leader, acknowledged, heard } of this.reigns.values())
       if (leader === server) heard.set(input.from, acknowledged.get(input.from) ?? 0);
     const { term } = input;
     // A server may drop a reply that it is no longer waiting for.
     const waiter = input.type === 'requestVoteReply' ? 'candidate' : 'leader';
-    const mustRead = asked === undefined || (asked === state.term && state.role === waiter);
+    const mustRead = asked === undefined || (asked === state.term && state.role === waiter && !state.mayHaveMovedOn);
     const isOverlooked = this.isAboutElections && input.type.startsWith('appendEntries') && output.send.length === 0;
     if (term > state.term && mustRead && !isOverlooked) [state.term, state.role] = [term, 'follower'];
+    if (term > state.term) state.mayHaveMovedOn = true;
 
     const candidacy = state.candidacies.get(term);
     if (input.type === 'requestVoteReply' && input.voteGranted && candidacy !== undefined) {
@@ -137,6 +141,7 @@ export class Referee {
     if (term < later) return found(term < state.sentTerm ? 'old_term' : 'ignored_term', { term, later });
     if (term > state.term) state.role = 'follower';
     state.term = state.sentTerm = term;
+    state.mayHaveMovedOn = false;
     return null;
   }
 
