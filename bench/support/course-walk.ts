@@ -29,8 +29,10 @@ const CONTROLS: Readonly<Partial<Record<string, string>>> = {
   A: '[data-pick="0"]',
   E: '[data-pick="4"]',
 };
-/** The way through each page that suggests no move. `>` is its main button. */
+/** The way through each page or repair that suggests no move. `>` is its main button. */
 const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
+  'no-report': '> ask adopt',
+  'no-promise': '> refuse lower',
   'who-knows': '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2 1',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
@@ -59,7 +61,8 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   for (const move of moves.slice(HEAD_STARTS[id]?.length)) await reader.press(page.locator(`[data-move=${move}]`));
   // The first dawn waits for its protocol to load, which takes real time.
   if (moves.length > 0) await reader.watch(page.locator('.outcome'));
-  if (id === 'no-promise') await follow(reader, '> refuse lower');
+  const discovery = SCRIPTS[id];
+  if (discovery !== undefined) await follow(reader, discovery);
   else if (puzzle.flaw !== null) {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));

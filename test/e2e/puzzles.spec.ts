@@ -21,6 +21,7 @@ async function move(page: Page, ids: readonly string[] | string): Promise<void> 
 
 async function repair(page: Page, id: PuzzleId): Promise<void> {
   await button(page, 'Repair the plan').click();
+  if (id === 'no-report') return move(page, 'ask adopt');
   if (id === 'no-promise') return move(page, 'refuse lower');
   await page.locator(`[data-choice=${PUZZLES[id].flaw.right}]`).click();
   await page.locator('[data-guess]').first().click();
@@ -117,7 +118,6 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Play it myself');
   await press('Start officer 2');
   await deliver(2, 1);
-  await picture('puzzle', page);
   await deliver(2, 2);
   await expect(page.getByText('07:00 is chosen.')).toBeVisible();
   await press('Hint');
@@ -142,20 +142,30 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   expect(await fits()).toBe(true);
 
   await press('Repair the plan');
+  await press('Ask a general');
+  await check(page, 'a rewind');
+  await press('06:00');
+  await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
+
+  await page.goto('/puzzles/accept-everything');
+  await move(page, 's10 d11');
+  await picture('puzzle', page);
+  await move(page, 'd12 s20 d21 d22');
+  await press('Repair the plan');
   await check(page, 'the choice of a repair');
   await picture('puzzle', page);
-  await press('Use the latest time');
+  await press('an earlier time');
   await check(page, 'a prediction');
   expect(await fits()).toBe(true);
-  await press('07:00');
-  await expect(page.getByText('Officer 1 adopts 07:00.')).toBeVisible();
+  await press('Refuse');
+  await expect(page.getByText('General 1 refuses 07:00.')).toBeVisible();
   await press('Show me');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
   await press('Try another repair');
-  await press('Use whichever time is reported first');
-  await press('06:00');
-  await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
+  await press('hold one already');
+  await press('Refuse');
+  await expect(page.getByRole('heading', { name: 'Generals must be able to refuse' })).toBeVisible();
   await expect.poll(fits).toBe(true);
   await check(page, 'the end of a puzzle');
   await press('More options');

@@ -121,7 +121,7 @@
     <SearchStatus {search} unbroken={words.unbroken} undecided={words.undecided} />
     {#if test === 'safety' && (isSafe || isUndecided)}
       <p class="small muted">{words.searched(attack)}</p>
-      {#if isSafe}<p {@attach (text) => void untrack(() => screen?.reveal(text))}>{words.safe()}</p>{/if}
+      {#if isSafe}<p {@attach (text: HTMLElement) => void untrack(() => screen?.reveal(text))}>{words.safe()}</p>{/if}
     {:else if search.result?.undo}<p>{m.sandbox_undo({ count: search.result.undo })}</p>{/if}
     {#snippet actions()}
       <button class="button" onclick={onleave}>{m.sandbox_back()}</button>

@@ -127,8 +127,9 @@ function reportOf({ accept, propose }: Delivered, general: number): string {
 function knowledgeOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): readonly Line[] {
   // Before the first question, a card would give its answer away.
   if (delivered.accept.length < QUORUM) return [];
+  const unknown = isPicked === undefined ? m.knows_no() : '?';
   if (isPicked ?? knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];
-  return [{ entry: isPicked === undefined ? m.knows_no() : '?', look: 'note' }];
+  return [{ entry: unknown, look: 'note' }];
 }
 
 function campOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): Camp {

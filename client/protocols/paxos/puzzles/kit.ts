@@ -8,6 +8,7 @@ import { HEAD_STARTS, type PuzzleId, type RepairId } from '../../../../shared/pr
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Kit } from '../../../learning/puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
+import AskFirst from './AskFirst.svelte';
 import ChosenTimes from './ChosenTimes.svelte';
 import Comeback from './Comeback.svelte';
 import { highlight, newsOf, predictionOf } from './film.ts';
@@ -18,6 +19,7 @@ import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
+const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = { ask: AskFirst, promise: StaleAccept };
 const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
   ask_majority: Overlap,
   highest_report: Comeback,
@@ -77,7 +79,7 @@ const kit: Kit<Types> = {
   redefinesChosen: ({ plan }) => plan.chosen !== 'majority',
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => INTERLUDES[repair as RepairId],
-  discoveryOf: (repair) => (repair === 'promise' ? StaleAccept : undefined),
+  discoveryOf: (repair) => DISCOVERIES[repair as RepairId],
   impossible: () => import('../course/Siege.svelte'),
 };
 

@@ -42,7 +42,6 @@ const PICK: Words<'pick'> = {
   last: m.pseudocode_pick_last,
   commonest: m.pseudocode_pick_commonest,
   latest: m.pseudocode_pick_latest,
-  outranking: m.pseudocode_pick_outranking,
   highest: m.pseudocode_pick_highest,
 };
 const RETRY: Words<'refused'> = {

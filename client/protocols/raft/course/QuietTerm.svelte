@@ -72,7 +72,11 @@
   }
 </script>
 
-<Stage heading={CAPTIONS[step].heading()} task={CAPTIONS[step].words()}>
+<Stage
+  heading={CAPTIONS[step].heading()}
+  task={CAPTIONS[step].words()}
+  news={step === 'start' ? m.raft_quiet_start_move() : ''}
+>
   <RaftBoard {view} {hinted} onmove={play} />
   {#snippet actions()}{#if step === 'end'}<NextInCourse after="quiet-term" />{/if}{/snippet}
 </Stage>

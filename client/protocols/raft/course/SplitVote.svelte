@@ -9,7 +9,17 @@
   import { viewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
   import { played, UNLIMITED } from './played.ts';
-  import { election, FLIGHT, isSplit, isTied, leadersIn, rolled, secondVotes, ties } from './split-vote.ts';
+  import {
+    election,
+    FLIGHT,
+    isSplit,
+    isTied,
+    leadersIn,
+    playedOnTime,
+    rolled,
+    secondVotes,
+    ties,
+  } from './split-vote.ts';
   import Timers from './Timers.svelte';
   import { afterElection } from './views.ts';
 
@@ -59,7 +69,7 @@
 
   const { challenge, positions, position } = $derived.by(() => {
     if (act === 'tie') return played(moves, { ...UNLIMITED, terms: 1 });
-    return rule === 'revote' ? secondVotes() : played([...ties(wasted), ...past]);
+    return rule === 'revote' ? secondVotes() : playedOnTime([...ties(wasted), ...past]);
   });
   const [winner] = $derived(leadersIn(position));
   const view = $derived.by(() => {

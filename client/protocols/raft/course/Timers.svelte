@@ -64,6 +64,7 @@
     display: flex;
     align-items: center;
     height: 2.75rem;
+    background: linear-gradient(var(--edge), var(--edge)) center / 100% 2px no-repeat;
     forced-color-adjust: none;
   }
   .lane > * {

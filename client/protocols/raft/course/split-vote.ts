@@ -37,6 +37,9 @@ export function election(term: number, waits: Each<number>): readonly Timed[] {
   ];
 }
 
+/** A winner's other request is still under way, and makes a follower of its addressee. */
+export const playedOnTime = (moves: readonly string[]): Played => played(moves, { ...UNLIMITED, keepsRequests: true });
+
 /** The waits of the nth roll. */
 export function rolled(roll: number): Each<number> {
   const dice = new Dice(`timeouts ${roll}`);

@@ -8,8 +8,20 @@
   let { id, homework }: WorkshopProps = $props();
 </script>
 
-<Workshop {kit} {task} {id} {homework}>
-  {#snippet lead()}<a class="button primary main-button" href={withBase('/lab/raft')}>
-      {m.raft_workshop_lab()}
-    </a>{/snippet}
-</Workshop>
+<div>
+  <Workshop {kit} {task} {id} {homework}>
+    {#snippet lead()}<a class="button primary main-button" href={withBase('/lab/raft')}>
+        {m.raft_workshop_lab()}
+      </a>{/snippet}
+  </Workshop>
+</div>
+
+<style>
+  div {
+    display: contents;
+  }
+  /* The emblems bear numbers, but Raft's armies go by letters. */
+  div :global(.victory use[href^='#emblem']) {
+    display: none;
+  }
+</style>

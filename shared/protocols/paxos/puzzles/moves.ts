@@ -259,7 +259,7 @@ function hear(setup: Setup, before: Position, officer: number, report: Report): 
 }
 
 function pick(plan: Plan, position: Position, officer: number): Report | undefined {
-  const { n, heard } = officerIn(position, officer);
+  const { heard } = officerIn(position, officer);
   const reports = heard.filter(({ accepted }) => accepted !== null);
   const backing = (report: Report): number =>
     reports.filter(({ accepted }) => accepted?.value === report.accepted?.value).length;
@@ -278,8 +278,6 @@ function pick(plan: Plan, position: Position, officer: number): Report | undefin
       const times = [wishOf(officer), ...reports.map(({ accepted }) => accepted?.value ?? '')];
       return reports.find(({ accepted }) => times.every((time) => time <= (accepted?.value ?? '')));
     }
-    case 'outranking':
-      return reports.find(({ accepted }) => (accepted?.n ?? 0) > n);
     case 'highest':
       return reports.sort((a, b) => (b.accepted?.n ?? 0) - (a.accepted?.n ?? 0))[0];
   }

@@ -10,7 +10,7 @@ export interface Plan {
   /** With `letters`, a copy of a reply counts again. With `any-round`, so does a promise from an earlier round. */
   readonly count: 'generals' | 'letters' | 'any-round';
   /** Which reported time an officer adopts. With `own`, it ignores the reports. */
-  readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'latest' | 'outranking' | 'highest';
+  readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'latest' | 'highest';
   /** What a refused officer does. `leap` retries with a far higher number. Left out, each officer tries only once. */
   readonly refused?: 'retry' | 'pause' | 'leap' | 'leader-retries';
   /** What a general promises when asked. */

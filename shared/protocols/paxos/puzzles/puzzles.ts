@@ -33,8 +33,6 @@ const REPAIRS = {
   switch_once: { plan: { accept: 'once' }, ...FRAGILE },
   // An officer has no reports to pick from until it asks.
   ask: { plan: { wait: 'one', pick: 'first' } },
-  ask_latest: { plan: { wait: 'one', pick: 'latest' } },
-  ask_outranking: { plan: { wait: 'one', pick: 'outranking' } },
   ask_all: { plan: { wait: 'all' }, ...FRAGILE },
   ask_majority: { plan: { wait: 'majority' } },
   ask_first_general: { plan: { wait: 'first-general' } },
@@ -96,7 +94,7 @@ const noReport: Puzzle = {
   cast: TWO,
   goal: SPLIT,
   repeats: 'accept-everything',
-  flaw: { line: 'pick', repairs: ['ask', 'ask_latest', 'ask_outranking'], right: 'ask' },
+  flaw: { line: 'pick', repairs: ['ask'], right: 'ask' },
 };
 const oneReply: Puzzle = {
   plan: planAfter(noReport),

@@ -31,7 +31,7 @@ function react(board: Board, seq: number): void {
 
 /** The game's events, once correct players have reacted to those after `seq`. */
 export function withReactions(events: readonly RecordEvent[], seq: number): readonly RecordEvent[] {
-  const board = boardAfter({ ...EMPTY_RECORD, events } as SessionRecord, Infinity);
+  const board = boardAfter({ ...EMPTY_RECORD, events }, Infinity);
   react(board, seq);
   return board.events;
 }
@@ -76,7 +76,7 @@ export const proposalAfter = (events: readonly RecordEvent[], count: number): nu
 
 /** The game up to the proposal at this index, whose officer now ignores the reports. */
 export function withCheat(events: readonly RecordEvent[], index: number): readonly RecordEvent[] {
-  const board = boardAfter({ ...EMPTY_RECORD, events } as SessionRecord, index);
+  const board = boardAfter({ ...EMPTY_RECORD, events }, index);
   for (const officer of proposersOf(board.state.header.armies)) {
     const proposal = proposalOf(board, officer, '');
     if (proposal !== null) play(board, officer, { ...proposal, value: '08:00' });

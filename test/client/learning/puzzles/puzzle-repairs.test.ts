@@ -86,7 +86,7 @@ describe('the promise', () => {
     open('no-promise', `choose ${shortestSolution(PROTOCOLS, 'no-promise').join('.')} lock.promise_any`);
     for (const name of ['Accept it', /warn/]) {
       await press(name);
-      expect(document.querySelector('.head').textContent).toMatch(/06:00.*07:00/);
+      expect(text()).toMatch(/07:00\s*chosen.*06:00\s*chosen/s);
       await press('Rewind again');
     }
     for (const name of ['Refuse it', 'All of them', 'All except #2']) await press(name);
@@ -94,6 +94,16 @@ describe('the promise', () => {
     expect(progress.isDone('no-promise')).toBe(false);
     expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [false] }]);
   });
+});
+
+test('an officer who can’t see the generals finds phase 1, and then what to propose', async () => {
+  open('no-report', 'choose  ask_latest');
+  expect(text()).not.toMatch(/06:00|prepare/);
+  for (const name of ['Never propose', 'Ask a general', 'Nothing', '07:00', 'Rewind again']) await press(name);
+  expect(document.querySelector('[data-seat=A1]').textContent).toContain('06:00');
+  expect([document.querySelector('.chosen'), progress.isDone('no-report')]).toEqual([null, false]);
+  await press('06:00');
+  expect([text(), progress.isDone('no-report')]).toEqual([expect.stringContaining('Ask first'), true]);
 });
 
 test('moves are scored only once the student plays a finished puzzle again', () => {
@@ -234,9 +244,9 @@ describe('before a repair is replayed', () => {
   });
 
   test.each([
-    ['no-report', 'ask', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
-    ['no-report', 'ask', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
-    ['no-report', 'ask_latest', '07:00', 'You predicted it! Officer 2 proposes 07:00.'],
+    ['one-reply', 'ask_majority', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
+    ['one-reply', 'ask_majority', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
+    ['first-report', 'commonest_report', '08:00', 'You predicted it! Officer 3 proposes 08:00.'],
     ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
     [
       'majority-commit',

@@ -4,8 +4,14 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import LogRepair from '../../../../client/protocols/raft/course/LogRepair.svelte';
-import { played } from '../../../../client/protocols/raft/course/played.ts';
-import { election, isSplit, leadersIn, rolled, ties } from '../../../../client/protocols/raft/course/split-vote.ts';
+import {
+  election,
+  isSplit,
+  leadersIn,
+  playedOnTime,
+  rolled,
+  ties,
+} from '../../../../client/protocols/raft/course/split-vote.ts';
 import SplitVote from '../../../../client/protocols/raft/course/SplitVote.svelte';
 import TwoEndings from '../../../../client/protocols/raft/course/TwoEndings.svelte';
 
@@ -107,7 +113,8 @@ describe('a split vote', () => {
     for (let roll = 0; roll < 300; roll += 1) {
       const waits = rolled(roll);
       const moves = [...ties(1), ...election(2, waits).map(({ move }) => move)];
-      const { positions, position } = played(moves);
+      const { positions, position } = playedOnTime(moves);
+      expect(new Set(position.generals.map(({ term }) => term))).toEqual(new Set([2]));
       expect(positions).toHaveLength(moves.length + 1);
       expect(leadersIn(position)).toEqual(isSplit(waits) ? [] : [waits.indexOf(Math.min(...waits))]);
     }
@@ -125,7 +132,7 @@ describe('a split vote', () => {
     await press('Continue');
     expect(await runWith(200)).toContain('at once again');
     expect(await runWith(180)).toContain('20 ms isn’t enough');
-    expect(await runWith(150)).toContain('B asked');
+    expect(await runWith(150)).toContain('B wins');
     await press('Continue');
     await play('double');
     expect(screen.getAllByText('candidate')).toHaveLength(3);

@@ -1,0 +1,89 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { RepairProps } from '../../../learning/puzzles/kit.ts';
+  import Note from '../../../learning/puzzles/Note.svelte';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import type { Scene } from '../../../learning/puzzles/scene.ts';
+
+  interface Answer {
+    readonly id: string;
+    readonly label: string;
+    /** Left out of the right answer. */
+    readonly objection?: string;
+    /** What comes of a wrong answer, if the board can show it. */
+    readonly scene?: Scene;
+  }
+
+  interface Question {
+    readonly words: string;
+    readonly scene: Scene;
+    /** The move whose letter the question is about. */
+    readonly hinted?: string;
+    readonly answers: readonly Answer[];
+  }
+
+  /** The student goes back into an attack, takes a player's place, and finds the repair by deciding what to do. */
+  interface Props extends Pick<RepairProps, 'onanswer'> {
+    heading: string;
+    questions: readonly [Question, ...Question[]];
+  }
+  let { heading, questions, onanswer }: Props = $props();
+
+  const uid = $props.id();
+  let screen = $state<ReturnType<typeof Screen>>();
+  let step = $state(0);
+  let given = $state<string | null>(null);
+  const { words, scene, hinted, answers } = $derived(questions[step] ?? questions[0]);
+  const wrong = $derived(answers.find(({ id }) => id === given));
+
+  function answer({ id, objection }: Answer): void {
+    const isRight = objection === undefined;
+    given = isRight ? null : id;
+    if (isRight && step < questions.length - 1) step += 1;
+    else onanswer(isRight);
+  }
+
+  $effect(() => {
+    void [step, given];
+    void tick().then(screen?.focus);
+  });
+</script>
+
+<Screen bind:this={screen} {heading} isFitted board={{ scene: wrong?.scene ?? scene, hinted }}>
+  <div class="question stack-1" id={uid} role="status">
+    {#if !wrong?.scene}<p>{words}</p>{/if}
+    {#if wrong}<Note>{wrong.objection}</Note>{/if}
+  </div>
+  {#snippet actions()}
+    <!-- The second half of a double tap would land on the next button. -->
+    {#if wrong?.scene}
+      <button class="button primary" onclick={({ detail }) => detail < 2 && (given = null)}>{m.stale_rewind()}</button>
+    {:else}
+      <div class="answers" role="group" aria-labelledby={uid}>
+        {#each answers as one (one.id)}
+          <button class="button primary" data-move={one.id} onclick={({ detail }) => detail < 2 && answer(one)}>
+            {one.label}
+          </button>
+        {/each}
+      </div>
+    {/if}
+  {/snippet}
+</Screen>
+
+<style>
+  .question {
+    font-size: 1rem;
+  }
+  .answers {
+    display: grid;
+    flex: 1;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: var(--s-2);
+  }
+  .answers button {
+    padding: var(--s-1);
+    line-height: 1.15;
+  }
+</style>
