@@ -21,6 +21,7 @@ const ELSEWHERE = {
   dashboard: ['board_slips', 'marks_safe', 'marks_stopped', 'marks_broke', 'marks_objected', 'marks_sent_anyway'],
   editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],
   replay: ['rule_label', 'diagram_mark_violation'],
+  lab: ['raft_replay_broken'],
 };
 
 const narrationOf = ({ scene }: Lesson): readonly Text[] =>

@@ -11,7 +11,7 @@
     letter: LetterView;
     sender: string;
     isHinted: boolean;
-    /** There is room for only three lines. An append that needs a fourth then has its step for a heading. */
+    /** There is room for only three lines. An append that needs a fourth then gives up the line for its step. */
     isLow?: boolean;
     onpress: ((id: string) => void) | undefined;
   }
@@ -33,6 +33,10 @@
     letter.kind === 'append' && entries.length > 0 && state !== 'captured' ? letter.previousTerm : undefined,
   );
   const isSqueezed = $derived(isLow && previous !== undefined);
+  /** Indexes may be a batch's range, which fits only in the heading. */
+  const isHeadedByStep = $derived(isSqueezed && unit === 'index');
+  /** The stamp already shows a new entry's term, so the step takes its place. An old entry's term matters more. */
+  const isStepInEntry = $derived(isSqueezed && !isHeadedByStep && entries[0]?.term === term);
   const step = $derived('step' in letter && letter.step ? m.raft_board_step({ unit, step: letter.step }) : undefined);
 
   function faceOf(): { title: string; entries?: readonly EntryView[]; note?: string | undefined } {
@@ -61,8 +65,8 @@
 {#snippet face()}
   <span class="head">
     <Crest id={from} name={sender} />
-    <b class:hidden={isSqueezed}>{title}</b>
-    {#if isSqueezed}<small aria-hidden="true">{step}</small>{/if}
+    <b class:hidden={isHeadedByStep}>{title}</b>
+    {#if isHeadedByStep}<small aria-hidden="true">{step}</small>{/if}
     <span class="postage" class:long={term > 9} style:background={colourOf(term)} aria-hidden="true">{term}</span>
     <span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>
   </span>
@@ -78,7 +82,8 @@
       {#each entries as entry, index (index)}
         {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
           <span class="entry" style:background={colourOf(entry.term)}>
-            <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
+            {#if isStepInEntry}<span aria-hidden="true">{step}</span>{/if}
+            <span class:hidden={isStepInEntry}>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
             <b class:hidden={entries.length > 1}>{placeName(entry)}</b>
           </span>
         {:else if index === 1}…{/if}

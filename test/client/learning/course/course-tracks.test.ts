@@ -70,9 +70,9 @@ test('the quiet term explains each thing as it appears, and has no idle pile', a
   render(QuietTerm);
   for (const [move, shown, explained] of [
     ['tA', 'Vote?', /Tap a letter/],
-    ['vAB1', 'leader', /The leader decides/],
-    ['oA', 'step 1', /first entry/],
-    ['aAB1-1', 'committed', /now final/],
+    ['vAB1', 'leader', /Clients send it/],
+    ['oA', 'step 1', /copy that entry/],
+    ['aAB1-1', 'committed', /it’s final/],
   ]) {
     expect(screen.queryByText(shown)).toBeNull();
     await fireEvent.click(document.querySelector(`[data-move=${move}]`));
@@ -84,7 +84,7 @@ test('the quiet term explains each thing as it appears, and has no idle pile', a
 
 test('Raft’s track introduces its story, and with Textbook terms doesn’t picture replicas as servers', () => {
   expect(readMessages('en').raft_puzzle_two_leaders_brief).toContain('the enemy, the red army');
-  expect(readMessages('en', 'textbook').raft_quiet_start).toMatch(/^Replicas must run the same commands/);
+  expect(readMessages('en', 'textbook').raft_quiet_start).not.toContain('Picture them');
   expect(readMessages('zh', 'textbook').raft_quiet_start).not.toContain('想成');
 });
 

@@ -57,12 +57,12 @@ describe('the course page', () => {
 
   test('keeps the ticks of items that have left the core path, and unfolds the one in the address', () => {
     for (const id of ['one-general', 'crossing', 'no-general-knows']) done(id, id);
-    for (const id of ['paxos', 'why-highest']) progress.finish(id);
-    location.hash = '#paxos';
+    for (const id of ['paxos-stall', 'why-highest']) progress.finish(id);
+    location.hash = '#why-highest';
     const { container } = render(LessonsPage);
     location.hash = '';
     expect(container.querySelectorAll('li.done')).toHaveLength(5);
-    expect(container.querySelector('details[open] summary')?.textContent).toMatch(/Promises and reports\s*3\/5/);
+    expect(container.querySelector('details[open] summary')?.textContent).toMatch(/Promises and reports\s*2\/4/);
   });
 
   test('O1: what was done wrong is offered to practise', () => {

@@ -79,7 +79,7 @@ describe('the controls', () => {
 describe('the board', () => {
   test('shows each notebook, each round and who knows, forwards and back', () => {
     const { head } = openDesk(crossing, { at: 46 });
-    expect(campText('A2')).toContain('promised #3 #2 07:00');
+    expect(campText('A2')).toContain('promised #3 accepted #2 07:00');
     expect(campText('P1')).toContain('asks #3 1 of 2 promises');
     expect(campText('P2')).toContain('proposes #2 07:00 knows 07:00');
     head.seek(0);
