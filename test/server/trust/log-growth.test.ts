@@ -329,12 +329,15 @@ describe('in a class', () => {
       },
       'show-shot': async (i) =>
         teach({ type: 'show-shot', discussion: (await desk()).discussion?.number ?? 1, shot: i % 2 }),
-      'advance-discussion': async (i) =>
-        teach({
+      'advance-discussion': async (i) => {
+        // The allowance may have run out with the shortlist showing and no question open.
+        if (i === 0) await teach({ type: 'open-moment' });
+        await teach({
           type: 'advance-discussion',
           discussion: (await desk()).discussion?.number ?? 1,
           stage: STAGES[i % 4] ?? 'talk',
-        }),
+        });
+      },
       'hold-wall': (i) => teach({ type: 'hold-wall', scene: i % 2 === 0 ? 'question' : null }),
       freeze: async (i) => {
         if (i === 0) {
