@@ -213,7 +213,7 @@ test('the stale accept and the attack on Paxos have room', async ({ page }) => {
   await move(page, 'refuse others');
   await lookAround(page, 'stale-accept');
   await page.goto('/puzzles/paxos');
-  await button(page, 'Attack this plan').click();
+  await page.locator('.actions .primary').click();
   await page.locator('[data-letter]').first().click();
   await expect(page.locator('.say')).toContainText('#2');
   await lookAround(page, 'siege');
