@@ -47,6 +47,9 @@
       font-size: var(--text-1);
       line-height: 1;
     }
+    .fixed > :global(.narrow small) {
+      letter-spacing: -0.05em;
+    }
   }
   /* A new line ignores a tap that was meant for what it has pushed up. */
   .fixed > :global(.added) {

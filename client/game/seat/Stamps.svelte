@@ -21,15 +21,19 @@
   /** What a phone has room for: stamps side by side, and characters of full size in a row. */
   const MOST_COLUMNS = 5;
   const MOST_CHARACTERS = 45;
+  /** The same if no title may wrap, counting two characters for each stamp's border and gap. */
+  const MOST_UNWRAPPED = 39;
 
   const columns = untrack(() => Math.min(MOST_COLUMNS, Math.max(room, offers.length)));
   const places = new Places(
     () => offers,
     (count) => columns * Math.ceil(count / columns),
   );
-  /** A Chinese character is as wide as two letters. */
-  const isWordy = (title: string): boolean =>
-    title.replaceAll(/\p{Script=Han}/gu, 'xx').length * columns > MOST_CHARACTERS;
+  /** A Chinese character is as wide as two letters, and a detail leaves its title only one line. */
+  function isWordy({ title, detail }: Offer): boolean {
+    const { length } = title.replaceAll(/\p{Script=Han}/gu, 'xx');
+    return detail ? (length + 2) * columns > MOST_UNWRAPPED : length * columns > MOST_CHARACTERS;
+  }
   const free = $derived(columns - places.items.length);
 </script>
 
@@ -39,7 +43,7 @@
       {@const { key, ...stamp } = offer}
       <Stamp
         {...stamp}
-        class={[stamp.class, { wordy: isWordy(stamp.title), added: i >= columns }]}
+        class={[stamp.class, { wordy: isWordy(offer), narrow: columns === MOST_COLUMNS, added: i >= columns }]}
         move={key}
         aria-keyshortcuts={i < 9 ? String(i + 1) : undefined}
       />
