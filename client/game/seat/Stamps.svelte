@@ -34,6 +34,9 @@
     const { length } = title.replaceAll(/\p{Script=Han}/gu, 'xx');
     return detail ? (length + 2) * columns > MOST_UNWRAPPED : length * columns > MOST_CHARACTERS;
   }
+  /** Stamps with the same detail are alternatives, so none may look larger than the others. */
+  const isSmall = ({ detail }: Offer): boolean =>
+    places.items.some((one) => one !== null && one.detail === detail && isWordy(one));
   const free = $derived(columns - places.items.length);
 </script>
 
@@ -43,7 +46,7 @@
       {@const { key, ...stamp } = offer}
       <Stamp
         {...stamp}
-        class={[stamp.class, { wordy: isWordy(offer), narrow: columns === MOST_COLUMNS, added: i >= columns }]}
+        class={[stamp.class, { wordy: isSmall(offer), narrow: columns === MOST_COLUMNS, added: i >= columns }]}
         move={key}
         aria-keyshortcuts={i < 9 ? String(i + 1) : undefined}
       />

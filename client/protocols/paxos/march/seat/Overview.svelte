@@ -29,7 +29,7 @@
 <style>
   div {
     display: grid;
-    grid-auto-rows: 3rem;
+    grid-auto-rows: 3.25rem;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--s-1);
   }
@@ -40,8 +40,8 @@
     padding: 0 var(--s-2);
     border: 1px solid var(--edge);
     border-radius: var(--r-control);
-    line-height: 1.2;
-    white-space: nowrap;
+    line-height: 1.1;
+    text-align: start;
   }
   b {
     font-family: var(--font-display);
