@@ -22,8 +22,11 @@ const [FILE, POSTGRES] = ['a file', 'PostgreSQL'];
 /** The minimum throughput on PostgreSQL, as a fraction of the throughput on a file. */
 const LEAST_RATIO = 0.7;
 
-/** The load on each server of a fleet. */
-const SHARE = { boards: 50, rate: 3000, seconds: 5 };
+/**
+ * The load on each server of a fleet. Two must fit on one core: an overloaded server times out on its database and
+ * disconnects its clients, and these clients don't reconnect.
+ */
+const SHARE = { boards: 50, rate: 1000, seconds: 5 };
 const PEOPLE_OF_BOARD = 7;
 
 if (!hasPostgres) {
