@@ -18,7 +18,7 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     # .ci/run installs Debian's packages as root, so it can't run on the runner's own Ubuntu.
     container:
       # The oldest supported Node. Unlike the slim image, this one has git, Python and a compiler.
