@@ -136,12 +136,22 @@ function isCut(control) {
 const nameOf = (control) => control.ariaLabel ?? control.textContent.trim();
 const placeOf = (control) => JSON.stringify(control.getBoundingClientRect());
 
-/** Makes a change, and throws if a control is then out of sight. Returns the number of stamps. */
+/** Whether a stamp's title differs in size from that of an alternative: a stamp in its row with the same detail. */
+function standsOut(stamp) {
+  const detailOf = (one) => one.querySelector('small')?.textContent;
+  const sizeOf = (one) => getComputedStyle(one.querySelector('b')).fontSize;
+  const row = [...stamp.parentElement.querySelectorAll('.stamp:has(b):has(small)')];
+  return row.some((one) => detailOf(one) === detailOf(stamp) && sizeOf(one) !== sizeOf(stamp));
+}
+
+/** Makes a change, and throws if a control is then out of sight or stands out. Returns the number of stamps. */
 async function look(change) {
   await change();
   await settled();
   const cut = offered().filter(isCut);
   if (cut.length > 0) throw new Error(`Out of sight: ${cut.map(nameOf).join(' | ')}`);
+  const uneven = [...document.querySelectorAll('.fixed > .stamp:has(b)')].filter(standsOut);
+  if (uneven.length > 0) throw new Error(`Uneven: ${uneven.map(nameOf).join(' | ')}`);
   return document.querySelectorAll('.stamp').length;
 }
 
