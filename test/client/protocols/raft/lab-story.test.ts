@@ -32,6 +32,19 @@ test.each([
   expect(screen.queryAllByText(/^Figure 2/)).toHaveLength(Number(played.hasFailed));
 });
 
+test('a move shows what the program read, answered and had stored at that point', async () => {
+  const { setup, steps } = raft.scriptedGames().find((game) => game.area === 'replication');
+  const played = await raft.play(setup, variant('textbook'), steps);
+  render(LabStory, { trial: await recordedGame(raft.save(played)) });
+  await fireEvent.keyDown(window, { key: 'ArrowRight' });
+  expect([...document.querySelectorAll('.side dd')].map((line) => JSON.parse(line.textContent))).toMatchObject([
+    { type: 'requestVote', from: 'A' },
+    { send: [{ to: 'A', voteGranted: true }] },
+    // The program's store begins with its term, vote and log.
+    [1, 'A', [], 0, 0],
+  ]);
+});
+
 async function showEndOf(program) {
   const { failed } = await checkVariant(program, { randomGames: 0 });
   render(LabStory, { trial: await recordedGame(raft.save(failed)) });
