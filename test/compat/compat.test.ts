@@ -14,10 +14,12 @@ import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { readClassFile } from '../../shared/class/material/class-file.ts';
 import { readPlan } from '../../shared/class/plan-file.ts';
 import { itemWith } from '../../shared/learning/course/course.ts';
+import { areasOf } from '../../shared/learning/lab/role.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
+import { ROLES } from '../../shared/protocols/labs.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
@@ -32,6 +34,7 @@ import { commandsIn, gradedIn } from './commands.ts';
 import { Driver, FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
+import { CAMPUS_VARIABLES } from './provider.ts';
 import { differences, replay } from './replay.ts';
 import { TODAYS_PAGE } from './todays-page.ts';
 import { kindOf, readReleases, type Action } from './transcript.ts';
@@ -248,12 +251,20 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
   test('its page addresses are still served', async () => {
     const page = temporaryFolder();
     for (const file of ['index.html', 'page.html', '404.html']) writeFileSync(path.join(page, file), '<html></html>');
-    const server = await startServer({ page });
-    onTestFinished(server.close);
+    const driver = new Driver(RETURN_VISIT, wireVersion);
+    const signIn = (await driver.offerSignIn()) ? configFrom(CAMPUS_VARIABLES, '.').signIn : undefined;
+    const server = await startServer({ page, signIn });
+    onTestFinished(async () => {
+      await server.close();
+      driver.close();
+    });
     expect(release.pages).toContain('/room/:code');
-    for (const address of release.pages) {
+    // Campuses have registered the redirect URI with their providers.
+    const registered = signIn ? [new URL(CAMPUS_VARIABLES.OIDC_REDIRECT_URI).pathname] : [];
+    for (const address of [...release.pages, ...registered]) {
       const response = await fetch(server.origin + address.replaceAll(/:\w+/g, '234567'), { method: 'HEAD' });
       expect.soft(response.status, address).toBe(200);
+      if (address === '/embed') expect([...response.headers].join()).not.toMatch(/x-frame-options|frame-ancestors/);
     }
   });
 
@@ -263,8 +274,10 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
       unread.delete(variable);
       return variables[variable];
     };
-    configFrom(new Proxy({ ...release.variables }, { get }), '.');
+    const { signIn } = configFrom(new Proxy({ ...release.variables }, { get }), '.');
     expect([...unread]).toEqual([]);
+    // A fault in the settings of campus sign-in is a message, and isn't thrown.
+    expect(signIn?.provider).not.toBeTypeOf('string');
   });
 
   test('each of its LIMITS keys takes effect, or else causes a warning', () => {
@@ -288,6 +301,13 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
     test('its course items, commands and their options still exist', async () => {
       expect(release.course?.filter((id) => !itemWith(id))).toEqual([]);
       expect(differences(release.commands, await commandsIn(ROOT), 'commands')).toEqual([]);
+    });
+  }
+
+  if (release.stages !== undefined) {
+    test('check still has each of its stages', () => {
+      for (const [role, stages] of Object.entries(release.stages ?? {}))
+        expect(ROLES.filter((one) => one.name === role).flatMap(areasOf), role).toEqual(expect.arrayContaining(stages));
     });
   }
 

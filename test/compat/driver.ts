@@ -6,7 +6,9 @@ import { once, type EventEmitter } from 'node:events';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { SIGN_IN_SINCE, startProvider, type Login, type Provider } from './provider.ts';
 import type { Action, ByClient, Step } from './transcript.ts';
 
 /** The server's wall clock always starts on one of these dates, so stored games and links never expire. */
@@ -39,6 +41,7 @@ export class Driver {
   /** The class view to which each client's next patch applies. */
   readonly #patchable = new Map<string, View>();
   #frames: ByClient<unknown[][]> = {};
+  #provider: Provider | undefined;
   #pending = 0;
   #calls = 0;
 
@@ -48,6 +51,12 @@ export class Driver {
   }
 
   readonly wallTime = (): number => this.#start + this.clock.now();
+
+  /** Starts a provider of campus sign-in, and returns whether it did. Releases before 0.7.0 had none. */
+  async offerSignIn(): Promise<boolean> {
+    if (this.#wireVersion >= SIGN_IN_SINCE) this.#provider = await startProvider();
+    return this.#provider !== undefined;
+  }
 
   /** Holds back the next action until this work is done. */
   async track<Result>(work: Promise<Result>): Promise<Result> {
@@ -83,6 +92,7 @@ export class Driver {
 
   close(): void {
     for (const socket of this.#sockets.values()) socket.close();
+    this.#provider?.close();
   }
 
   async #idle(): Promise<void> {
@@ -94,11 +104,12 @@ export class Driver {
     }
   }
 
-  async #send({ who, request, payload, noCallback, agent }: Action): Promise<unknown> {
+  async #send({ who, request, payload, noCallback, agent, replaces }: Action): Promise<unknown> {
     if (request === 'hang up') return this.#hangUp(who);
+    if (request === 'log in') return this.#provider?.logIn(payload as Login);
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
-    const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent));
+    const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent, replaces));
     if (noCallback) return void (await flush(socket.emit(request, payload)));
     return new Promise((resolve, reject) => {
       // A patch may arrive right behind the answer, before a promise would have settled.
@@ -139,9 +150,10 @@ export class Driver {
     return { status, metrics: Object.fromEntries(metrics) as object };
   }
 
-  async #connect(who: string, agent: string | undefined): Promise<Socket> {
+  async #connect(who: string, agent: string | undefined, replaces = ''): Promise<Socket> {
+    const replaced = this.#sockets.get(replaces);
     const socket = io(this.origin, {
-      auth: { version: this.#wireVersion },
+      auth: { version: this.#wireVersion, ...(replaced && { replaces: replaced.id }) },
       transports: ['websocket'],
       extraHeaders: agent === undefined ? {} : { 'User-Agent': agent },
       forceNew: true,
@@ -155,6 +167,7 @@ export class Driver {
       this.#receive(who, name, args);
     });
     await new Promise<void>((resolve, reject) => socket.once('connect', resolve).once('connect_error', reject));
+    if (replaced) await eventually(() => replaced.disconnected, `the end of the socket of ${replaces}`);
     return socket;
   }
 

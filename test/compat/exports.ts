@@ -100,6 +100,7 @@ export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: A
     ...files,
     ...(await courseExports(code, await dashboardOf(code, steps, ask, 'dean'))),
     ...(await sectionExports(code, await dashboardOf(code, steps, ask, 'head'))),
+    ...(await battleExports(code, await dashboardOf(code, steps, ask, 'captain'))),
     commitActs: code.csvOf([[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
     worksheetGrades: await term.detailed('homework_1'),
     gradebook: code.gradeFile({ ...book, gradeBy: 'participation' }, sheet).text,
@@ -118,6 +119,16 @@ async function courseExports(code: ExportCode, course: Awaited<ReturnType<typeof
     files[`course_${format}`] = code.gradeFile(gradebook, { format, code: desk.code, columns }).text;
   for (const id of columns) files[`course_${id}`] = await detailed(id);
   return files;
+}
+
+/** This class has played battles against the cunning red army, and has excused a student from a vote. */
+async function battleExports(code: ExportCode, course: Awaited<ReturnType<typeof dashboardOf>>) {
+  if (course === null) return {};
+  const { gradebook, detailed, game, moves } = course;
+  return {
+    battleActs: code.csvOf([[game, moves]], code.byAlias(gradebook.rows)),
+    battleGrades: await detailed('meeting_1'),
+  };
 }
 
 /** This class has sections, uploaded marks, work on Raft and a night of the march. */

@@ -13,8 +13,11 @@ import { newCluster } from '../support/postgres.ts';
 import { commandsIn, gradedIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
+import { CAMPUS_VARIABLES, HOME } from './provider.ts';
+import { linksOf } from './record-links.ts';
 import { OWN_STEPS } from './scenario-course.ts';
 import { PICTURE, RICH_STEPS } from './scenario-sections.ts';
+import { BATTLE_STEPS } from './scenario-series.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { firstVisit, returnVisit } from './scenario.ts';
 import { parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
@@ -48,6 +51,9 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
   LOG_LEVEL: 'debug',
   LIMITS: '{"members":10}',
   CLASS_PASSWORD: 'example',
+  ...CAMPUS_VARIABLES,
+  OIDC_REDIRECT_URI: `${HOME}/paxos/sign-in`,
+  OIDC_INSTRUCTORS: 'lecturer@example.edu, @staff.example.edu, groups=faculty',
 };
 
 const [, , commit] = process.argv;
@@ -126,11 +132,13 @@ async function supplementOf(code: ReleaseCode, returned: readonly Step[]): Promi
       encoding: 'utf8',
     });
   const slips = read('tools/explore.ts').includes('--slip') ? ['--numbers 2 --slip O1'] : [];
+  const hasStages = code.WIRE_VERSION >= 9;
   return {
     scripts: Object.keys(scripts).filter((name) => !NPM_HOOKS.includes(name)),
     benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
     lessons: (code.builtInLessons?.() ?? code.LESSONS ?? code.LADDER).map(({ id }) => id),
     ...(code.ITEMS && { course: code.ITEMS.map(({ id }) => id), commands: await commandsIn(source) }),
+    ...(hasStages && { stages: Object.fromEntries(code.ROLES.map(({ name, areas }) => [name, Object.keys(areas)])) }),
     ...(existing(['tools/grade.ts']).length > 0 && { graded: gradedIn(source, scratch) }),
     explored: Object.fromEntries(slips.map((args) => [args, explore(args)])),
     sheets: code.sheetsCsv?.(answerIn(returned, 'sheets').sheets) ?? null,
@@ -155,7 +163,8 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   const { result: files } = await record(code, exporting, ({ perform }) => exportsOf(code, steps, perform));
   fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
   fs.writeFileSync(path.join(output, 'progress-file.json'), code.progress.text());
-  const planned = code.WIRE_VERSION >= 7 ? OWN_STEPS.toSpliced(-1, 0, ...RICH_STEPS) : OWN_STEPS;
+  const added = [...(code.WIRE_VERSION >= 7 ? RICH_STEPS : []), ...(code.WIRE_VERSION >= 9 ? BATTLE_STEPS : [])];
+  const planned = OWN_STEPS.toSpliced(-1, 0, ...added);
   const plan = code.writePlan?.(
     { protocol: 'paxos', steps: planned, lessons: [SCENE_LESSON] },
     { [PICTURE.id]: PICTURE.data },
@@ -166,6 +175,7 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
     pictures: { [PICTURE.id]: PICTURE.data },
   });
   if (classFile !== undefined) fs.writeFileSync(path.join(output, 'class-file.json'), classFile);
+  if (code.linkTo) fs.writeFileSync(path.join(output, 'links.json'), `${JSON.stringify(linksOf(code, steps))}\n`);
   fs.cpSync(output, folder, { recursive: true });
 }
 

@@ -16,6 +16,12 @@ export interface Reply {
   readonly worksheet: WorksheetView;
   readonly digest: string;
   readonly material: object;
+  readonly url: string;
+  readonly flow: string;
+  readonly response: string;
+  readonly proof: string;
+  readonly classes: readonly { readonly token: string }[];
+  readonly accounts: readonly { readonly person: string }[];
 }
 
 interface Proposal {
@@ -27,8 +33,13 @@ interface Proposal {
 export interface SeenEvent {
   readonly type: string;
   readonly re: string;
-  readonly letter: Proposal & { readonly id: string; readonly kind: string };
-  readonly notebook: { readonly accepted: Proposal | null };
+  readonly letter: Proposal & {
+    readonly id: string;
+    readonly kind: string;
+    readonly from: string;
+    readonly accepted?: Proposal | null;
+  };
+  readonly notebook: { readonly promised: number; readonly accepted: Proposal | null };
 }
 
 /** As a `refusal`, this accepts whatever the release answers. */

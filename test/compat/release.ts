@@ -7,15 +7,23 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
+import type { noteStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
+import type { saveLines } from '../../client/replay/library/saved-lines.ts';
+import type { anonymise } from '../../client/replay/library/share/anonymise.ts';
+import type { linkTo } from '../../client/replay/library/share/lasting-link.ts';
 import type { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import type { configFrom } from '../../server/config.ts';
 import type { backUp } from '../../server/store/backup.ts';
 import type { openDatabase } from '../../server/store/open-postgres.ts';
 import type { sqliteStore } from '../../server/store/sqlite-store.ts';
+import type { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
+import type { Role } from '../../shared/learning/lab/role.ts';
+import type { playOn } from '../../shared/protocols/paxos/replay/play-on.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
 import type { ExportCode, Bound } from './exports.ts';
+import { CAMPUS_VARIABLES } from './provider.ts';
 import { ANY_ANSWER, type Recording, type Reply, type SeenEvent } from './recording.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { CUSTOM_LESSON } from './scenario.ts';
@@ -55,10 +63,14 @@ const MODULES = [
   ...['attempts-csv', 'best-attempts', 'grade-files', 'column-details', 'students'].map(
     (file) => `client/class/dashboard/gradebook/${file}.ts`,
   ),
+  ...['share/lasting-link', 'share/anonymise', 'saved-lines'].map((file) => `client/replay/library/${file}.ts`),
+  ...['shared/engine/replay/side-line.ts', 'shared/protocols/paxos/replay/play-on.ts'],
+  ...['client/platform/net/campus-account.ts', 'shared/protocols/labs.ts'],
 ];
 
-/** Room and class codes, sessions, tokens, links and letter ids. */
-const RANDOM_ID = /"([A-Z0-9]{6})"|"(?:session|token|link)":"([^"]+)"|"(?:id|letter)":"([0-9a-z]{12})"/g;
+/** Room and class codes, sessions, tokens, links, the secrets of a sign-in, and letter ids. */
+const RANDOM_ID =
+  /"([A-Z0-9]{6})"|"(?:session|token|link|url|flow|response|proof)":"([^"]+)"|"(?:id|letter)":"([0-9a-z]{12})"/g;
 
 /** The parts of a Valibot schema that lead to the types of commands. */
 interface Schema {
@@ -90,6 +102,16 @@ export interface ReleaseCode extends ExportCode {
   readonly writePlan?: (plan: object, pictures: object) => string;
   readonly writeClassFile?: (file: object) => string;
   readonly inLocalTime: (material: object) => object;
+  readonly PROTOCOLS: Protocols;
+  readonly ROLES: readonly Role[];
+  readonly linkTo?: typeof linkTo;
+  readonly anonymise: typeof anonymise;
+  readonly playOn: typeof playOn;
+  readonly sideLineOf: typeof sideLineOf;
+  readonly recordOfLine: typeof recordOfLine;
+  readonly saveLines: typeof saveLines;
+  readonly rememberAccount: typeof rememberAccount;
+  readonly noteStarted: typeof noteStarted;
   readonly backUp?: typeof backUp;
   readonly openDatabase?: typeof openDatabase;
   readonly progress: Record<'note' | 'showed' | 'practised', Method> &
@@ -227,7 +249,8 @@ export async function record<Result>(
   };
   const firstReleaseOptions = { calendar: wallTime, newSeed: () => SEED };
   const options = { clock, wallTime, ids: { seed: () => SEED }, store: driver.tracked(store) };
-  const server = await code.startServer({ ...options, ...firstReleaseOptions });
+  const signIn = (await driver.offerSignIn()) ? code.configFrom(CAMPUS_VARIABLES, source).signIn : undefined;
+  const server = await code.startServer({ ...options, signIn, ...firstReleaseOptions });
   driver.origin = server.origin;
   const steps: Step[] = [];
   try {

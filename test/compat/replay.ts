@@ -1,10 +1,13 @@
 /** Replays a release's transcript against today's server and lists everything that no longer matches. */
 import { onTestFinished } from 'vitest';
+import { configFrom } from '../../server/config.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { StudentView } from '../../shared/wire/class-view.ts';
 import { startServer } from '../support/live-server.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
 import { Driver, SEED } from './driver.ts';
+import { CAMPUS_VARIABLES } from './provider.ts';
 import { kindOf, parseLines, REMOVED, type Action, type Step } from './transcript.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
@@ -87,6 +90,8 @@ export async function drive({ store, start, wireVersion }: Visit): Promise<Drive
     clock: driver.clock,
     wallTime: driver.wallTime,
     ids: { seed: () => SEED },
+    signIn: (await driver.offerSignIn()) ? configFrom(CAMPUS_VARIABLES, '.').signIn : undefined,
+    limits: { signInMs: PATIENCE_MS },
     judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
   });
   driver.origin = server.origin;

@@ -76,6 +76,47 @@ async function preparedMeeting(recording: Recording, code: string): Promise<void
   for (const student of [Zoe, Abe]) await student.send('hang up');
 }
 
+/**
+ * In a step of battles, Zoe moves, Mia and Abe leave her letters unanswered, and Abe is disconnected. Kim comes only for
+ * the vote, which she and Mia miss and are excused from. The optional battles don't count, and Zoe and Mia finish the ticket.
+ */
+async function battlesMeeting(recording: Recording, code: string, meeting: number): Promise<void> {
+  const { teacher, Zoe, Mia, Abe, Kim } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Kim');
+  const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
+  const steps = [
+    ...[{ kind: 'arrive' }, { kind: 'battles' }, { kind: 'vote', question: RICH_QUESTION }],
+    ...[{ kind: 'battles', optional: true }, { kind: 'ticket', concepts: ['promising'] }, { kind: 'end' }],
+  ].map((step) => ({ ...step, minutes: null }));
+  await teacher.teach('add-meeting', { id: 'battles', topic: 'Battles', protocol: 'paxos', steps });
+  await teacher.teach('next-meeting', { from: meeting - 1 });
+  for (const student of [Zoe, Mia, Abe]) await enter(student);
+  await teacher.teach('go', { from: 0, to: 1 });
+  const [room = ''] = (await enter(teacher)).rooms;
+  for (const student of [Zoe, Mia, Abe]) await student.enter(room);
+  await Zoe.act('prepare', { to: ['A1', 'A2', 'A3'], n: 1 });
+  await Abe.send('hang up');
+  await teacher.wait(60_000);
+  await Kim.send('attend', { code, name: 'Kim', token: Kim.token });
+  await enter(Kim);
+  await teacher.teach('go', { from: 1, to: 2 });
+  await Zoe.study('vote', { discussion: (await enter(teacher)).discussion?.number, option: 'b' });
+  for (const from of [2, 3]) {
+    await teacher.wait(60_000);
+    await teacher.teach('go', { from, to: from + 1 });
+  }
+  for (const [option, student] of [Zoe, Mia].entries()) {
+    for (let left = (await enter(student)).quiz?.size ?? 0; left > 0; left -= 1) {
+      await student.study('pose');
+      const current = (await enter(student)).quiz?.current;
+      await student.study('pick', { question: current?.id, option: current?.question.options[option]?.id });
+    }
+  }
+  await teacher.teach('go', { from: 4, to: 5 });
+  for (const record of ['r2', 'r5'])
+    await teacher.send('records', { command: { type: 'excuse', record, meeting, activity: 'vote 1', on: true } });
+  for (const student of [Zoe, Mia, Kim]) await student.send('hang up');
+}
+
 /** A game, then a meeting whose only student is removed afterwards, and last one that stops during its exit ticket. */
 async function meetings(recording: Recording, code: string): Promise<void> {
   const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
@@ -94,7 +135,9 @@ async function meetings(recording: Recording, code: string): Promise<void> {
   await game(recording, code, { s5: 'P1' }, ['Rex']);
   const canPrepare = recording.offers('teach add-meeting');
   if (canPrepare) await preparedMeeting(recording, code);
-  await teacher.teach('next-meeting', { from: canPrepare ? 3 : 2 });
+  if (recording.offers('records excuse')) await battlesMeeting(recording, code, 4);
+  const { meeting } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
+  await teacher.teach('next-meeting', { from: meeting });
   await teacher.teach('remove', { student: 's5' });
 
   await teacher.teach('plan', { steps: ['arrive', 'ticket', 'end'].map((kind) => ({ kind, minutes: null })) });

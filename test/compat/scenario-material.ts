@@ -1,4 +1,4 @@
-/** The part of the scenario for classes of wire version 8: prepared meetings, drafts, scaled marks and copied material. */
+/** The part of the scenario for classes of wire versions 8 and 9: prepared meetings, drafts, dates, scaled marks and copied material. */
 import { clientsOf, type Recording } from './recording.ts';
 import { hangUp } from './scenario-rooms.ts';
 import { PICTURE, RAFT_TASK, RICH_STEPS } from './scenario-sections.ts';
@@ -6,6 +6,10 @@ import { SCENE_LESSON } from './scenario-term.ts';
 
 const PUZZLE = 'no-report';
 const DEADLINE = Date.UTC(2026, 1, 1);
+const STUDENTS = ['Cam Young', 'Dev Adler', 'Ela Moss'].map((name, i) => ({
+  ...{ name, id: `40${i}`, email: `40${i}@example.org` },
+  ...{ family: name.split(' ')[1], section: 'Lecture, Lab', meetsWith: 'Lab' },
+}));
 const stepOf = (kind: string, fields: object = {}) => ({ kind, minutes: null, ...fields });
 const planOf = (...steps: readonly object[]) => [stepOf('arrive'), ...steps, stepOf('end')];
 
@@ -33,11 +37,7 @@ async function openClass(recording: Recording): Promise<string> {
   await planner.teach('name-class', { name: '分布式系统', seen: null });
   await planner.teach('name-class', { name: 'CS 425', seen: null }, 'changed-meanwhile');
   await planner.send('look', { code });
-  const students = ['Cam Young', 'Dev Adler', 'Ela Moss'].map((name, i) => ({
-    ...{ name, id: `40${i}`, email: `40${i}@example.org` },
-    ...{ family: name.split(' ')[1], section: 'Lecture, Lab', meetsWith: 'Lab' },
-  }));
-  const roster = { students, only: false, mode: 'replace' };
+  const roster = { students: STUDENTS, only: false, mode: 'replace' };
   const { digest } = await planner.send('roster', { ...roster, preview: true });
   await planner.send('roster', { ...roster, seen: digest });
   await planner.send('POST /pictures', { code, token, data: PICTURE.data });
@@ -103,6 +103,30 @@ async function drafts(recording: Recording): Promise<void> {
   await planner.teach('assign', { ...raft, draft: 1 });
 }
 
+/** Every meeting gets a date, and the lab has one of its own. The assignment and two new ones, of which one is a draft, follow meetings. */
+async function dates(recording: Recording): Promise<void> {
+  const { planner } = clientsOf(recording, 'planner');
+  const on = (meeting: number | string, day: number | null, section: string | null = null) => ({
+    ...{ meeting, section },
+    at: day === null ? null : Date.UTC(2026, 0, day, 12),
+  });
+  await planner.teach('set-dates', { dates: [on(1, 5), on(2, 12), on('raft', 19), on('puzzle', 26)] });
+  await planner.teach('set-dates', { dates: [on('raft', 21, 'Lab'), on(2, null)] });
+  await planner.teach('move-assignment', { assignment: 1, meeting: 1 });
+  const homework = { task: { kind: 'puzzles', puzzles: [PUZZLE] }, title: null, until: DEADLINE };
+  await planner.teach('save-draft', { homework: { ...homework, meeting: 'puzzle' } });
+  await planner.teach('assign', { ...homework, meeting: 'raft' });
+}
+
+/** The first sitting is given to the lab afterwards, Dev is taken off the roster, and nobody says who meets next. */
+async function corrections(recording: Recording): Promise<void> {
+  const { planner } = clientsOf(recording, 'planner');
+  await planner.teach('label-sitting', { sitting: 1, section: 'Lab', ended: true });
+  await planner.send('roster', { students: STUDENTS.toSpliced(1, 1), only: false, mode: 'replace' });
+  await planner.send('records', {});
+  await planner.teach('hold-meeting', { from: 2, meeting: 2 });
+}
+
 async function readClass(recording: Recording) {
   const { planner } = clientsOf(recording, 'planner');
   for (const meeting of [1, 'march', 'raft']) await planner.send('meeting', { meeting });
@@ -129,6 +153,10 @@ export async function materialFirstVisit(recording: Recording): Promise<string> 
   await holdMeetings(recording, code);
   await drafts(recording);
   for (const command of scaledMarks('upload_1')) await planner.send('uploads', { command });
+  if (recording.offers('teach set-dates')) {
+    await dates(recording);
+    await corrections(recording);
+  }
   await nextTerm(recording, await readClass(recording));
   await hangUp({ planner });
   return code;

@@ -2,9 +2,12 @@
 import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
 import { battlesFirstVisit, battlesReturnVisit } from './scenario-battles.ts';
 import { courseFirstVisit, courseReturnVisit } from './scenario-course.ts';
+import { cunningFirstVisit, cunningReturnVisit } from './scenario-cunning.ts';
 import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts';
 import { roomsFirstVisit, roomsReturnVisit, unfinishedMarch } from './scenario-rooms.ts';
 import { sectionsFirstVisit, sectionsReturnVisit, unfinishedMeeting } from './scenario-sections.ts';
+import { seriesFirstVisit, seriesReturnVisit, unfinishedSeries } from './scenario-series.ts';
+import { signInFirstVisit, signInReturnVisit } from './scenario-sign-in.ts';
 import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
 
 export const CUSTOM_LESSON = {
@@ -302,6 +305,9 @@ export async function firstVisit(recording: Recording) {
   const taught = recording.offers('teach hold-meeting') ? await sectionsFirstVisit(recording) : null;
   const prepared = recording.offers('teach add-meeting') ? await materialFirstVisit(recording) : null;
   const battles = recording.wireVersion >= 8 ? await battlesFirstVisit(recording) : null;
+  const campus = recording.offers('beginSignIn') ? await signInFirstVisit(recording) : null;
+  const cunning = recording.wireVersion >= 9 ? await cunningFirstVisit(recording) : null;
+  const coached = recording.wireVersion >= 9 ? await seriesFirstVisit(recording) : null;
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
   const course = await classRound(recording);
@@ -313,12 +319,41 @@ export async function firstVisit(recording: Recording) {
   const own = recording.wireVersion >= 4 ? await courseFirstVisit(recording) : null;
   if (rooms !== null) await unfinishedMarch(recording, rooms);
   const sections = taught && (await unfinishedMeeting(recording, taught));
-  return { finished, unfinished, course, attempt, term, own, rooms, sections, prepared, battles };
+  const series = coached && (await unfinishedSeries(recording, coached));
+  return {
+    finished,
+    unfinished,
+    course,
+    attempt,
+    term,
+    own,
+    rooms,
+    sections,
+    prepared,
+    battles,
+    campus,
+    cunning,
+    series,
+  };
 }
 
 /** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
 export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
-  const { finished, unfinished, course, attempt, term, own, rooms, sections, prepared, battles } = stored;
+  const {
+    finished,
+    unfinished,
+    course,
+    attempt,
+    term,
+    own,
+    rooms,
+    sections,
+    prepared,
+    battles,
+    campus,
+    cunning,
+    series,
+  } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
   await li.enter(finished.code);
@@ -360,4 +395,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   if (sections !== null) await sectionsReturnVisit(recording, sections);
   if (battles !== null) await battlesReturnVisit(recording, battles);
   if (prepared !== null) await materialReturnVisit(recording, prepared);
+  if (series !== null) await seriesReturnVisit(recording, series);
+  if (cunning !== null) await cunningReturnVisit(recording, cunning);
+  if (campus !== null) await signInReturnVisit(recording, campus);
 }

@@ -9,14 +9,16 @@ export const MARKS_FOLDER = path.join(import.meta.dirname, 'marks');
 /** One action of one client. */
 export interface Action {
   readonly who: string;
-  /** A socket request such as `join`, an HTTP request such as `POST /forks`, `wait` or `hang up`. */
+  /** A socket request such as `join`, an HTTP request such as `POST /forks`, `wait`, `hang up` or `log in`. */
   readonly request: string;
-  /** For `wait`, the number of milliseconds. */
+  /** For `wait`, the number of milliseconds. For `log in`, a visit to the provider of campus sign-in. */
   readonly payload?: unknown;
   /** Sends the socket request without an acknowledgement callback. */
   readonly noCallback?: true;
   /** The `User-Agent` of the socket, if this action opens it. */
   readonly agent?: string;
+  /** The client whose socket this one replaces, if this action opens it. */
+  readonly replaces?: string;
 }
 
 /** Values by client, then by frame name or by the code of a room or class. */
@@ -61,12 +63,30 @@ export interface Supplement {
   readonly course?: readonly string[];
   /** The options of each `three-armies` command, with their types. */
   readonly commands?: object;
+  /** By role, the names that `check --stage` takes. */
+  readonly stages?: Readonly<Record<string, readonly string[]>>;
   /** The rows of the CSV file that `grade` wrote. */
   readonly graded?: readonly object[];
   /** What `npm run explore` printed for these arguments. */
   readonly explored: Readonly<Record<string, string>>;
   /** The CSV file of the stored progress sheets, if the release had them. */
   readonly sheets: string | null;
+}
+
+export interface LinkedGame {
+  readonly title: string;
+  readonly fragment: string;
+  /** The record and the side lines that the fragment holds. */
+  readonly played: { readonly header: object; readonly events: readonly object[] };
+  readonly lines: readonly object[];
+  /** Queries, each with the verdict on the line or the fort that it selects. */
+  readonly views: readonly { readonly query: string; readonly outcome: string; readonly broken: readonly string[] }[];
+}
+
+/** A release's permanent links, and what its page wrote to `localStorage` besides progress. */
+export interface Links {
+  readonly games: readonly LinkedGame[];
+  readonly storage: Readonly<Record<string, string>>;
 }
 
 export interface Release extends Manifest, Supplement {

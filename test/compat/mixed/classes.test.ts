@@ -7,7 +7,7 @@ import { Client, RELEASES } from './clients.ts';
 import { openMixedClass } from './mixed-class.ts';
 import { numberOf } from '../release-numbers.ts';
 
-const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march', 8: 'march' };
+const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march', 8: 'march', 9: 'march' };
 /** The plan with which dashboards have opened a class since 0.3.0. */
 const HOUR = Object.entries({ arrive: 3, brief: 7, 'warm-up': 5, missions: 18, discuss: 8, ticket: 6, end: 3 }).map(
   ([kind, minutes]) => ({ kind, minutes }),
@@ -70,8 +70,26 @@ describe.each(RELEASES)('release $name', ({ wire, leads }) => {
   });
 });
 
+test.each(RELEASES.filter(({ wire }) => wire >= 9))(
+  'the instructor and a student of $name have a step of battles with today’s students',
+  async ({ wire }) => {
+    const plan = HOUR.map((step) => (step.kind === 'missions' ? { ...step, kind: 'battles' } : step));
+    const one = await openMixedClass(plan, wire);
+    await one.addMarchers(1, wire);
+    await one.addMarchers(5);
+    await one.goTo('battles');
+    const [room = ''] = (await one.desk()).rooms;
+    expect(await one.teacher.enter(room)).toMatchObject({ room: { phase: 'playing', series: { number: 1 } } });
+    await one.pass(50);
+    await one.goTo('discuss');
+    const work = await one.teacher.ask('evidence', { scope: { meeting: 1 }, who: 's1' });
+    expect(work).toMatchObject({ activities: [{ kind: 'play', done: true }] });
+    expect(one.teacher.refusals).toEqual([]);
+  },
+);
+
 describe('a student who stays connected into the next meeting', () => {
-  test.each([1, 2, 3, 4, 5, 7, 8])('with version %i is seated, or else told of their absence', async (version) => {
+  test.each([1, 2, 3, 4, 5, 7, 8, 9])('with version %i is seated, or else told of their absence', async (version) => {
     const one = await openMixedClass(PLANS.free, Math.max(4, version));
     const ada = await one.addOlder('Ada', version);
     await one.teach({ type: 'next-meeting', from: 1 });
