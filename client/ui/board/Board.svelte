@@ -77,7 +77,10 @@
   const absenceOf = absenceHere();
 
   let width = $state(0);
-  const layout = $derived({ far, near, grand, width: width || 390, height: height || 240 });
+  // Callers rebuild equal lists of seats. A new layout would redraw the scenery, and Svelte repeats a computation that gave
+  // the same result whenever any of its sources is written, as a clock is on every tick.
+  const sides = $derived(JSON.stringify({ far, near }));
+  const layout = $derived({ ...(JSON.parse(sides) as Layout), grand, width: width || 390, height: height || 240 });
   /** The width that each camp has to itself. */
   const room = $derived(layout.width / Math.max(far.length, near.length));
   const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;

@@ -17,8 +17,8 @@
   });
 
   const transform = `scale(${HACHURE_SCALE})`;
-  const around = $derived(rows > 0 ? outline(corners, 5) : []);
-  const slope = $derived(rows > 2 ? outline(corners, 7) : []);
+  const around = $derived(outline(corners, 5));
+  const slope = $derived(outline(corners, 7));
 </script>
 
 {#if rows > 0}<path class="around" {transform} d={hachures(around, -26, 24, 0.9, seed)} />{/if}

@@ -13,7 +13,6 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
-  import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
   import type { DeskProps } from '../../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../../game/seat/drafts.svelte.ts';
   import type { Drawer } from '../../../../game/seat/Drawers.svelte';
@@ -66,7 +65,6 @@
   const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
 
   const cast = castHere();
-  const clock = new Ticking(() => desk.now());
   // Another night makes another seat.
   const { play } = untrack(() => desk);
   const { march, armies, mission = 1, level } = play.header;
@@ -94,10 +92,10 @@
     onsent(move) {
       for (const { command } of stepsOf(move)) if (command.type === 'answer') general?.answered(command.re);
       if (move.type === 'attack' && at.fort === move.fort && page.order !== null)
-        at.fort = nextFort(play.view, clock.now);
+        at.fort = nextFort(play.view, desk.now());
     },
   });
-  const at = new AtDesk(play, submission, clock, nextFort(play.view, clock.now));
+  const at = new AtDesk(play, submission, () => desk.now());
   const drafts = new Drafts(play, true);
   const general = isAcceptor(play.seat) ? new MarchGeneral(at) : null;
   const officer = general === null ? new MarchOfficer(at) : null;

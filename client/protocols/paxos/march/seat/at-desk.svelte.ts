@@ -2,6 +2,8 @@ import type { MarchMove } from '../../../../../shared/protocols/paxos/march/even
 import type { MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerGame } from '../../../../ui/board/player-game.ts';
 import type { Submission } from '../../../../game/seat/submission.svelte.ts';
+import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
+import { nextFort } from './reading.ts';
 
 /** What the parts of a seat on the march share. */
 export class AtDesk {
@@ -12,10 +14,11 @@ export class AtDesk {
   /** The whole screen depends on it, so between events it advances in whole seconds. */
   readonly now: number;
 
-  constructor(play: AtDesk['play'], submission: AtDesk['submission'], clock: { readonly now: number }, fort: number) {
+  constructor(play: AtDesk['play'], submission: AtDesk['submission'], now: () => number) {
+    const clock = new Ticking(() => 1000 * Math.floor(now() / 1000));
     this.play = play;
     this.submission = submission;
-    this.fort = $state(fort);
-    this.now = $derived(Math.max(play.view.at, clock.now - (clock.now % 1000)));
+    this.fort = $state(nextFort(play.view, now()));
+    this.now = $derived(Math.max(play.view.at, clock.now));
   }
 }
