@@ -108,6 +108,13 @@
     if (document.activeElement !== heading) heading?.focus({ preventScroll: true });
   }
 
+  /** A finger leaves the focus at the prompt, because changing or removing a focused button forces a layout. */
+  function touch(event: PointerEvent): void {
+    if (event.pointerType !== 'touch' || !(event.target as Element).closest('button:not(dialog *)')) return;
+    event.preventDefault();
+    if (!root?.contains(document.activeElement)) heading?.focus({ preventScroll: true });
+  }
+
   /** Presses the control that shows this key, unless the focus is in a field, a dialog or the page's header. */
   function press(event: KeyboardEvent): void {
     const key = keyOf(event).toUpperCase();
@@ -129,6 +136,7 @@
   class="seat"
   class:past={past !== null}
   class:laptop={grand}
+  onpointerdowncapture={touch}
   onclickcapture={() => (wasTouched = true)}
   bind:this={root}
 >

@@ -121,6 +121,13 @@ describe('a general', () => {
     await tap('Refuse');
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
   });
+
+  test('a finger on a stamp leaves the focus at the prompt, and a mouse takes it along', async () => {
+    await asked().sit();
+    const takesFocus = (pointerType) => fireEvent.pointerDown(control('Refuse'), { pointerType });
+    expect([await takesFocus('mouse'), await takesFocus('touch')]).toEqual([true, false]);
+    expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
+  });
 });
 
 describe('an officer', () => {
