@@ -1,10 +1,10 @@
 /**
- * npm run --silent bench -- seat [--seconds N] [--server FILE] [--uncounted]
+ * npm run --silent bench -- seat [--seconds N] [--server FILE]
  *
- * Plays the busiest night, the storm with five armies, and then a battle, in Chromium at a quarter of the CPU: once as an officer
- * and once as a general, on a phone's screen, with bots in the other seats. Prints a table, then one line of JSON with the
- * worse figures. `--server` measures another release's dist/server/main.js. `--uncounted` leaves out the frame counter, which
- * makes the page's main thread work on every frame.
+ * Plays the busiest night, the storm with five armies, and then a battle, in Chromium: once as an officer and once as a
+ * general, on a phone's screen, with bots in the other seats. Compares the thread time of each tap with that of a tap on a
+ * bare page. Prints a table, then one line of JSON with the worse figures. `--server` measures another checkout's
+ * dist/server/main.js.
  */
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -18,17 +18,19 @@ import { defaultSettings, type RoomSettings } from '../shared/engine/room/settin
 import { outline as paxos } from '../shared/protocols/paxos/outline.ts';
 import { buildIfStale, BUILT_SERVER } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
-import { framesDuring } from './support/frames.ts';
 import { ours } from './support/our-board.ts';
 import { ServerProcess } from './support/server-process.ts';
 import { SocketIoClient } from './support/socket-io-client.ts';
+import { rounded, spreadOf } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
+import { forcedLayouts, tapCosts, threadTime, traceMainThreads } from './support/main-thread.ts';
 
 const { values: options } = parseArgs({
   options: {
     seconds: { type: 'string', default: '60' },
     server: { type: 'string', default: BUILT_SERVER },
-    uncounted: { type: 'boolean', default: false },
+    // Has no effect. Scripts that were written for earlier releases may pass it.
+    uncounted: { type: 'boolean' },
   },
 });
 
@@ -48,32 +50,19 @@ const BATTLE: Game = {
   // Without the cunning red army, so that every release plays the same battle.
   settings: asBattle(defaultSettings(paxos)),
   seconds: STORM.seconds / 2,
-  pastime: (turn) => `.controls li:nth-child(${1 + (turn % 3)}) button, .seat nav button`,
+  pastime: (turn) => `.controls li:nth-child(${1 + (turn % 3)}) button`,
 };
 
 /** The wire version of 0.6.0, which later releases speak too. */
 const VERSION = 8;
-const BLANK_MS = 5000;
-const TAP_EVERY_MS = 600;
-const SLOWDOWN = 4;
+const PAUSE_MS = 300;
+/** By then, a seat has drawn its hills, loaded the verdict's code and put the briefing away. */
+const SETTLE_MS = 9000;
+const IDLE_MS = 5000;
 
-const BLANK = `<style>@keyframes turn { to { rotate: 1turn } }</style>
-<div style="width: 99px; height: 99px; background: navy; animation: turn 1s linear infinite"></div>`;
-
-/** Runs in the browser. The time is from the finger's lifting until the frame after its click has been painted. */
-const TIME_TAPS = `globalThis.taps = [];
-addEventListener('click', ({ timeStamp }) => requestAnimationFrame(() => {
-  const { port1, port2 } = new MessageChannel();
-  port1.onmessage = () => taps.push(performance.now() - timeStamp);
-  port2.postMessage(null);
-}), true)`;
-
-/** Runs in the browser, and gives the milliseconds for a fixed amount of work. */
-const WORK = `{
-  const start = performance.now();
-  for (let i = 0; i < 300; i += 1) JSON.parse(JSON.stringify(Array.from({ length: 2000 }, (_, n) => ({ n }))));
-  performance.now() - start;
-}`;
+/** A hundred elements. A tap changes one line of text. The trace shows a touch only if something listens for it. */
+const BARE = `<meta name="viewport" content="width=device-width"><h1>0</h1>
+<div onpointerdown=";" onclick="document.querySelector('h1').textContent++">${'<button>Stamp</button>'.repeat(98)}</div>`;
 
 const executablePath = chromiumPath();
 if (executablePath === null) {
@@ -86,11 +75,6 @@ const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '
 
 const newPhone = (): Promise<Page> =>
   browser.newPage({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, locale: 'en-US' });
-
-async function slowDown(page: Page): Promise<void> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
-}
 
 async function sit({ settings }: Game, seat: Seat): Promise<Page> {
   const client = await SocketIoClient.open(server.port, { version: VERSION }, () => undefined);
@@ -112,66 +96,87 @@ async function sit({ settings }: Game, seat: Seat): Promise<Page> {
 }
 
 /** The step that the desk offers, or else the pastime. The player is hasty, and makes mistakes. */
-function nextControl(page: Page, { pastime }: Game, turn: number): Promise<[x: number, y: number] | null> {
+function nextControls({ pastime }: Game, turn: number): readonly string[] {
   const wanted = [
     'article [aria-pressed=false]',
     '.controls section [role=group]:not(:has([aria-pressed=true])) .stamp',
     '.controls :not(.ahead) > [aria-keyshortcuts="1"]:enabled',
     '.queues button',
   ];
-  const selectors = ['dialog[open] header button', ...(turn % 4 === 3 ? [] : wanted), pastime(turn)];
-  // Playwright's locators run in the slowed page, and would cost it frames.
-  return page.evaluate(`{
+  return ['dialog[open] header button', ...(turn % 4 === 3 ? [] : wanted), pastime(turn)];
+}
+
+/** Taps the first of these controls that is there. Playwright's locators would run scripts in the page during the tap. */
+async function tapFirst(page: Page, selectors: readonly string[]): Promise<void> {
+  const point = await page.evaluate<[x: number, y: number] | null>(`{
     const box = ${JSON.stringify(selectors)}.map((one) => document.querySelector(one)).find(Boolean)?.getBoundingClientRect();
     box ? [box.x + box.width / 2, box.y + box.height / 2] : null;
   }`);
+  if (point !== null) await page.touchscreen.tap(...point);
+  await setTimeout(PAUSE_MS);
 }
 
-type Figures = Record<'taps' | 'tapMs' | 'medianMs' | 'framesPerSecond', number>;
+/** The main thread's time in each second while nobody taps, in milliseconds. */
+async function idleCost(page: Page): Promise<number> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Performance.enable');
+  const before = await threadTime(devtools);
+  await setTimeout(IDLE_MS);
+  const after = await threadTime(devtools);
+  await devtools.detach();
+  return ((after - before) * 1000) / IDLE_MS;
+}
 
-async function play(game: Game, seat: Seat): Promise<Figures> {
+type Figures = Record<
+  'taps' | 'medianMs' | 'tapMs' | 'bareMs' | 'tapPerBare' | 'forcedLayouts' | 'idleMsPerSecond',
+  number
+>;
+
+async function play(game: Game, seat: Seat, bare: Page): Promise<Figures> {
   const page = await sit(game, seat);
-  await slowDown(page);
-  await page.evaluate(TIME_TAPS);
-  async function tapAway(): Promise<void> {
+  await setTimeout(SETTLE_MS);
+  const idle = await idleCost(page);
+  // The pages take turns, so that a machine whose speed drifts slows them equally.
+  const [own = [], baseline = []] = await traceMainThreads(browser, [page, bare], async () => {
     const end = performance.now() + 1000 * game.seconds;
     for (let turn = 0; performance.now() < end; turn += 1) {
-      const control = await nextControl(page, game, turn);
-      if (control !== null) await page.touchscreen.tap(...control);
-      await setTimeout(TAP_EVERY_MS);
+      await tapFirst(page, nextControls(game, turn));
+      await tapFirst(bare, ['button']);
     }
-  }
-  let perSecond = NaN;
-  if (options.uncounted) await tapAway();
-  else ({ perSecond } = await framesDuring(page, tapAway));
-  const taps = (await page.evaluate<number[]>('taps')).sort((a, b) => a - b);
+  });
   await page.close();
+  const taps = tapCosts(own).toSorted((a, b) => a - b);
+  if (taps.length === 0) throw new Error(`No tap reached a control of seat ${seat}.`);
+  const [medianMs, bareMs] = [spreadOf(taps).median, spreadOf(tapCosts(baseline)).median];
   return {
     taps: taps.length,
-    tapMs: Math.round(taps[Math.floor(0.95 * taps.length)] ?? NaN),
-    medianMs: Math.round(taps[Math.floor(0.5 * taps.length)] ?? NaN),
-    framesPerSecond: Math.round(perSecond),
+    medianMs,
+    tapMs: rounded(taps[Math.floor(0.95 * taps.length)] ?? NaN),
+    bareMs,
+    tapPerBare: rounded(medianMs / bareMs),
+    forcedLayouts: forcedLayouts(own),
+    idleMsPerSecond: rounded(idle),
   };
 }
 
-const blank = await newPhone();
-await blank.setContent(BLANK);
-const atFullSpeed = Math.min(await blank.evaluate<number>(WORK), await blank.evaluate<number>(WORK));
-await slowDown(blank);
-const slowdown = Math.round((10 * (await blank.evaluate<number>(WORK))) / atFullSpeed) / 10;
-const blankFrames = Math.round((await framesDuring(blank, () => setTimeout(BLANK_MS))).perSecond);
-await blank.close();
-
-const [officer, general] = [await play(STORM, 'P1'), await play(STORM, 'A2')];
-const [battleOfficer, battleGeneral] = [await play(BATTLE, 'P1'), await play(BATTLE, 'A2')];
-const seats = { officer, general, battleOfficer, battleGeneral };
+const bare = await newPhone();
+await bare.setContent(BARE);
+const seats = {
+  officer: await play(STORM, 'P1', bare),
+  general: await play(STORM, 'A2', bare),
+  battleOfficer: await play(BATTLE, 'P1', bare),
+  battleGeneral: await play(BATTLE, 'A2', bare),
+};
 console.table(seats);
 await browser.close();
 await server.stop();
 
-const tapMs = Math.max(officer.tapMs, general.tapMs);
-const battleTapMs = Math.max(battleOfficer.tapMs, battleGeneral.tapMs);
-const framesPerBlank =
-  Math.round((100 * Math.min(officer.framesPerSecond, general.framesPerSecond)) / blankFrames) / 100;
-console.log(JSON.stringify({ bench: 'seat', tapMs, battleTapMs, framesPerBlank, slowdown, blankFrames, ...seats }));
+const worst = (figure: keyof Figures): number => Math.max(...Object.values(seats).map((seat) => seat[figure]));
+const figures = {
+  tapPerBare: worst('tapPerBare'),
+  forcedLayouts: worst('forcedLayouts'),
+  tapMs: Math.max(seats.officer.tapMs, seats.general.tapMs),
+  battleTapMs: Math.max(seats.battleOfficer.tapMs, seats.battleGeneral.tapMs),
+};
+console.log(JSON.stringify({ bench: 'seat', ...figures, ...seats }));
 process.exit(0);
