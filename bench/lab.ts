@@ -15,42 +15,68 @@ import { ROOT } from '../tools/command.ts';
 
 const SEEDS = ['1', '2', '3'];
 const SAMPLE_MS = 250;
+/** The unit of CPU times in /proc, in seconds. */
+const TICK = 0.01;
 const PROGRAMS = path.join(ROOT, 'test/support/programs');
 
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN;
 
-/** The resident bytes of a process and its descendants. Pages that they share count once for each. */
-function memoryOf(root: number | undefined): number {
-  const all = readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .flatMap((pid) => {
-      try {
-        const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-        const field = (name: string): number => Number(new RegExp(String.raw`${name}:\s*(\d+)`).exec(status)?.[1] ?? 0);
-        return { pid: Number(pid), parent: field('PPid'), bytes: 1024 * field('VmRSS') };
-      } catch {
-        // It has just ended.
-        return [];
-      }
-    });
-  const total = (processes: typeof all): number =>
-    processes.reduce((sum, { pid, bytes }) => sum + bytes + total(all.filter(({ parent }) => parent === pid)), 0);
-  return total(all.filter(({ pid }) => pid === root));
+interface Process {
+  readonly pid: number;
+  readonly parent: number;
+  /** Resident memory. Pages that processes share count once for each. */
+  readonly bytes: number;
+  /** CPU seconds: its own, and those of its children that have ended. */
+  readonly own: number;
+  readonly ended: number;
 }
 
-async function passingCheck(seed: string): Promise<{ seconds: number; bytes: number }> {
+function readProcess(pid: string): Process | [] {
+  try {
+    const kilobytes = /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0;
+    // The fields are numbered as in proc(5). The second is a name in brackets, which may contain spaces.
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
+      .replace(/\(.*\)/s, 'name')
+      .split(' ');
+    const field = (number: number): number => Number(stat[number - 1]);
+    const [own, ended] = [TICK * (field(14) + field(15)), TICK * (field(16) + field(17))];
+    return { pid: Number(pid), parent: field(4), bytes: 1024 * Number(kilobytes), own, ended };
+  } catch {
+    // It has just ended.
+    return [];
+  }
+}
+
+/** A process, and then all its descendants. */
+function familyOf(root: number | undefined): readonly Process[] {
+  const all = readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .flatMap(readProcess);
+  const from = (one: Process): readonly Process[] => [
+    one,
+    ...all.filter(({ parent }) => parent === one.pid).flatMap(from),
+  ];
+  return all.filter(({ pid }) => pid === root).flatMap(from);
+}
+
+async function passingCheck(seed: string): Promise<{ seconds: number; programSeconds: number; bytes: number }> {
   const args = ['check', 'raft', '--seed', seed, '--', 'python3', path.join(PROGRAMS, 'python/raft.py')];
   const began = performance.now();
   const child = spawn(process.execPath, [path.join(ROOT, 'dist/server/three-armies.js'), ...args], {
     cwd: tmpdir(),
     stdio: ['ignore', process.stderr, process.stderr],
   });
-  let bytes = 0;
-  const sampler = setInterval(() => (bytes = Math.max(bytes, memoryOf(child.pid))), SAMPLE_MS);
+  let [bytes, programSeconds] = [0, 0];
+  const sampler = setInterval(() => {
+    const family = familyOf(child.pid);
+    bytes = Math.max(bytes, sum(family.map((one) => one.bytes)));
+    programSeconds = Math.max(programSeconds, sum(family.map(({ own, ended }, i) => (i === 0 ? 0 : own) + ended)));
+  }, SAMPLE_MS);
   await once(child, 'close');
   clearInterval(sampler);
   if (child.exitCode !== 0) throw new Error(`The correct program did not pass with seed ${seed}.`);
-  return { seconds: (performance.now() - began) / 1000, bytes };
+  return { seconds: (performance.now() - began) / 1000, programSeconds, bytes };
 }
 
 if (process.platform !== 'linux') {
@@ -67,6 +93,7 @@ const moves = stories.filter((count) => count !== null);
 
 const figures = {
   passSeconds: Number(median(checks.map(({ seconds }) => seconds)).toFixed(1)),
+  passPerProgram: Number(median(checks.map(({ seconds, programSeconds }) => seconds / programSeconds)).toFixed(2)),
   peakMB: Math.round(Math.max(...checks.map(({ bytes }) => bytes)) / MEGABYTE),
   bugs: stories.length,
   caught: moves.length,

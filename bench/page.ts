@@ -2,12 +2,13 @@
  * npm run --silent bench -- page
  *
  * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
- * to the course's opening, and what a link to a puzzle or a class costs. Prints a table, then one line of JSON.
+ * to the course's opening, and what a link to a puzzle or a class costs. Prints tables, then one line of JSON.
  */
 import { chromium, type BrowserContext, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { ServerProcess } from './support/server-process.ts';
+import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
 const ROUNDS = 5;
@@ -165,5 +166,10 @@ const figures = {
   join: quickest(joins),
   bare: { painted: Math.min(...bare) },
 };
+const ratios = {
+  paintedPerBare: rounded(figures.cold.painted / figures.bare.painted),
+  inCoursePerPainted: rounded(figures.cold.inCourse / figures.cold.painted),
+};
 console.table(figures);
-console.log(JSON.stringify(figures));
+console.table(ratios);
+console.log(JSON.stringify({ ...figures, ...ratios }));

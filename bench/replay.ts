@@ -18,6 +18,7 @@ import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { framesDuring, type Smoothness } from './support/frames.ts';
+import { threadTime } from './support/main-thread.ts';
 import { march, muster } from './support/marcher.ts';
 import { ours } from './support/our-board.ts';
 import { ServerProcess } from './support/server-process.ts';
@@ -138,7 +139,7 @@ async function drag(start: number): Promise<Dragging> {
   const at = (part: number): number => box.x + 1 + (start + part / 3) * (box.width - 2);
   await page.mouse.move(at(0), y);
   await page.mouse.down();
-  const before = await worked();
+  const before = await threadTime(devtools);
   const smoothness = await framesDuring(page, async () => {
     const begin = performance.now();
     const moves: Promise<unknown>[] = [];
@@ -150,15 +151,9 @@ async function drag(start: number): Promise<Dragging> {
     }
     await Promise.all(moves);
   });
-  const work = ((await worked()) - before) / (smoothness.perSecond * SECONDS);
+  const work = ((await threadTime(devtools)) - before) / (smoothness.perSecond * SECONDS);
   await page.mouse.up();
   return { ...smoothness, work };
-}
-
-/** Processor time of the page's main thread so far, in milliseconds. */
-async function worked(): Promise<number> {
-  const { metrics } = await devtools.send('Performance.getMetrics');
-  return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN) * 1000;
 }
 
 const rounded = (figures: object) =>
@@ -175,8 +170,9 @@ async function openings(link: Locator, result: Locator, steps: readonly Locator[
 const opened = await openings(await store('long.jsonl', longRecord()), diagram);
 console.table({ opened });
 
-const drags: Record<string, object> = {};
-for (const [name, start] of Object.entries(PARTS)) drags[name] = rounded(await drag(start));
+const [beginning, middle, end] = [await drag(PARTS.beginning), await drag(PARTS.middle), await drag(PARTS.end)];
+const drags = { beginning: rounded(beginning), middle: rounded(middle), end: rounded(end) };
+const workPerBeginning = Number((Math.max(middle.work, end.work) / beginning.work).toFixed(2));
 console.table(drags);
 
 const kilobytes = await scriptForLink();
@@ -194,5 +190,5 @@ console.table(night);
 
 await browser.close();
 await server.stop();
-console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, kilobytes, night }));
+console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night }));
 process.exit(0);

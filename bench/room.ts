@@ -61,6 +61,7 @@ const spread = {
 };
 const medians = Object.fromEntries(Object.entries(spread).map(([name, { median }]) => [name, median]));
 const costs = {
+  p99PerSocketIo: rounded(spread.p99At3000.median / steadyP99(socketIo).median),
   memoryKiB: rounded(memory),
   memoryPerSocketIo: rounded(memory / bareMemory),
   firstThousand: rounded(long.first),
