@@ -111,6 +111,8 @@
   /** A finger leaves the focus at the prompt, because changing or removing a focused button forces a layout. */
   function touch(event: PointerEvent): void {
     if (event.pointerType !== 'touch' || !(event.target as Element).closest('button:not(dialog *)')) return;
+    // A field must lose the focus, or the phone's keyboard would stay open.
+    if (document.activeElement?.matches('input, textarea')) return;
     event.preventDefault();
     if (!root?.contains(document.activeElement)) heading?.focus({ preventScroll: true });
   }

@@ -127,6 +127,8 @@ describe('a general', () => {
     const takesFocus = (pointerType) => fireEvent.pointerDown(control('Refuse'), { pointerType });
     expect([await takesFocus('mouse'), await takesFocus('touch')]).toEqual([true, false]);
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
+    control('Refuse').parentElement.appendChild(document.createElement('input')).focus();
+    expect(await takesFocus('touch')).toBe(true);
   });
 });
 
