@@ -7,7 +7,11 @@ const page: Environment = {
   name: 'page',
   viteEnvironment: 'client',
   async setup(global, options) {
-    if (!opened) await builtinEnvironments['happy-dom'].setup(global, options);
+    if (!opened) {
+      // Node 25 and later have these too, and Vitest would leave them in place of the page's.
+      for (const name of ['localStorage', 'sessionStorage', 'Storage']) delete global[name];
+      await builtinEnvironments['happy-dom'].setup(global, options);
+    }
     opened = true;
     return { teardown: () => undefined };
   },

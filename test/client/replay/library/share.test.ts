@@ -71,7 +71,7 @@ function cardOf(codes: readonly string[], seat: Seat | null = null): SessionSumm
 }
 
 const OFFER = { ok: true, everything: true, seats: ['P1', 'A1'], days: [1, 7, 30] };
-const LINK = { ok: true, link: 'pay.load', until: Date.UTC(2030, 4, 5, 12) };
+const LINK = { ok: true, link: 'pay.load', until: new Date(2030, 4, 5, 12).getTime() };
 const press = (name: RegExp | string) => fireEvent.click(screen.getByRole('button', { name }));
 const choose = (name: RegExp | string) => fireEvent.click(screen.getByRole('radio', { name }));
 
@@ -207,7 +207,7 @@ describe('the dialog', () => {
 });
 
 describe('the page that a link leads to', () => {
-  const until = Date.UTC(2030, 4, 5, 12);
+  const until = new Date(2030, 4, 5, 12).getTime();
 
   test('everything: the whole replay; what opens it goes in the body of the request, never in its address', async () => {
     location.hash = '#pay.load~lines';
