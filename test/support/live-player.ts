@@ -32,6 +32,9 @@ export interface LineOptions {
 /** First a plain request, and then a WebSocket. */
 export const AS_A_PAGE: LineOptions = { transports: ['polling', 'websocket'] };
 
+/** The connection could not be made, or broke before an answer came. It is the only error that is worth a retry. */
+export class ConnectionError extends Error {}
+
 export class LivePlayer {
   readonly options: LineOptions;
   readonly socket: Socket;
@@ -86,9 +89,8 @@ export class LivePlayer {
   async connected(): Promise<void> {
     if (this.socket.connected) return;
     await new Promise<void>((resolve, reject) => {
-      this.socket.once('connect', resolve);
-      this.socket.once('connect_error', reject);
-      this.socket.once('disconnect', reject);
+      const fail = (why: unknown) => reject(new ConnectionError(`${this.name} could not connect: ${String(why)}`));
+      this.socket.once('connect', resolve).once('connect_error', fail).once('disconnect', fail);
     });
   }
 
@@ -102,12 +104,12 @@ export class LivePlayer {
     take: (answer: Answer<Name>) => void = () => undefined,
   ): Promise<Answer<Name>> {
     // The socket would keep the request for a connection that never comes.
-    if (this.#gone) throw new Error(`${this.name} is disconnected: ${name}`);
+    if (this.#gone) throw new ConnectionError(`${this.name} is disconnected: ${name}`);
     return new Promise((resolve, reject) => {
       if (!this.socket.connected) this.connected().catch(reject);
       this.socket.timeout(PATIENCE_MS).emit(name, payload, (error: Error | null, answer: Answer<Name>) => {
         if (error !== null) {
-          reject(error);
+          reject(this.socket.connected ? error : new ConnectionError(`${this.name} was disconnected: ${name}`));
           return;
         }
         this.received.push({ name: `answer to ${name}`, data: answer });
@@ -219,7 +221,7 @@ export class LivePlayer {
       };
       const timer = setTimeout(() => {
         this.#watchers.delete(look);
-        reject(new Error(`${this.name} waited in vain: ${what}`));
+        reject(new (this.#gone ? ConnectionError : Error)(`${this.name} waited in vain: ${what}`));
       }, PATIENCE_MS);
       this.#watchers.add(look);
     });

@@ -1,7 +1,7 @@
 /** Further sockets for a place that somebody has in a room already. */
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import { RETRY } from '../../shared/wire/refusal.ts';
-import { LivePlayer } from './live-player.ts';
+import { ConnectionError, LivePlayer } from './live-player.ts';
 
 /** Another tab: it holds nothing yet. */
 export async function secondTab(origin: string, player: LivePlayer, name: string): Promise<LivePlayer> {
@@ -33,7 +33,7 @@ export async function tryToComeBack(origin: string, player: LivePlayer, name: st
     if (answer.ok) return tab;
     if (!RETRY.has(answer.code)) throw new Error(`${name}: ${answer.code}`);
   } catch (error) {
-    if (tab.socket.connected) throw error;
+    if (!(error instanceof ConnectionError)) throw error;
   }
   tab.close();
   return null;

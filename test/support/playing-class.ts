@@ -8,7 +8,7 @@ import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../../shared/engine/
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { expectEachOnce } from './each-once.ts';
 import { LiveInstructor, studentsAt } from './live-class.ts';
-import { AS_A_PAGE } from './live-player.ts';
+import { AS_A_PAGE, ConnectionError } from './live-player.ts';
 import { endAndRead } from './live-record.ts';
 import { secondTab } from './live-return.ts';
 import { PATIENCE_MS } from './patience.ts';
@@ -113,10 +113,17 @@ export class PlayingClass {
   }
 }
 
-/** On a busy machine a balancer may take a server for dead at any moment. What always fails still fails. */
-function despiteBrokenLines<Result>(work: () => Promise<Result>, tries = 6): Promise<Result> {
-  if (tries === 1) return work();
-  return work().catch(() => setTimeout(BALANCER_MS).then(() => despiteBrokenLines(work, tries - 1)));
+/** On a busy machine a balancer may take a server for dead at any moment, so a connection error is reported and retried. */
+export async function despiteBrokenLines<Result>(work: () => Promise<Result>, tries = 6): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    if (tries === 1 || !(error instanceof ConnectionError)) throw error;
+    // Vitest hides the console of a test that passes.
+    process.stderr.write(`Retrying after a connection error: ${error.message}\n`);
+    await setTimeout(BALANCER_MS);
+    return despiteBrokenLines(work, tries - 1);
+  }
 }
 
 /** `at`: where those with this home are led. People are `slowness` times slower, as their servers are. */

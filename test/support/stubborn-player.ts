@@ -7,7 +7,7 @@ import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.t
 import type { ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
 import { RETRY } from '../../shared/wire/refusal.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
-import type { LivePlayer } from './live-player.ts';
+import { ConnectionError, type LivePlayer } from './live-player.ts';
 import { tryToComeBack } from './live-return.ts';
 
 const PAUSE_MS = 100;
@@ -44,7 +44,10 @@ export class StubbornPlayer {
     this.#sent += 1;
     const id = `${this.name}-number-${this.#sent}`;
     for (;;) {
-      const answer = await this.line.act(command, id).catch(() => null);
+      const answer = await this.line.act(command, id).catch((error: unknown) => {
+        if (error instanceof ConnectionError) return null;
+        throw error;
+      });
       if (answer?.ok === true) {
         this.acknowledged.push(command);
         return;
