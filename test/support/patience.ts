@@ -10,5 +10,5 @@ const PATIENT_LIMITS = { pongMs: PATIENCE_MS, databaseMs: PATIENCE_MS, stopMs: P
 /** For the environment of a server that is otherwise the one that players get. */
 export const PATIENT_SERVER = { LIMITS: JSON.stringify(PATIENT_LIMITS) };
 
-/** A test asks faster than people do. */
-export const TEST_LIMITS = { ...PATIENT_LIMITS, requestsPerSecond: 10_000, requestsAtOnce: 10_000 };
+/** A test asks faster than people do, and keeps the server busy enough to be paced like a flood. */
+export const TEST_LIMITS = { ...PATIENT_LIMITS, requestsPerSecond: 10_000, requestsAtOnce: 10_000, busyShare: 1 };

@@ -183,7 +183,7 @@ function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: Check
 const testedBy = ({ area, tests = [] }: Game): readonly string[] => (area === undefined ? tests : [area]);
 
 /** Drops ever shorter runs of steps, for as long as the game still fails in the same way and breaks no other rule. */
-async function shrink(role: Role, failed: Trial, subject: Subject): Promise<Trial> {
+export async function shrink(role: Role, failed: Trial, subject: Subject): Promise<Trial> {
   let best = failed;
   const failsAlike = (trial: Trial): boolean =>
     trial.hasFailed &&

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { fireEvent } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import LabStory from '../../../../client/protocols/raft/lab/LabStory.svelte';
+import { shrink } from '../../../../shared/learning/lab/check.ts';
 import { recordedGame } from '../../../../shared/protocols/raft/programs/saved-game.ts';
-import { checkVariant, raft, variant } from '../../../support/programs/raft-variants.ts';
+import { raft, variant } from '../../../support/programs/raft-variants.ts';
 import { cleanup, render, screen } from '../../support/render.ts';
 
 afterEach(cleanup);
@@ -45,8 +46,16 @@ test('a move shows what the program read, answered and had stored at that point'
   ]);
 });
 
+/** A whole check would go on to find and shrink a failure in every other area. */
+async function firstFailure(program) {
+  for (const { setup, steps } of raft.scriptedGames()) {
+    const trial = await raft.play(setup, variant(program), steps);
+    if (trial.hasFailed) return shrink(raft, trial, variant(program));
+  }
+}
+
 async function showEndOf(program) {
-  const { failed } = await checkVariant(program, { randomGames: 0 });
+  const failed = await firstFailure(program);
   render(LabStory, { trial: await recordedGame(raft.save(failed)) });
   await fireEvent.click(document.querySelector('.moves li:last-child button'));
   return {
@@ -69,7 +78,7 @@ test('a lost entry is traced to the late append that deleted it', async () => {
 });
 
 async function showExamined(program) {
-  const { failed } = await checkVariant(program, { randomGames: 0 });
+  const failed = await firstFailure(program);
   await raft.examine(failed, variant(program), []);
   render(LabStory, { trial: await recordedGame(raft.save(failed)) });
   return () => document.querySelector(`[data-server="${failed.servers.indexOf(failed.fault.server)}"] .camp`);
