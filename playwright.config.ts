@@ -2,6 +2,7 @@ import { defineConfig } from '@playwright/test';
 import { PATIENCE_MS, PATIENT_SERVER } from './test/support/patience.ts';
 import { isLong } from './test/support/seeds.ts';
 import { chromiumPath } from './tools/chromium.ts';
+import { freePort } from './tools/free-port.ts';
 
 /**
  * The first two: each new window loads search boxes of 400 files that nobody sees, for longer than our page takes.
@@ -14,13 +15,12 @@ const LEFT_OUT = [
   ...['OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning'],
 ];
 
-const port = Number(process.env['E2E_PORT'] ?? 3210);
+// Each worker reads this file again, and inherits the port.
+const port = (process.env['E2E_PORT'] ??= String(await freePort()));
 
 export default defineConfig({
   testDir: 'test/e2e',
   outputDir: 'test-results/e2e',
-  // WebKit and Firefox are part of the long run's matrix.
-  testIgnore: isLong ? [] : 'other-browsers.spec.ts',
   fullyParallel: true,
   // Two for each of two cores, because a test spends about half of its time waiting for bots and messengers.
   workers: 4,
@@ -28,9 +28,9 @@ export default defineConfig({
   timeout: 15 * PATIENCE_MS,
   expect: { timeout: PATIENCE_MS, toPass: { timeout: 2 * PATIENCE_MS } },
   forbidOnly: process.env['CI'] !== undefined,
-  // A browser on a busy machine may stumble once; what fails twice is broken. The summary names each stumble.
-  retries: process.env['CI'] === undefined ? 0 : 1,
-  reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
+  // A test that passes only on its retry doesn't hold up other people's changes, but the summary names it so that it gets fixed.
+  retries: process.env['CI'] === undefined || isLong ? 0 : 1,
+  reporter: 'list',
   use: {
     baseURL: `http://127.0.0.1:${port}`,
     actionTimeout: PATIENCE_MS,
@@ -38,7 +38,7 @@ export default defineConfig({
     // Drawing what moves takes most of a processor. Whoever plays alone sees it move.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
-      executablePath: chromiumPath() ?? '/usr/bin/chromium',
+      executablePath: chromiumPath() ?? 'chromium',
       args: [
         // Pages live for seconds: what is compiled for long runs comes too late for them.
         '--js-flags=--max-lazy --no-maglev --no-opt --single-threaded-gc',
@@ -55,7 +55,7 @@ export default defineConfig({
   // The very server that players get.
   webServer: {
     command: 'node tools/run.mjs tools/start.ts',
-    env: { ...PATIENT_SERVER, PORT: String(port), HOST: '127.0.0.1', DATA: ':memory:' },
+    env: { ...PATIENT_SERVER, PORT: port, HOST: '127.0.0.1', DATA: ':memory:' },
     url: `http://127.0.0.1:${port}/healthz`,
     timeout: PATIENCE_MS,
   },

@@ -10,7 +10,8 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { buildIfStale } from '../tools/build.ts';
 import { freePort } from '../tools/free-port.ts';
-import { clusterIn, hasPostgres } from '../tools/local-postgres.ts';
+import { clusterIn } from '../tools/local-postgres.ts';
+import { isInstalled } from '../tools/programs.ts';
 import { Load } from './support/load.ts';
 import { ours } from './support/our-board.ts';
 import { cpuOf, ServerProcess } from './support/server-process.ts';
@@ -29,7 +30,7 @@ const LEAST_RATIO = 0.7;
 const SHARE = { boards: 50, rate: 1000, seconds: 5 };
 const PEOPLE_OF_BOARD = 7;
 
-if (!hasPostgres) {
+if (!isInstalled('PostgreSQL')) {
   console.error('This bench needs PostgreSQL. On Debian: apt-get install postgresql');
   process.exit(1);
 }

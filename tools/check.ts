@@ -1,47 +1,94 @@
-/**
- * npm run check: a quick check during development. It runs types, lint and tests for the changes since main. It runs
- * only the test folders that mirror the changed files. npm run verify runs all tests.
- */
+/** npm run check: lints, type-checks and tests what has changed since main. It runs no browser or long-run test. */
 import { spawnSync } from 'node:child_process';
-import { packageStep, ROOT, runAll, type Step } from './command.ts';
+import { posix as path } from 'node:path';
+import { ROOT, runAll } from './command.ts';
+import { importsIn, type Import } from './imports.ts';
 import { lint } from './lint.ts';
 import { compileMessages } from './messages.ts';
+import { IN_NODE } from './test-plan.ts';
+import { failure } from './test-reports.ts';
+import { conclude, runTests } from './test.ts';
 import { SVELTE_CHECK, TSC } from './types.ts';
+
+/** Where code is tested, apart from the folder that mirrors it. Nearly every test imports the core, so imports alone select too much. */
+const ALSO_TESTED_IN: Readonly<Record<string, readonly string[]>> = {
+  'shared/': ['compat/golden'],
+  'shared/engine/': ['conformance', 'shared/protocols', 'shared/host'],
+  'shared/protocols/': ['conformance', 'shared', 'server/programs'],
+  'shared/learning/lab/': ['server/programs'],
+  'shared/class/': ['shared/host', 'server/socket/class'],
+  'shared/host/': ['server/socket', 'server/trust'],
+  'shared/wire/': ['server/socket', 'server/trust'],
+  'shared/simulation/': ['server/socket/class'],
+  'shared/compat/': ['compat'],
+  'server/compat/': ['compat'],
+  'client/compat/': ['compat'],
+  'examples/': [''],
+  'bench/': [''],
+  'test/': [''],
+};
+
+/** Code that runs in another process or thread, which no import shows. */
+const STARTED: readonly Import[] = [
+  ['test/support/server-process.ts', 'server/main.ts'],
+  ['test/support/server-process.ts', 'server/commands/cli.ts'],
+  ['server/judge/judge-in-thread.ts', 'server/judge/judge-thread.ts'],
+  ['server/store/store-in-thread.ts', 'server/store/sqlite-thread.ts'],
+];
+
+/** These read the source, the messages and the manual as text. */
+const ALWAYS = ['documents', 'messages', 'vocabulary'].map((name) => `test/tools/${name}.test.ts`);
+
+/** shared/engine/game/decide.ts is mirrored by test/shared/engine, and all of the server by test/server. */
+function foldersFor(file: string): readonly string[] {
+  const mirror = /^(shared\/)?[^/]+/.exec(file)?.[0] ?? '';
+  const others = Object.entries(ALSO_TESTED_IN).flatMap(([source, tests]) => (file.startsWith(source) ? tests : []));
+  return [mirror, ...others].map((folder) => path.join('test', folder, '/'));
+}
+
+/** The tests that import a changed file directly, and those in its folders that reach it in any way. */
+export function testsFor(changed: readonly string[]): readonly string[] {
+  const importers = new Map<string, string[]>();
+  for (const [from, to] of [
+    ...importsIn('shared', 'client', 'server', 'tools', 'bench', 'examples', 'test'),
+    ...STARTED,
+  ])
+    importers.set(to, [...(importers.get(to) ?? []), from]);
+  const selected = changed.flatMap((file) => {
+    const reaching = new Set([file]);
+    for (const one of reaching) for (const importer of importers.get(one) ?? []) reaching.add(importer);
+    const folders = foldersFor(file);
+    const near = [...reaching].filter((one) => folders.some((folder) => one.startsWith(folder)));
+    return [...near, ...(importers.get(file) ?? [])];
+  });
+  // Scenes and other fixtures are read by the tests in their folder or above it.
+  const fixtures = changed.filter((file) => !file.endsWith('.ts'));
+  const hasFixture = (test: string): boolean => fixtures.some((file) => file.startsWith(`${path.dirname(test)}/`));
+  return IN_NODE.filter((test) => ALWAYS.includes(test) || selected.includes(test) || hasFixture(test));
+}
 
 const git = (...args: readonly string[]): readonly string[] =>
   spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' })
     .stdout.split('\n')
     .filter((line) => line !== '');
 
-/** shared/engine/game/decide.ts is tested in test/shared/engine/, everything of the server in test/server/. */
-function testsOf(file: string): string {
-  const [top = '', folder = ''] = file.split('/');
-  if (top === 'test' && folder === 'support') return 'test/';
-  if (top === 'bench') return 'test/tools/';
-  if (top === 'shared') return `test/shared/${folder}/`;
-  return `test/${top === 'test' ? folder : top}/`;
-}
-
-// Without a main branch, check the uncommitted changes.
-const [since = 'HEAD'] = git('merge-base', 'HEAD', 'main');
-const changed = [
-  ...git('diff', '--name-only', '--diff-filter=d', since),
-  ...git('ls-files', '--others', '--exclude-standard'),
-];
-const code = changed.filter((file) => /\.(ts|mjs|js|svelte)$/.test(file));
-const client = changed.some((file) => /^(client|shared|messages)\//.test(file));
-
-const steps: readonly Step[] = [
-  ...(client ? [SVELTE_CHECK] : []),
-  ...lint(...code),
-  packageStep('unit', 'vitest/vitest.mjs', [
-    ...['run', `--changed=${since}`, '--passWithNoTests', ...new Set(code.map(testsOf))],
-  ]),
-  ...TSC,
-];
-
-if (code.length === 0) console.error(`No code changed since ${since}.`);
-else {
+async function check(): Promise<void> {
+  // Without a main branch, check the uncommitted changes.
+  const [since = 'HEAD'] = git('merge-base', 'HEAD', 'main');
+  const changed = [
+    ...git('diff', '--name-only', '--diff-filter=d', since),
+    ...git('ls-files', '--others', '--exclude-standard'),
+  ];
+  if (changed.length === 0) return console.error(`Nothing has changed since ${since}.`);
+  const code = changed.filter((file) => /\.(ts|mjs|js|svelte)$/.test(file));
+  const client = changed.some((file) => /^(client|shared|messages)\//.test(file));
   compileMessages();
-  await runAll(steps);
+  const isClean = await runAll([
+    ...(client ? [SVELTE_CHECK] : []),
+    ...(code.length > 0 ? [...lint(...code), ...TSC] : []),
+  ]);
+  const results = await runTests({ name: 'check', files: testsFor(changed) }, false);
+  conclude(isClean ? results : [...results, failure('Lint or the type check failed. See above.')]);
 }
+
+if (import.meta.filename === process.argv[1]) await check();

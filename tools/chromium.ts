@@ -1,28 +1,42 @@
-/** Finds the system's Chromium for the browser tests. If there is none, installs Debian's package where permitted. */
+/** Finds a browser for the tests and benchmarks: Chromium, or one that is built on it. */
 import { existsSync } from 'node:fs';
-import { installWithApt, onPath } from './apt.ts';
+import { homedir } from 'node:os';
+import path from 'node:path';
+import { globSync } from 'tinyglobby';
 
 /** The headless shell comes first, because it does a third less work for the same page. */
-const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
-const MAC = [
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+const COMMANDS = [
+  ...['chromium-headless-shell', 'chromium', 'chromium-browser'],
+  ...['google-chrome-stable', 'google-chrome', 'microsoft-edge-stable', 'microsoft-edge'],
+];
+const MAC = ['Chromium', 'Google Chrome', 'Microsoft Edge'].map((name) => `${name}.app/Contents/MacOS/${name}`);
+const WINDOWS = ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
+const PLAYWRIGHT = [
+  'chromium_headless_shell-*/*/{chrome-headless-shell,headless_shell}{,.exe}',
+  'chromium-*/*/{chrome,chrome.exe,*.app/Contents/MacOS/*}',
 ];
 
-/** CHROMIUM_PATH, or the first one found on the PATH; null if there is none. */
-export function chromiumPath(): string | null {
-  const named = process.env['CHROMIUM_PATH'];
-  if (named !== undefined && named !== '') return named;
-  return onPath(...NAMES) ?? MAC.find(existsSync) ?? null;
+type Folder = string | undefined;
+
+const within = (folders: readonly Folder[], names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => folders.flatMap((folder) => (folder ? [path.join(folder, name)] : [])));
+
+/** What `npx playwright install` has downloaded, with the newest first. */
+function playwrightBrowsers(env: NodeJS.ProcessEnv, home: string): readonly string[] {
+  const caches = [env['XDG_CACHE_HOME'], env['LOCALAPPDATA'], ...within([home], ['.cache', 'Library/Caches'])];
+  return [env['PLAYWRIGHT_BROWSERS_PATH'], ...within(caches, ['ms-playwright'])].flatMap((cwd) =>
+    cwd ? globSync(PLAYWRIGHT, { cwd, absolute: true }).sort().reverse() : [],
+  );
 }
 
-/** Installs a browser if needed. Returns null if one is available, or else instructions for the user. */
-export function ensureChromium(): string | null {
-  const found = chromiumPath();
-  if (found !== null) {
-    return existsSync(found) ? null : `CHROMIUM_PATH is ${found}, but there is no such file.`;
-  }
-  installWithApt(['chromium-headless-shell', 'fonts-noto-cjk']);
-  if (chromiumPath() !== null) return null;
-  return 'The browser tests need Chromium. Install it (on Debian: apt-get install chromium-headless-shell fonts-noto-cjk), or set CHROMIUM_PATH to its executable.';
+/** CHROMIUM_PATH, or else the first browser that is installed; null if there is none. */
+export function chromiumPath(env: NodeJS.ProcessEnv = process.env): string | null {
+  if (env['CHROMIUM_PATH']) return env['CHROMIUM_PATH'];
+  const home = env['HOME'] ?? homedir();
+  const places = [
+    ...within((env['PATH'] ?? '').split(path.delimiter), COMMANDS),
+    ...within(['/Applications', path.join(home, 'Applications')], MAC),
+    ...within([env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']], WINDOWS),
+  ];
+  return places.find(existsSync) ?? playwrightBrowsers(env, home)[0] ?? null;
 }

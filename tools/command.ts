@@ -84,11 +84,15 @@ export const packageStep = (name: string, file: string, args: readonly string[],
   run: (label) => runPackage(file, args, env, label),
 });
 
-/** Runs the steps two at a time. It continues after a failure, so that one run shows every problem, and sets the exit code. */
-export async function runAll(steps: readonly Step[]): Promise<void> {
+/**
+ * Runs the steps two at a time, and resolves to whether all passed. It continues after a failure, so that one run shows every
+ * problem, and sets the exit code.
+ */
+export async function runAll(steps: readonly Step[]): Promise<boolean> {
   // Batch scheduling makes Linux switch tasks less often, which saves about 5%. Other systems have no chrt.
   spawnSync('chrt', ['--batch', '--pid', '0', String(process.pid)]);
   const waiting = steps.values();
+  const codes: number[] = [];
   const runLane = async (): Promise<void> => {
     for (const step of waiting) {
       const start = performance.now();
@@ -97,7 +101,9 @@ export async function runAll(steps: readonly Step[]): Promise<void> {
       const seconds = Math.round((performance.now() - start) / 1000);
       console.log(`[${step.name}] ${code === 0 ? 'passed' : 'FAILED'} in ${seconds} s`);
       if (code !== 0) process.exitCode = 1;
+      codes.push(code);
     }
   };
   await Promise.all([runLane(), runLane()]);
+  return codes.every((code) => code === 0);
 }

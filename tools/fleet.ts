@@ -9,12 +9,13 @@ import { setTimeout } from 'node:timers/promises';
 import { BUILT_SERVER, buildIfStale } from './build.ts';
 import { ROOT, run } from './command.ts';
 import { freePort } from './free-port.ts';
-import { hasNginx, nginxIn, recipeIn } from './local-nginx.ts';
-import { clusterIn, hasPostgres } from './local-postgres.ts';
+import { nginxIn, recipeIn } from './local-nginx.ts';
+import { isInstalled } from './programs.ts';
+import { clusterIn } from './local-postgres.ts';
 
 const SERVERS = 3;
 
-if (!hasPostgres || !hasNginx) {
+if (!isInstalled('PostgreSQL') || !isInstalled('nginx')) {
   console.error('PostgreSQL and nginx are required. To install them on Debian: apt-get install postgresql nginx-light');
   process.exit(1);
 }

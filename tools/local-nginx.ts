@@ -1,13 +1,9 @@
 /** Runs the real nginx with our own configuration, in a folder. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-
-/** Debian installs nginx in /usr/sbin, which is not on every user's PATH. */
-const ENV = { ...process.env, PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
-
-export const hasNginx = spawnSync('nginx', ['-v'], { env: ENV }).status === 0;
+import { programEnv } from './programs.ts';
 
 /** `http` is the content of the `http` block. Returns a function that stops nginx. */
 export function nginxIn(folder: string, http: string): () => Promise<void> {
@@ -22,7 +18,10 @@ export function nginxIn(folder: string, http: string): () => Promise<void> {
      events {}
      http { access_log off; ${places.join(' ')} ${http} }`,
   );
-  const child = spawn('nginx', ['-p', folder, '-c', file], { env: ENV, stdio: ['ignore', 'ignore', 'inherit'] });
+  const child = spawn('nginx', ['-p', folder, '-c', file], {
+    env: programEnv(),
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   const ended = once(child, 'exit');
   return async () => {
     child.kill('SIGTERM');

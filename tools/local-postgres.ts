@@ -2,36 +2,20 @@
  * Runs a private PostgreSQL in a folder, for tests and `npm run fleet`. It needs the binaries, but no system service.
  */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, chownSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
-
-/** Debian installs the binaries here, outside the usual PATH. */
-const DEBIAN = '/usr/lib/postgresql';
-const VERSIONS = existsSync(DEBIAN) ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a)) : [];
-const ENV = {
-  ...process.env,
-  LC_ALL: 'C',
-  PATH: [process.env['PATH'], ...VERSIONS.map((version) => `${DEBIAN}/${version}/bin`)].join(':'),
-};
+import { isRoot, programEnv } from './programs.ts';
 
 /** PostgreSQL refuses to run as root. Its package creates a user for it. */
-const isRoot = process.getuid?.() === 0;
 const idOf = (flag: '-u' | '-g'): number => Number(spawnSync('id', [flag, 'postgres'], { encoding: 'utf8' }).stdout);
 
-/** Runs a program. Returns the error message, or null on success. */
-function trouble(program: string, ...args: readonly string[]): string | null {
+function run(program: string, ...args: readonly string[]): void {
   const asItsUser = ['--reuid=postgres', '--regid=postgres', '--clear-groups', program];
   const [command, rest] = isRoot ? ['setpriv', [...asItsUser, ...args]] : [program, args];
-  const { status, error, stdout, stderr } = spawnSync(command, rest, { env: ENV, encoding: 'utf8', cwd: '/' });
-  return status === 0 ? null : `${program}: ${error?.message ?? stdout + stderr}`;
+  const env = { ...programEnv(), LC_ALL: 'C' };
+  const { status, error, stdout, stderr } = spawnSync(command, rest, { env, encoding: 'utf8', cwd: '/' });
+  if (status !== 0) throw new Error(`${program}: ${error?.message ?? stdout + stderr}`);
 }
-
-function run(program: string, ...args: readonly string[]): void {
-  const said = trouble(program, ...args);
-  if (said !== null) throw new Error(said);
-}
-
-export const hasPostgres = trouble('initdb', '--version') === null;
 
 export interface Cluster {
   readonly start: () => void;

@@ -3,8 +3,8 @@
  * npm run screens -- manual [NAME...]: redraws the pictures in docs/screens, or only those that the named tests draw.
  * npm run screens: does both, with all the visual tests.
  */
-import { ensureChromium } from './chromium.ts';
 import { runPackage } from './command.ts';
+import { howToInstall, installWithApt, isInstalled } from './programs.ts';
 
 const VISUAL_TESTS = [
   'battle',
@@ -29,10 +29,9 @@ const drawManual = (names: readonly string[]): Promise<number> =>
 async function draw(names: readonly string[]): Promise<number> {
   if (names[0] === 'manual') return drawManual(names.slice(1));
   if (names.length > 0) return playwright(filesOf(names), '1');
-  // Playwright's two runs share a port, so they take turns.
   return Math.max(await drawManual([]), await playwright(filesOf(VISUAL_TESTS), '1'));
 }
 
-const trouble = ensureChromium();
-if (trouble !== null) console.error(trouble);
-process.exitCode = trouble === null ? await draw(process.argv.slice(2)) : 1;
+if (!isInstalled('Chromium')) installWithApt(['Chromium']);
+if (!isInstalled('Chromium')) console.error(howToInstall('Chromium'));
+process.exitCode = isInstalled('Chromium') ? await draw(process.argv.slice(2)) : 1;

@@ -6,9 +6,12 @@ export interface TestResult {
   readonly file: string;
   readonly title: string;
   readonly outcome: 'passed' | 'failed' | 'flaky' | 'skipped';
-  /** The first lines of a failure's message. The full report may be thousands of lines above the summary. */
+  /** The first lines of a failure's message. The full report may be far above the summary. */
   readonly reason?: readonly string[];
 }
+
+/** A failure of the run itself, which belongs to no test. */
+export const failure = (title: string): TestResult => ({ file: 'Error', title, outcome: 'failed' });
 
 interface VitestReport {
   readonly testResults: readonly {
@@ -29,7 +32,7 @@ export const vitestResults = ({ testResults }: VitestReport): readonly TestResul
       ...assertionResults,
       ...(message === '' ? [] : [{ fullName: message, status: 'failed', failureMessages: [] }]),
     ].map(({ fullName, status, failureMessages: [failure] = [] }): TestResult => ({
-      file: path.relative(ROOT, name),
+      file: path.relative(ROOT, name).replaceAll(path.sep, '/'),
       title: fullName,
       outcome: status === 'passed' || status === 'failed' ? status : 'skipped',
       ...(failure !== undefined && { reason: failure.split('\n', 4) }),
@@ -54,18 +57,19 @@ export const playwrightResults = ({ specs = [], suites = [] }: PlaywrightSuite):
   ...suites.flatMap(playwrightResults),
 ];
 
-/** Names whatever didn't simply pass. A test that passed only on a retry is in neither total. */
-export function summaryOf(results: readonly TestResult[]): readonly string[] {
+/** Names whatever didn't simply pass. `advice` says how to run what was skipped. A test that passed only on a retry is in no total. */
+export function summaryOf(results: readonly TestResult[], advice: readonly string[] = []): readonly string[] {
   const all = (wanted: TestResult['outcome']): readonly TestResult[] =>
     results.filter(({ outcome }) => outcome === wanted);
   const skipped = all('skipped').map(({ file }) => file);
   return [
     ...[...new Set(skipped)].map((file) => `Skipped: ${skipped.filter((one) => one === file).length} in ${file}`),
+    ...advice,
     ...all('flaky').map(({ file, title }) => `Flaky, passed only on a retry: ${file}: ${title}`),
     ...all('failed').flatMap(({ file, title, reason = [] }) => [
       `${file}: ${title}`,
       ...reason.map((line) => `    ${line.slice(0, 300)}`),
     ]),
-    `${all('passed').length} passed, ${all('failed').length} failed`,
+    `${all('passed').length} passed, ${all('failed').length} failed${skipped.length > 0 ? `, ${skipped.length} skipped` : ''}`,
   ];
 }

@@ -1,71 +1,105 @@
 /**
- * npm test: runs the quick tests and the browser journeys side by side. `npm run test:rest` runs all the other tests, and
- * `npm run test:unit` only the quick tests of the pure core.
- * Arguments select from both sets: they go to Playwright if one names a browser test, and otherwise to Vitest.
+ * npm test: the quick run of test-plan.ts. `--unit` and `--rest` choose its other runs. Any other arguments select from
+ * all tests: they go to Playwright if one names a browser test, and otherwise to Vitest.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { buildIfStale } from './build.ts';
-import { ensureChromium } from './chromium.ts';
-import { packageStep, ROOT, runAll, runPackage, type Step } from './command.ts';
+import { chromiumPath } from './chromium.ts';
+import { ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
-import { playwrightResults, summaryOf, vitestResults, type TestResult } from './test-reports.ts';
-
-const RESULTS = path.join(ROOT, 'test-results');
+import { howToInstall, installWithApt, isInstalled, missingFor } from './programs.ts';
+import { CI_RUNS, isBrowserTest, UNIT, type Run } from './test-plan.ts';
+import { failure, playwrightResults, summaryOf, vitestResults, type TestResult } from './test-reports.ts';
 
 interface Runner extends Step {
-  /** The JSON report's name in test-results/. */
+  /** Where it writes its JSON report. */
   readonly report: string;
   readonly read: (report: never) => readonly TestResult[];
 }
 
-const vitest = (args: readonly string[]): Runner => ({
-  ...packageStep('unit', 'vitest/vitest.mjs', [
-    ...['run', '--reporter=default', '--reporter=json', `--outputFile.json=${path.join(RESULTS, 'vitest.json')}`],
-    ...args,
-  ]),
-  report: 'vitest.json',
-  read: vitestResults,
-});
+/** Tests run in one time zone on every machine. It is far from UTC and changes its clocks, which exposes careless dates. */
+const envOf = ({ env }: Run): NodeJS.ProcessEnv => ({ TZ: 'Pacific/Auckland', ...env });
+const folderOf = ({ name }: Run): string => path.join(ROOT, 'test-results', name);
 
-const playwright = (args: readonly string[]): Runner => ({
-  name: 'browser',
-  async run(label) {
-    const trouble = ensureChromium();
-    if (trouble === null) return runPackage('@playwright/test/cli.js', ['test', ...args], {}, label);
-    console.error(trouble);
-    return 1;
-  },
-  report: 'playwright.json',
-  read: playwrightResults,
-});
-
-function runnersFor(args: readonly string[]): readonly Runner[] {
-  if (args.length === 0) return [playwright(['--grep=@journey', '--workers=2']), vitest(['--project=!slow*'])];
-  if (args[0] === '--rest') return [vitest(['--project=slow*']), playwright(['--grep-invert=@journey'])];
-  return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
+function vitest(run: Run, args: readonly string[]): Runner {
+  const report = path.join(folderOf(run), 'vitest.json');
+  // The minimal reporter prints only failures.
+  const reporters = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${report}`];
+  const start = (label?: string) => runPackage('vitest/vitest.mjs', ['run', ...reporters, ...args], envOf(run), label);
+  return { name: 'node', run: start, report, read: vitestResults };
 }
 
-const failure = (title: string): TestResult => ({ file: 'tools/test.ts', title, outcome: 'failed' });
-
-function resultsOf({ name, report, read }: Runner): readonly TestResult[] {
-  const file = path.join(RESULTS, report);
-  if (!existsSync(file)) return [failure(`The ${name} tests did not run.`)];
-  return read(JSON.parse(readFileSync(file, 'utf8')) as never);
+function playwright(run: Run, args: readonly string[]): Runner {
+  const report = path.join(folderOf(run), 'playwright.json');
+  const env = { ...envOf(run), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
+  // Without a browser, the tests are only listed, which reports them as skipped.
+  const mode = isInstalled('Chromium') ? ['--reporter=list,json'] : ['--reporter=json', '--list'];
+  const options = [...mode, `--output=${path.join(folderOf(run), 'e2e')}`];
+  const start = (label?: string) => runPackage('@playwright/test/cli.js', ['test', ...options, ...args], env, label);
+  return { name: 'browser', run: start, report, read: playwrightResults };
 }
 
-rmSync(RESULTS, { recursive: true, force: true });
-mkdirSync(RESULTS);
-compileMessages();
-const args = process.argv.slice(2);
-const runners = runnersFor(args);
-// Both runners have tests that start the built server, and they must not both build it.
-if (runners.length > 1) await buildIfStale();
-// Linux gives each browser as much of the processor as all of Vitest, so only the few journeys may run beside it.
-if (args.length === 0 && process.env['SEEDS'] !== 'all') await runAll(runners);
-else for (const runner of runners) await runAll([runner]);
+async function resultsOf(run: Run, runners: readonly Runner[]): Promise<readonly TestResult[]> {
+  const browser = chromiumPath();
+  if (browser !== null && !existsSync(browser) && runners.some(({ name }) => name === 'browser'))
+    return [failure(`CHROMIUM_PATH is ${browser}, but there is no such file.`)];
+  rmSync(folderOf(run), { recursive: true, force: true });
+  compileMessages();
+  // Both runners have tests that start the built server, and they must not both build it.
+  if (runners.length > 1) await buildIfStale();
+  // Linux gives each browser as much of the processor as all of Vitest, so only the few journeys may run beside it.
+  const turns = run.name === 'quick' ? [runners] : runners.map((runner) => [runner]);
+  let hasPassed = true;
+  for (const turn of turns) hasPassed = (await runAll(turn)) && hasPassed;
+  const results = runners.flatMap(({ name, report, read }) =>
+    existsSync(report)
+      ? read(JSON.parse(readFileSync(report, 'utf8')) as never)
+      : [failure(`The ${name} tests did not run.`)],
+  );
+  const isExplained = hasPassed || results.some(({ outcome }) => outcome === 'failed');
+  return isExplained ? results : [...results, failure('A test runner reported an error. See above.')];
+}
 
-const results = runners.flatMap(resultsOf);
-if (results.some(({ outcome }) => outcome === 'failed')) process.exitCode = 1;
-else if (process.exitCode === 1) results.push(failure('A test runner reported an error. See above.'));
-console.log(['', ...summaryOf(results)].join('\n'));
+/** A strict run installs every program that its tests need, and fails without one. Any other run installs only a browser. */
+export async function runTests(
+  run: Run,
+  isStrict: boolean,
+  args: readonly string[] = [],
+): Promise<readonly TestResult[]> {
+  const { files, tag } = run;
+  installWithApt(missingFor(files).filter((program) => isStrict || program === 'Chromium'));
+  const [inBrowser, inNode] = [files.filter(isBrowserTest), files.filter((file) => !isBrowserTest(file))];
+  const options = [...(tag === undefined ? [] : [`--grep=${tag}`]), ...(run.name === 'quick' ? ['--workers=2'] : [])];
+  const results = await resultsOf(run, [
+    ...(inNode.length > 0 ? [vitest(run, [...inNode, ...args])] : []),
+    ...(inBrowser.length > 0 ? [playwright(run, [...options, ...inBrowser])] : []),
+  ]);
+  const missing = isStrict ? missingFor(skippedIn(results)) : [];
+  return [...results, ...missing.map((program) => failure(`This run needs ${program}.`))];
+}
+
+const skippedIn = (results: readonly TestResult[]): readonly string[] => [
+  ...new Set(results.filter(({ outcome }) => outcome === 'skipped').map(({ file }) => file)),
+];
+
+/** Prints the summary, and sets the exit code. */
+export function conclude(results: readonly TestResult[]): void {
+  if (results.some(({ outcome }) => outcome === 'failed')) process.exitCode = 1;
+  console.log(['', ...summaryOf(results, missingFor(skippedIn(results)).map(howToInstall))].join('\n'));
+}
+
+function selected(args: readonly string[]): Promise<readonly TestResult[]> {
+  const run = { name: 'selected', files: [] };
+  if (!args.some((arg) => /\be2e\b|\.spec\b/.test(arg))) return resultsOf(run, [vitest(run, args)]);
+  if (!isInstalled('Chromium')) installWithApt(['Chromium']);
+  return resultsOf(run, [playwright(run, args)]);
+}
+
+if (import.meta.filename === process.argv[1]) {
+  const args = process.argv.slice(2);
+  const [first = '--quick', ...others] = args;
+  const run = [...CI_RUNS, UNIT].find(({ name }) => first === `--${name}`);
+  const isStrict = process.env['CI'] !== undefined && others.length === 0;
+  conclude(await (run === undefined ? selected(args) : runTests(run, isStrict, others)));
+}

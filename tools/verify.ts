@@ -1,26 +1,34 @@
 /**
- * npm run verify: lint, the type check and every test, as in CI. With `--long`, the tests run their whole matrices of
- * seeds, sizes, themes, languages, browsers and server failures (test/support/seeds.ts).
+ * npm run verify: lint, the type check and the tests, as in CI.
+ * npm run verify -- --long [PART…]: every test of the named parts of test-plan.ts, over its whole matrix of seeds, sizes,
+ * themes, languages and failures. Without a name, it runs lint, the type check and all parts.
  */
+import { parseArgs } from 'node:util';
 import { run } from './command.ts';
-import { ensureOtherBrowsers } from './other-browsers.ts';
+import { CI_RUNS, PARTS } from './test-plan.ts';
+import { failure, type TestResult } from './test-reports.ts';
+import { conclude, runTests } from './test.ts';
 
-const STAGES: Readonly<Record<string, readonly string[]>> = {
-  lint: ['tools/lint.ts'],
-  types: ['tools/types.ts'],
-  test: ['tools/test.ts'],
-  'test:rest': ['tools/test.ts', '--rest'],
-};
-
-const isLong = process.argv.includes('--long');
-if (isLong) ensureOtherBrowsers();
-
-const env = isLong ? { SEEDS: 'all' } : {};
-const failed: string[] = [];
-for (const [name, args] of Object.entries(STAGES)) {
-  if ((await run(process.execPath, ['tools/run.mjs', ...args], env)) !== 0) failed.push(name);
+const { values, positionals: names } = parseArgs({ allowPositionals: true, strict: false });
+const isLong = values['long'] !== undefined;
+const named = PARTS.filter(({ name }) => names.includes(name));
+if (named.length < new Set(names).size || (named.length > 0 && !isLong)) {
+  const choices = PARTS.map(({ name }) => name).join(', ');
+  console.error(`Usage: npm run verify -- --long [PART…], where each PART is one of: ${choices}`);
+  process.exit(2);
 }
-if (failed.length > 0) {
-  console.error(`Failed: ${failed.join(', ')}`);
-  process.exitCode = 1;
+
+const results: TestResult[] = [];
+for (const script of named.length > 0 ? [] : ['lint', 'types']) {
+  const code = await run(process.execPath, ['tools/run.mjs', `tools/${script}.ts`]);
+  if (code !== 0) results.push(failure(`npm run ${script} failed. See above.`));
 }
+
+const all = isLong ? PARTS : CI_RUNS;
+for (const tests of named.length > 0 ? named : all) {
+  const start = performance.now();
+  console.log(`== ${tests.name}`);
+  results.push(...(await runTests(tests, isLong || process.env['CI'] !== undefined)));
+  console.log(`== ${tests.name} took ${((performance.now() - start) / 60_000).toFixed(1)} min`);
+}
+conclude(results);

@@ -1,4 +1,4 @@
-# Runs .ci/run for every pull request and every push to main.
+# Runs .ci/run, and npm test on each even Node, for every pull request and every push to main.
 # This workflow passes actionlint, but has not been run on GitHub yet.
 name: CI
 
@@ -18,7 +18,7 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 60
     # .ci/run installs Debian's packages as root, so it can't run on the runner's own Ubuntu.
     container:
       # The oldest supported Node. Unlike the slim image, this one has git, Python and a compiler.
@@ -39,3 +39,21 @@ jobs:
           path: test-results
           if-no-files-found: ignore
           retention-days: 7
+
+  # As on a contributor's machine: not as root, and with the browser that the runner has.
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm test

@@ -23,7 +23,7 @@ import { ROLES } from '../../shared/protocols/labs.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { eventually } from '../support/eventually.ts';
 import { instructorAt } from '../support/live-class.ts';
 import { startServer } from '../support/live-server.ts';
@@ -205,7 +205,7 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
   }
 
   if (existsSync(fixture('postgres.sql'))) {
-    test.runIf(hasPostgres)('its PostgreSQL database opens with nothing lost', async () => {
+    test.runIf(isInstalled('PostgreSQL'))('its PostgreSQL database opens with nothing lost', async () => {
       const address = await newDatabase();
       await sql(address, readFileSync(fixture('postgres.sql'), 'utf8'));
       await expectStoredData(await openDatabase(address, console, { databaseMs: PATIENCE_MS }));

@@ -40,7 +40,9 @@ test('a campaign with bots survives a reload and leaves the name empty', async (
 test.describe('by touch', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true, locale: 'en-US' });
 
-  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict', async ({ page }) => {
+  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict @ci', async ({
+    page,
+  }) => {
     await page.goto('/');
     await page.getByLabel('Your name').fill('Li');
     await page.getByRole('button', { name: 'Create room' }).tap();
@@ -71,7 +73,7 @@ test.describe('by touch', () => {
 test.describe('by keyboard', () => {
   test.use({ viewport: PHONE, locale: 'en-US' });
 
-  test('a general answers a bot’s letters, and reads the verdict', async ({ page }) => {
+  test('a general answers a bot’s letters, and reads the verdict @ci', async ({ page }) => {
     const keys = new Keys(page);
     await page.goto('/');
     await keys.press('Create room');

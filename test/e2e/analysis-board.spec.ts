@@ -75,7 +75,7 @@ test('the story’s crossing scene is acted out on the empty board, letter for l
   expect(judgeRecord(built)).toMatchObject({ outcome: 'consensus', violations: [] });
 });
 
-test('a letter that is lost on the board changes the chosen time @picture', async ({ page }) => {
+test('a letter that is lost on the board changes the chosen time @picture @ci', async ({ page }) => {
   await page.goto('/replay/story-crossing?at=24');
   await page.locator('[data-letter]', { hasText: 'general 3 to officer 2' }).click();
   await page.locator('.board').getByRole('button', { name: 'Lose' }).click();

@@ -12,7 +12,11 @@ const steps = [
   { kind: 'end', minutes: null },
 ] as const;
 
-test('idle and offline students are told apart, and one press excuses a night', async ({ browser, page, baseURL }) => {
+test('idle and offline students are told apart, and one press excuses a night @ci', async ({
+  browser,
+  page,
+  baseURL,
+}) => {
   const origin = baseURL ?? '';
   const instructor = new LiveInstructor(origin, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);

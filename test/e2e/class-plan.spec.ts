@@ -108,7 +108,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   for (const one of [instructor, ...simulated]) one.close();
 });
 
-test('a double click takes one step, and a clicker leads both ways @journey', async ({ page, context, baseURL }) => {
+test('a double click takes one step, and a clicker leads both ways @ci', async ({ page, context, baseURL }) => {
   const instructor = await instructorAt(page);
   const student = new LiveStudent(baseURL ?? '', 'student');
   await student.attend(instructor.code, 'Ann');

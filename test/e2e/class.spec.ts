@@ -13,7 +13,7 @@ const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'H
 /** Those whose pages are looked at. Programs sit where the others would. */
 const IN_BROWSERS: ReadonlySet<string> = new Set(['Ann', 'Bo', 'Fay', 'Hana', 'Kim']);
 
-test('an instructor and twelve students: seating, a drop-out, the red army, a second game, export', async ({
+test('an instructor and twelve students: seating, a drop-out, the red army, a second game, export @ci', async ({
   browser,
   page,
   baseURL,

@@ -124,7 +124,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 });
 
-test('a host without a class leads whoever is in the room', async ({ browser, page }) => {
+test('a host without a class leads whoever is in the room @ci', async ({ browser, page }) => {
   const host = new Person(page, 'Ms Wu');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Ann', {});

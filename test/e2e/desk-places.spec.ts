@@ -3,7 +3,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { instructorAt } from './table/class.ts';
 
-test('a tab, an open room and hidden outcomes last; going back leads from a room to the board', async ({
+test('a tab, an open room and hidden outcomes last; going back leads from a room to the board @ci', async ({
   page,
   baseURL,
 }) => {

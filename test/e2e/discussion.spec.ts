@@ -13,7 +13,7 @@ const GIVEAWAYS =
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
 
-test('nothing on the projector or a phone gives the answer away before the instructor does @picture @journey', async ({
+test('nothing on the projector or a phone gives the answer away before the instructor does @picture @ci', async ({
   browser,
   baseURL,
 }) => {

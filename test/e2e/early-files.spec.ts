@@ -34,7 +34,7 @@ test('the last link tapped before the script arrives opens, and Back returns to 
   await expect(page.locator('#app .start a.button')).toBeVisible();
 });
 
-test('a tap on Create room before the script arrives is carried out', async ({ page }) => {
+test('a tap on Create room before the script arrives is carried out @ci', async ({ page }) => {
   const held = new Promise((resolve) => void page.route('**/index-*.js', resolve));
   await page.goto('/', { waitUntil: 'commit' });
   await page.locator('#first > [lang=zh-CN] button.primary').click();

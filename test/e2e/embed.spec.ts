@@ -28,7 +28,7 @@ async function share(page: Page): Promise<{ link: string; code: string }> {
 const CAPTION = '.caption .words';
 
 for (const host of ['a server', 'a static site']) {
-  test(`course notes frame the crossing scene from ${host}, without storage or sockets`, async ({
+  test(`course notes frame the crossing scene from ${host}, without storage or sockets @ci`, async ({
     page,
     browser,
   }, info) => {

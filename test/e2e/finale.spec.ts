@@ -73,7 +73,7 @@ test('on a small phone, a defeat leaves the test’s heading and both chosen tim
   expect(head.y).toBeGreaterThanOrEqual(task.y + task.height);
 });
 
-test('a student writes a design from blank lines, and repairs it until the red army is beaten @picture @journey', async ({
+test('a student writes a design from blank lines, and repairs it until the red army is beaten @picture @ci', async ({
   page,
 }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {

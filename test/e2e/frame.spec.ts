@@ -51,7 +51,7 @@ test('an error in a code or a name appears beside its field', async ({ page, bas
   ada.close();
 });
 
-test('a code may be typed in any form, and everyone sees the seats fill', async ({ page, browser }) => {
+test('a code may be typed in any form, and everyone sees the seats fill @ci', async ({ page, browser }) => {
   const host = new Person(page, 'Ada');
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Bob', {});
@@ -73,7 +73,7 @@ test('a code may be typed in any form, and everyone sees the seats fill', async 
   await expect(page.locator('main')).toBeFocused();
 });
 
-test('a place that is open in two tabs says so in both', async ({ page, context }) => {
+test('a place that is open in two tabs says so in both @ci', async ({ page, context }) => {
   const code = await new Person(page, 'Ada').open();
   const twin = await context.newPage();
   await twin.goto(`/room/${code}`);
@@ -85,7 +85,7 @@ test('a place that is open in two tabs says so in both', async ({ page, context 
   await expect(page.getByText(words)).toHaveCount(0);
 });
 
-test('a name may contain anything, and stays text', async ({ page, browser }) => {
+test('a name may contain anything, and stays text @ci', async ({ page, browser }) => {
   const code = await new Person(page, 'Ada').open();
   const guest = await Person.arrive(browser, '<b>x</b> عبد', {});
   await followLink(guest, code);
@@ -140,7 +140,7 @@ test('an invalid script is refused line by line, and a valid one is kept', async
   await expect(script).toHaveValue(/"from":"P1"/);
 });
 
-test('the host plays with bots, ends the game, reads the verdict and keeps the record', async ({ page }) => {
+test('the host plays with bots, ends the game, reads the verdict and keeps the record @ci', async ({ page }) => {
   const host = new Person(page, 'Ada');
   await host.open();
   await host.sit('P1');

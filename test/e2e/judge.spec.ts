@@ -4,7 +4,7 @@ import { DAMAGED, FATAL, SOUND } from './records.ts';
 
 const file = (name: string, text: string) => ({ name, mimeType: 'application/jsonl', buffer: Buffer.from(text) });
 
-test('a dropped record is judged in words', async ({ page }) => {
+test('a dropped record is judged in words @ci', async ({ page }) => {
   await page.goto('/judge');
   const carried = await page.evaluateHandle((text) => {
     const data = new DataTransfer();

@@ -63,7 +63,7 @@ const test = base.extend<{ server: Server }>({
   },
 });
 
-test('a game reaches consensus although its server is killed twice, and no letter is repeated', async ({
+test('a game reaches consensus although its server is killed twice, and no letter is repeated @ci', async ({
   browser,
   server,
   tolerate,

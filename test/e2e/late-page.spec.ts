@@ -1,7 +1,7 @@
 /** A page cannot be fetched: the network is away, or the server has a new version. */
 import { expect, NO_NETWORK, test } from './fixtures.ts';
 
-test('a page that cannot be fetched says so, and opens once the network is back', async ({ page, tolerate }) => {
+test('a page that cannot be fetched says so, and opens once the network is back @ci', async ({ page, tolerate }) => {
   tolerate(NO_NETWORK);
   await page.goto('/');
   const away = '**/assets/GlossaryPage*';

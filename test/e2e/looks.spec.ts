@@ -53,7 +53,7 @@ test('axe finds words that are too pale, in a colour that it has met before, and
   expect((await violations(page)).map(({ id }) => id)).toContain('target-size');
 });
 
-test('a way through a room: first page, lobby, watching, verdict', async ({ page, browser }) => {
+test('a way through a room: first page, lobby, watching, verdict @ci', async ({ page, browser }) => {
   await page.goto('/');
   await lookAround(page, 'home');
   await page.getByLabel(/Your name|你的名字/).fill('Ada 小明');

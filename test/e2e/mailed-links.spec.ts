@@ -7,7 +7,7 @@ import { serveSite } from './table/site.ts';
 
 const PHONE = { width: 390, height: 664 };
 
-test('a scanner that opens altered links changes nothing, and a person gets in with one press', async ({
+test('a scanner that opens altered links changes nothing, and a person gets in with one press @ci', async ({
   page,
   browser,
   baseURL,

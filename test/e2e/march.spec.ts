@@ -40,7 +40,7 @@ async function playUntil(friends, holds) {
   await expect.poll(step, { intervals: [100] }).toBe(true);
 }
 
-test('a guest marches two nights, in both seats, through a reload and a dropout @picture @journey', async ({
+test('a guest marches two nights, in both seats, through a reload and a dropout @picture @ci', async ({
   page,
   baseURL,
 }) => {

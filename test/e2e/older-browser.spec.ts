@@ -58,7 +58,7 @@ test('a browser that is too old is told so at once, and nothing else', async ({ 
   await expect(page.locator('#app')).toBeEmpty();
 });
 
-test('no script holds an expression that Safari reads from 16.4 on only: the whole file would be lost', () => {
+test('no script holds an expression that Safari reads from 16.4 on only: the whole file would be lost @ci', () => {
   const names = readdirSync(SCRIPTS).filter((name) => name.endsWith('.js'));
   expect(names.length).toBeGreaterThan(0);
   const LOOKBEHIND = /\(\?<[=!]/;

@@ -13,7 +13,7 @@ async function press(page: Page, ...names: readonly (string | RegExp)[]): Promis
   }
 }
 
-test('the home page addresses three visitors, and the opening works by keyboard without scrolling @journey', async ({
+test('the home page addresses three visitors, and the opening works by keyboard without scrolling @ci', async ({
   page,
 }) => {
   const picture = page.getByRole('main').getByRole('img').first();

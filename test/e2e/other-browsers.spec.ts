@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test as base } from '@playwright/test';
 import { built } from '../../server/system/package-root.ts';
-import { OTHER_BROWSERS, whySkipped } from '../../tools/other-browsers.ts';
+import { isInstalled, onPath } from '../../tools/programs.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { startServer } from '../support/live-server.ts';
@@ -151,11 +151,15 @@ async function dashboard(browser: DrivenBrowser, origin: string): Promise<void> 
   student.close();
 }
 
-for (const other of OTHER_BROWSERS) {
-  test(`a lesson, a room and the dashboard work in ${other.name}`, async ({ origin }, info) => {
-    const executable = other.find();
-    test.skip(executable === null, whySkipped(other));
-    const browser = await drive(other.name, executable ?? '', info.outputPath('home'));
+const BROWSERS = [
+  { name: 'WebKit', isThere: isInstalled('WebKit'), executable: onPath('WebKitWebDriver') },
+  { name: 'Firefox', isThere: isInstalled('Firefox'), executable: onPath('firefox-esr', 'firefox') },
+];
+
+for (const { name, isThere, executable } of BROWSERS) {
+  test(`a lesson, a room and the dashboard work in ${name}`, async ({ origin }, info) => {
+    test.skip(!isThere);
+    const browser = await drive(name, executable, info.outputPath('home'));
     try {
       await browser.resize(1280, 900);
       await test.step('a replay', () => replay(browser, origin));

@@ -7,7 +7,7 @@ import { Person } from './table/person.ts';
 
 test.use({ viewport: PHONE });
 
-test('a night that ended while a guest was away is saved, and its replay leads back to their seat', async ({
+test('a night that ended while a guest was away is saved, and its replay leads back to their seat @ci', async ({
   page,
   baseURL,
 }) => {

@@ -61,7 +61,7 @@ for (const lesson of ['one-raid', 'crossing']) {
   });
 }
 
-test('the ending and its replay name the players, and a shared link doesn’t', async ({ browser, page }) => {
+test('the ending and its replay name the players, and a shared link doesn’t @ci', async ({ browser, page }) => {
   const host = new Person(page, 'ms wu');
   await host.open();
   await host.sit('A1');

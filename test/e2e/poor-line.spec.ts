@@ -11,7 +11,7 @@ const question = { text: 'Is a time chosen?', options: ['Certainly', 'Not yet'],
 const STEPS = [{ kind: 'arrive' }, { kind: 'vote', question }].map((step) => ({ ...step, minutes: null }));
 
 for (const transport of ['polling', 'websocket'] as const) {
-  test(`a battle and a vote survive stalls and cuts, by ${transport}`, async ({ browser, baseURL, tolerate }) => {
+  test(`a battle and a vote survive stalls and cuts, by ${transport} @ci`, async ({ browser, baseURL, tolerate }) => {
     tolerate(NO_NETWORK);
     const phone = await AccessPoint.before(baseURL, transport);
     const laptop = await AccessPoint.before(baseURL, 'websocket');

@@ -12,7 +12,7 @@ const ROOT = path.join(import.meta.dirname, '../..');
 
 test.use({ locale: 'en-US' });
 
-test('a program and five people finish a game', async ({ page, baseURL: origin }) => {
+test('a program and five people finish a game @ci', async ({ page, baseURL: origin }) => {
   const baseURL = origin ?? '';
   const host = await new LivePlayer(baseURL, 'Host').open(settingsWith());
   await host.sit('A1');

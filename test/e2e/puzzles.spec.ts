@@ -93,7 +93,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
   await expect(page.getByText(/^\s*orders \d\d:00/).first()).toBeAttached();
 });
 
-test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @journey', async ({
+test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @ci', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });

@@ -3,7 +3,7 @@ import { look } from './table/look.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 }, reducedMotion: 'reduce' });
 
-test('Figure 8 is broken without scrolling, repaired, and set beside the paper’s', async ({ page }) => {
+test('Figure 8 is broken without scrolling, repaired, and set beside the paper’s @ci', async ({ page }) => {
   const press = (name) => page.getByRole('button', { name, exact: true }).click();
   await page.goto('/puzzles/figure-8');
   for (const name of ['How we got here', 'Skip to the result', 'Attack this plan']) await press(name);

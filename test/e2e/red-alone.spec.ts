@@ -8,7 +8,7 @@ import { startOnStoppedClock } from './table/solo-clock.ts';
 
 test.use({ locale: 'en-US' });
 
-test('the red army’s board fits a phone either way up, and a messenger is captured by keyboard @journey', async ({
+test('the red army’s board fits a phone either way up, and a messenger is captured by keyboard @ci', async ({
   page,
 }) => {
   await startLesson(page, 'red-army');

@@ -8,7 +8,7 @@ test.use({ locale: 'en-US' });
 
 const titleWith = (code: string): RegExp => new RegExp(`${code.slice(0, 3)}.?${code.slice(3)}`);
 
-test('a rehearsal has its own students and says what it is, and the projector follows it there and back @journey', async ({
+test('a rehearsal has its own students and says what it is, and the projector follows it there and back @ci', async ({
   page,
   context,
   browser,
@@ -81,7 +81,7 @@ test('a rehearsal gets the lessons that its plan names, and closing it frees the
   await expect(wall).toHaveTitle(titleWith(instructor.code));
 });
 
-test('one press shows a live dashboard, which leads to a real class, whose own demo plays its protocol', async ({
+test('one press shows a live dashboard, which leads to a real class, whose own demo plays its protocol @ci', async ({
   page,
 }) => {
   await page.goto('/');

@@ -42,7 +42,7 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
 test.describe('on a laptop', () => {
   test.use({ viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
 
-  test('the result, the board, the diagram and the moves share one screen @picture', async ({ page }) => {
+  test('the result, the board, the diagram and the moves share one screen @picture @ci', async ({ page }) => {
     await page.goto('/replay/story-crossing');
     await page.getByRole('slider', { name: 'Position in the game' }).fill('14');
     await expect(page.locator('.caption')).toContainText(/07:00.*chosen/);

@@ -15,7 +15,7 @@ async function drop(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('slider').last()).toBeVisible();
 }
 
-test('a record that is dropped opens, a damaged one says why, and both outlast a reload', async ({ page }) => {
+test('a record that is dropped opens, a damaged one says why, and both outlast a reload @ci', async ({ page }) => {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', [
     file('crossing.jsonl', example('story-crossing')),
@@ -66,7 +66,7 @@ test('O4: the list leads to the mistake, one press corrects it, and another play
   await expect(page).not.toHaveTitle(/Room/);
 });
 
-test('the diagram is saved as a drawing, an image and a text', async ({ page }) => {
+test('the diagram is saved as a drawing, an image and a text @ci', async ({ page }) => {
   await drop(page, 'story-crossing');
   await page.getByRole('button', { name: 'Filter and export' }).click();
   const files: string[] = [];

@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
 import { Person } from './table/person.ts';
 
-test('a guest’s replay survives a reload, and the next battle fetches them from it and from a fork', async ({
+test('a guest’s replay survives a reload, and the next battle fetches them from it and from a fork @ci', async ({
   browser,
   page,
 }) => {
@@ -49,7 +49,7 @@ test('a guest’s replay survives a reload, and the next battle fetches them fro
   await host.page.context().close();
 });
 
-test('a class’s replay names its students for the instructor, and a student in it joins the next game', async ({
+test('a class’s replay names its students for the instructor, and a student in it joins the next game @ci', async ({
   browser,
   page,
   baseURL,

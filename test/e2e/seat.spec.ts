@@ -60,7 +60,7 @@ async function expectToFit({ page }: Person, state: string): Promise<void> {
   await change(page, { viewport: IPHONE.viewport, locale: 'en-US', colorScheme: 'light' });
 }
 
-test('a general’s stamps keep their places, and a tap just after the next letter has come is ignored', async ({
+test('a general’s stamps keep their places, and a tap just after the next letter has come is ignored @ci', async ({
   browser,
   baseURL,
 }) => {

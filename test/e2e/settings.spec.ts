@@ -1,7 +1,7 @@
 import { expect, test } from './fixtures.ts';
 
 test.describe('language', () => {
-  test('follows the browser, switches without a reload, and is remembered', async ({ page }) => {
+  test('follows the browser, switches without a reload, and is remembered @ci', async ({ page }) => {
     await page.goto('/judge');
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Past games');
     await page.evaluate(() => {
@@ -32,7 +32,7 @@ test.describe('language', () => {
 });
 
 test.describe('theme', () => {
-  test('follows the system until it is chosen, and the choice is remembered @journey', async ({ page }) => {
+  test('follows the system until it is chosen, and the choice is remembered @ci', async ({ page }) => {
     const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await page.emulateMedia({ colorScheme: 'dark' });
     await page.goto('/judge');
@@ -49,7 +49,7 @@ test.describe('theme', () => {
   });
 });
 
-test('the policy forbids what is inline or foreign', async ({ page }) => {
+test('the policy forbids what is inline or foreign @ci', async ({ page }) => {
   const response = await page.goto('/judge');
   const policy = response?.headers()['content-security-policy'] ?? '';
   expect(policy).toContain("script-src 'self'");

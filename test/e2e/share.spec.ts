@@ -51,7 +51,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
   return { page, urls, answers: await Promise.all(answers) };
 }
 
-test('a host shares everything and a player the own view: a stranger sees that, no more, and no name', async ({
+test('a host shares everything and a player the own view: a stranger sees that, no more, and no name @ci', async ({
   browser,
   page,
   context,
@@ -122,7 +122,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
 
 const REFUSED_LINK = /status of (403|410).*\/shared$/;
 
-test('a link that is damaged or has expired says so, and what to do', async ({ browser, tolerate }) => {
+test('a link that is damaged or has expired says so, and what to do @ci', async ({ browser, tolerate }) => {
   tolerate(REFUSED_LINK);
   const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
   await page.goto('/replay/shared#eyJz.cut');

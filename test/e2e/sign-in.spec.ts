@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { BUILT_SERVER } from '../../tools/build.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { startCampus, verified } from '../support/campus.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
@@ -103,7 +103,7 @@ async function startClass(page: Page, home: string): Promise<string> {
   return /\/desk\/(\w{6})/.exec(page.url())[1];
 }
 
-test('students sign in to a class and its homework, and the instructor matches the others @journey', async ({
+test('students sign in to a class and its homework, and the instructor matches the others @ci', async ({
   page,
   browser,
   startSite,
@@ -153,12 +153,12 @@ test('students sign in to a class and its homework, and the instructor matches t
   expect(log.join('')).not.toMatch(/code=|state=|\w@[\w.]*example\.edu/);
 });
 
-test('an instructor finds a class on another device, when the callback reaches another server', async ({
+test('an instructor finds a class on another device, when the callback reaches another server @ci', async ({
   page,
   browser,
   startSite,
 }) => {
-  test.skip(!hasPostgres, 'PostgreSQL is not installed');
+  test.skip(!isInstalled('PostgreSQL'));
   const { home } = await startSite(true);
   const code = await startClass(page, home);
 
@@ -186,7 +186,7 @@ test('an instructor finds a class on another device, when the callback reaches a
   await expect(laptop.getByRole('heading', { name: 'You need the instructor link' })).toBeVisible();
 });
 
-test('a server without a provider has no sign-in', async ({ page, request: http }) => {
+test('a server without a provider has no sign-in @ci', async ({ page, request: http }) => {
   expect((await http.get('/sign-in')).status()).toBe(404);
   await page.goto('/desk');
   await expect(page.getByLabel('Class code')).toBeVisible();

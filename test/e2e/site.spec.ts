@@ -30,7 +30,10 @@ async function expectLicences(page: Page, home: string): Promise<void> {
   await tab.close();
 }
 
-test('what needs a server says so; after the first visit lessons need no network', async ({ page, context }, info) => {
+test('what needs a server says so; after the first visit lessons need no network @ci', async ({
+  page,
+  context,
+}, info) => {
   const { server, home } = await serveSite(info.outputPath('site'));
 
   await page.goto(home);

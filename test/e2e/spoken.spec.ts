@@ -64,7 +64,7 @@ test('a lesson: what to do next, each letter that comes, the verdict, a question
   await expect(page.getByRole('heading', { name: /goals? reached$/ })).toBeVisible();
 });
 
-test('a general: the letter, who asks, and the referee’s objection', async ({ page }) => {
+test('a general: the letter, who asks, and the referee’s objection @ci', async ({ page }) => {
   await listen(page);
   const ear = new Ear(page);
   await startLesson(page, 'one-general');

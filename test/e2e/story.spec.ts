@@ -43,7 +43,7 @@ async function playOut(person: Person, isGeneral: boolean): Promise<void> {
   }
 }
 
-test('the story’s second scene on six phones, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
+test('the story’s second scene on six phones, one by keyboard: no typing, no scrolling, nothing through the fog @ci', async ({
   browser,
   baseURL,
 }) => {

@@ -1,10 +1,10 @@
-/** The server under a path of another site, behind the real nginx where it is installed: the page stays under it. */
+/** The server under a path of another site, behind the real nginx: the page stays under it. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { BUILT_SERVER } from '../../tools/build.ts';
-import { hasNginx } from '../../tools/local-nginx.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { startNginx } from '../support/nginx.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { readyAt } from '../support/server-process.ts';
@@ -17,8 +17,7 @@ const test = watched.extend({
     const env = { ...process.env, ...PATIENT_SERVER, BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', DATA: ':memory:' };
     const server = spawn(process.execPath, [BUILT_SERVER], { env, stdio: ['ignore', 'pipe', 'pipe'] });
     const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-nginx-'));
-    const direct = { origin: await readyAt(server), end: () => Promise.resolve() };
-    const { origin, end } = hasNginx ? await startNginx(direct.origin, folder) : direct;
+    const { origin, end } = await startNginx(await readyAt(server), folder);
     await use(`${origin}/paxos`);
     await end();
     server.kill('SIGKILL');
@@ -26,7 +25,9 @@ const test = watched.extend({
   },
 });
 
-test('under a path: links, a room, its address for others, a reload, a record, a lost room', async ({
+test.skip(!isInstalled('nginx'));
+
+test('under a path: links, a room, its address for others, a reload, a record, a lost room @ci', async ({
   page,
   baseURL,
 }) => {

@@ -16,10 +16,7 @@ async function answer(phone: Page): Promise<void> {
   await expect(phone.locator('[data-option].key')).toBeVisible();
 }
 
-test('two meetings and a homework, from the home page to the gradebook @picture @journey', async ({
-  page,
-  browser,
-}) => {
+test('two meetings and a homework, from the home page to the gradebook @picture @ci', async ({ page, browser }) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;

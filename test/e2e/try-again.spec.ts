@@ -33,7 +33,9 @@ test('bots go on from the moment, to another verdict', async ({ page }) => {
   await expect(page.locator('.result h2')).toHaveText('Consensus reached: 07:00');
 });
 
-test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
+test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved @ci', async ({
+  page,
+}) => {
   await open(page, '/retry?as=P1');
   const officer = new Person(page, 'Player');
   await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();

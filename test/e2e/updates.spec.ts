@@ -120,7 +120,7 @@ test('copies of the site keep to their own files and caches', async ({ page, hos
   await expectVersion(page, 'v1');
 });
 
-test('a browser that the released worker left blank recovers by itself', async ({ page, host }) => {
+test('a browser that the released worker left blank recovers by itself @ci', async ({ page, host }) => {
   publishReleased(host.folder, 'v1');
   const oldHome = readFileSync(path.join(host.folder, 'index.html'));
   publishReleased(host.folder, 'v2');
@@ -149,7 +149,11 @@ test('a page from the HTTP cache whose scripts are gone reloads', async ({ brows
   await page.close();
 });
 
-test('a dashboard and its projector view reload after a server upgrade', async ({ page, context, tolerate }, info) => {
+test('a dashboard and its projector view reload after a server upgrade @ci', async ({
+  page,
+  context,
+  tolerate,
+}, info) => {
   tolerate(OLD_FILE, NO_NETWORK);
   const options = { store: memoryStore(Date.now), page: info.outputPath('page') };
   const build = (version: string): void => {

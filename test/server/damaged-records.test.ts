@@ -12,7 +12,7 @@ import { openDatabase } from '../../server/store/open-postgres.ts';
 import { repairFile } from '../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { eventually } from '../support/eventually.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster, newDatabase } from '../support/postgres.ts';
@@ -60,130 +60,135 @@ async function inPostgres(given?: string) {
   };
 }
 
-const DATABASES = [['SQLite', inSqlite], ...(hasPostgres ? [['PostgreSQL', inPostgres]] : [])];
+const DATABASES = [
+  ['SQLite', inSqlite, true],
+  ['PostgreSQL', inPostgres, isInstalled('PostgreSQL')],
+] as const;
 
-describe.each(DATABASES)('a class in %s', (_kind, create) => {
-  let db, term, before;
-  const state = async () => ({
-    table: await term.table(),
-    records: await term.records(),
-    links: await term.instructor.request('links', {}),
-    damaged: (await term.desk()).damaged,
-  });
-  const whileStopped = (text) => term.restart(() => db.sql(text).then(db.open));
-  const everything = async () => JSON.stringify(await db.sql('SELECT stream, member, name FROM names'));
+for (const [kind, create, isThere] of DATABASES)
+  describe.runIf(isThere)(`a class in ${kind}`, () => {
+    let db, term, before;
+    const state = async () => ({
+      table: await term.table(),
+      records: await term.records(),
+      links: await term.instructor.request('links', {}),
+      damaged: (await term.desk()).damaged,
+    });
+    const whileStopped = (text) => term.restart(() => db.sql(text).then(db.open));
+    const everything = async () => JSON.stringify(await db.sql('SELECT stream, member, name FROM names'));
 
-  beforeEach(async () => {
-    db = await create();
-    term = await TermClass.open(await db.open());
-    await term.upload(ROSTER);
-    await term.assign();
-    await term.homework(1, { name: 'Robert Lee' }, [false, false, false]);
-    await term.homework(1, { name: 'Ann Wu' }, [true, true, true]);
-    await term.records({ ...OVERRIDE, record: 'r1' });
-    await term.linkOf('r1');
-    before = await state();
-  });
-  afterEach(() => term.close());
+    beforeEach(async () => {
+      db = await create();
+      term = await TermClass.open(await db.open());
+      await term.upload(ROSTER);
+      await term.assign();
+      await term.homework(1, { name: 'Robert Lee' }, [false, false, false]);
+      await term.homework(1, { name: 'Ann Wu' }, [true, true, true]);
+      await term.records({ ...OVERRIDE, record: 'r1' });
+      await term.linkOf('r1');
+      before = await state();
+    });
+    afterEach(() => term.close());
 
-  const ROBERT = `WHERE member = 'record r1'`;
-  const FLIPS = [
-    `UPDATE names SET name = replace(name, ':90}}', ':80}}') ${ROBERT}`,
-    `UPDATE names SET name = 'z' || substr(name, 2) ${ROBERT}`,
-    `UPDATE names SET member = 'record r5' ${ROBERT}`,
-    `UPDATE names SET stream = 's' || substr(stream, 2) ${ROBERT}`,
-    `UPDATE names SET sum = (sum | 4) - (sum & 4) ${ROBERT}`,
-    `UPDATE names SET name = 'Ann Wt' WHERE name = 'Ann Wu'`,
-    `UPDATE names SET name = '2' WHERE member = 'records'`,
-  ];
+    const ROBERT = `WHERE member = 'record r1'`;
+    const FLIPS = [
+      `UPDATE names SET name = replace(name, ':90}}', ':80}}') ${ROBERT}`,
+      `UPDATE names SET name = 'z' || substr(name, 2) ${ROBERT}`,
+      `UPDATE names SET member = 'record r5' ${ROBERT}`,
+      `UPDATE names SET stream = 's' || substr(stream, 2) ${ROBERT}`,
+      `UPDATE names SET sum = (sum | 4) - (sum & 4) ${ROBERT}`,
+      `UPDATE names SET name = 'Ann Wt' WHERE name = 'Ann Wu'`,
+      `UPDATE names SET name = '2' WHERE member = 'records'`,
+    ];
 
-  test('one flipped bit in a value, a key or a checksum loses nothing, and the log names the class', async () => {
-    for (const flip of FLIPS) {
-      warnings = [];
-      await whileStopped(flip);
-      expect(await state(), flip).toEqual(before);
-      expect(warnings, flip).toMatchObject([{ class: term.code }]);
-      await db.sql(flip);
+    test('one flipped bit in a value, a key or a checksum loses nothing, and the log names the class', async () => {
+      for (const flip of FLIPS) {
+        warnings = [];
+        await whileStopped(flip);
+        expect(await state(), flip).toEqual(before);
+        expect(warnings, flip).toMatchObject([{ class: term.code }]);
+        await db.sql(flip);
+        await term.restart(db.open);
+        expect(await state(), flip).toEqual(before);
+      }
+    });
+
+    test('deleting a student also erases a row whose key has a flipped bit', async () => {
+      await db.sql(FLIPS[3]);
+      await db.sql(`UPDATE names SET member = 'q1' WHERE member = 'p1'`);
+      await term.records({ type: 'delete', record: 'r1' });
+      expect(await everything()).not.toMatch(/Robert|lee@/);
+    });
+
+    const GARBLE = `UPDATE names SET name = replace(name, '"pseudonyms"', '~~~~~~~~~~~~')`;
+
+    test('a running server restores worse damage from memory', async () => {
+      await db.sql(`${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`);
+      await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann Wu'`);
       await term.restart(db.open);
-      expect(await state(), flip).toEqual(before);
-    }
+      expect(await state()).toEqual(before);
+      expect(await everything()).not.toContain('~~~');
+    });
+
+    test('a record that is beyond repair is reported, exported as blank, and can be restored', async () => {
+      await whileStopped(`${GARBLE} ${ROBERT}`);
+      expect(term.logged).toMatchObject([{ class: term.code, records: ['r1'] }]);
+      // Neither other changes nor a restart make the damage disappear.
+      await term.upload(ROSTER);
+      await term.restart(db.open);
+      const remains = expect.stringContaining('"understanding":90');
+      expect((await term.desk()).damaged).toEqual([{ record: 'r1', name: 'Robert Lee', remains }]);
+      expect(await term.table()).toEqual([['Robert Lee', 'damaged'], ...before.table.slice(1)]);
+      const options = { code: term.code, columns: ['homework_1'], title: null, details: null };
+      const book = await term.book();
+      vi.stubGlobal('navigator', { language: 'en' });
+      expect(gradeFile(book, { ...options, format: 'spreadsheet' }).text).toMatch(/Robert Lee.*damaged/);
+      expect(gradeFile(book, { ...options, format: 'moodle' }).text).toMatch(/^001,\r?$/m);
+
+      await term.records({ ...OVERRIDE, record: 'r1' });
+      await term.records({ type: 'restored', record: 'r1' });
+      await term.restart(db.open);
+      expect(await state()).toEqual({ ...before, links: expect.anything() });
+      expect(await everything()).not.toContain('~~~');
+    });
+
+    test.each([
+      ['a student who never came', `${GARBLE} WHERE member = 'record r3'`, 'Never Came'],
+      ['a record whose key is damaged too', `${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`, 'Robert Lee'],
+      ['a record that has vanished', `DELETE FROM names ${ROBERT}`, 'Robert Lee'],
+      ['a typed name', `UPDATE names SET name = 'Ann ~~~' WHERE name = 'Ann Wu'`, 'Ann Wu'],
+    ])('the dashboard names %s, and deleting the student erases the remains', async (_what, damage, name) => {
+      await whileStopped(damage);
+      const { damaged } = await term.desk();
+      expect(damaged).toMatchObject([{ name }]);
+      await term.records({ type: 'delete', record: damaged[0].record });
+      await term.restart(db.open);
+      expect((await term.desk()).damaged).toBeUndefined();
+      expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));
+    });
   });
 
-  test('deleting a student also erases a row whose key has a flipped bit', async () => {
-    await db.sql(FLIPS[3]);
-    await db.sql(`UPDATE names SET member = 'q1' WHERE member = 'p1'`);
-    await term.records({ type: 'delete', record: 'r1' });
-    expect(await everything()).not.toMatch(/Robert|lee@/);
+for (const [kind, create, isThere] of DATABASES)
+  describe.runIf(isThere)(`a store in ${kind}`, () => {
+    test('the key that signs replay links survives a flipped bit', async () => {
+      const db = await create();
+      const store = await db.open();
+      onTestFinished(store.close);
+      const key = await linkKeyIn(store)();
+      await db.sql(`UPDATE log SET lines = replace(lines, '"key"', '"kex"')`);
+      expect(await linkKeyIn(store)()).toEqual(key);
+    });
+
+    test('a row that nobody reads is corrected by the regular check', async () => {
+      const db = await create();
+      const store = await db.open();
+      onTestFinished(store.close);
+      await store.setName('room/A', 'm1', 'Ann');
+      await db.sql(`UPDATE names SET name = 'Ano'`);
+      await store.scrub();
+      expect(await db.sql('SELECT name FROM names')).toEqual([{ name: 'Ann' }]);
+    });
   });
-
-  const GARBLE = `UPDATE names SET name = replace(name, '"pseudonyms"', '~~~~~~~~~~~~')`;
-
-  test('a running server restores worse damage from memory', async () => {
-    await db.sql(`${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`);
-    await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann Wu'`);
-    await term.restart(db.open);
-    expect(await state()).toEqual(before);
-    expect(await everything()).not.toContain('~~~');
-  });
-
-  test('a record that is beyond repair is reported, exported as blank, and can be restored', async () => {
-    await whileStopped(`${GARBLE} ${ROBERT}`);
-    expect(term.logged).toMatchObject([{ class: term.code, records: ['r1'] }]);
-    // Neither other changes nor a restart make the damage disappear.
-    await term.upload(ROSTER);
-    await term.restart(db.open);
-    const remains = expect.stringContaining('"understanding":90');
-    expect((await term.desk()).damaged).toEqual([{ record: 'r1', name: 'Robert Lee', remains }]);
-    expect(await term.table()).toEqual([['Robert Lee', 'damaged'], ...before.table.slice(1)]);
-    const options = { code: term.code, columns: ['homework_1'], title: null, details: null };
-    const book = await term.book();
-    vi.stubGlobal('navigator', { language: 'en' });
-    expect(gradeFile(book, { ...options, format: 'spreadsheet' }).text).toMatch(/Robert Lee.*damaged/);
-    expect(gradeFile(book, { ...options, format: 'moodle' }).text).toMatch(/^001,\r?$/m);
-
-    await term.records({ ...OVERRIDE, record: 'r1' });
-    await term.records({ type: 'restored', record: 'r1' });
-    await term.restart(db.open);
-    expect(await state()).toEqual({ ...before, links: expect.anything() });
-    expect(await everything()).not.toContain('~~~');
-  });
-
-  test.each([
-    ['a student who never came', `${GARBLE} WHERE member = 'record r3'`, 'Never Came'],
-    ['a record whose key is damaged too', `${GARBLE}, member = '~~~~~~~~~' ${ROBERT}`, 'Robert Lee'],
-    ['a record that has vanished', `DELETE FROM names ${ROBERT}`, 'Robert Lee'],
-    ['a typed name', `UPDATE names SET name = 'Ann ~~~' WHERE name = 'Ann Wu'`, 'Ann Wu'],
-  ])('the dashboard names %s, and deleting the student erases the remains', async (_what, damage, name) => {
-    await whileStopped(damage);
-    const { damaged } = await term.desk();
-    expect(damaged).toMatchObject([{ name }]);
-    await term.records({ type: 'delete', record: damaged[0].record });
-    await term.restart(db.open);
-    expect((await term.desk()).damaged).toBeUndefined();
-    expect(await everything()).not.toMatch(new RegExp(`~~~|${name}`));
-  });
-});
-
-describe.each(DATABASES)('a store in %s', (_kind, create) => {
-  test('the key that signs replay links survives a flipped bit', async () => {
-    const db = await create();
-    const store = await db.open();
-    onTestFinished(store.close);
-    const key = await linkKeyIn(store)();
-    await db.sql(`UPDATE log SET lines = replace(lines, '"key"', '"kex"')`);
-    expect(await linkKeyIn(store)()).toEqual(key);
-  });
-
-  test('a row that nobody reads is corrected by the regular check', async () => {
-    const db = await create();
-    const store = await db.open();
-    onTestFinished(store.close);
-    await store.setName('room/A', 'm1', 'Ann');
-    await db.sql(`UPDATE names SET name = 'Ano'`);
-    await store.scrub();
-    expect(await db.sql('SELECT name FROM names')).toEqual([{ name: 'Ann' }]);
-  });
-});
 
 const NAMES = new Map(['Ann', '王小明 90', 'Cy'].map((name, i) => [`record r${i}`, name]));
 const STREAMS = ['class/A', 'roster/A', 'roster/B'];
@@ -216,38 +221,43 @@ test('any bit of a row in a SQLite file can flip, including those that give its 
   }
 });
 
-test.runIf(hasPostgres)('bits that flip in the files of PostgreSQL are corrected, in names and in heads', async () => {
-  const folder = path.join(temporaryFolder(), 'cluster');
-  const cluster = await newCluster(folder);
-  onTestFinished(cluster.stop);
-  const db = await inPostgres(cluster.address);
-  const first = await db.open();
-  await first.commit([append('class/B', 0, 2)]);
-  await fill(first);
-  const [files] = await db.sql(`SELECT pg_relation_filepath('names') AS names, pg_relation_filepath('heads') AS heads`);
-  await db.sql('CHECKPOINT');
-  cluster.stop();
-  const flip = (table, text, offset, mask) => {
-    const file = path.join(folder, 'data', files[table]);
-    const bytes = readFileSync(file);
-    bytes[bytes.lastIndexOf(text) + offset] ^= mask;
-    writeFileSync(file, bytes);
-  };
-  flip('names', '王小明', 0, 0x80);
-  flip('names', 'roster/A', 2, 0x80);
-  flip('names', 'roster/B', 7, 0x02);
-  flip('heads', 'class/A', 8, 0x04);
-  flip('heads', 'class/B', 0, 0x10);
-  cluster.start();
+test.runIf(isInstalled('PostgreSQL'))(
+  'bits that flip in the files of PostgreSQL are corrected, in names and in heads',
+  async () => {
+    const folder = path.join(temporaryFolder(), 'cluster');
+    const cluster = await newCluster(folder);
+    onTestFinished(cluster.stop);
+    const db = await inPostgres(cluster.address);
+    const first = await db.open();
+    await first.commit([append('class/B', 0, 2)]);
+    await fill(first);
+    const [files] = await db.sql(
+      `SELECT pg_relation_filepath('names') AS names, pg_relation_filepath('heads') AS heads`,
+    );
+    await db.sql('CHECKPOINT');
+    cluster.stop();
+    const flip = (table, text, offset, mask) => {
+      const file = path.join(folder, 'data', files[table]);
+      const bytes = readFileSync(file);
+      bytes[bytes.lastIndexOf(text) + offset] ^= mask;
+      writeFileSync(file, bytes);
+    };
+    flip('names', '王小明', 0, 0x80);
+    flip('names', 'roster/A', 2, 0x80);
+    flip('names', 'roster/B', 7, 0x02);
+    flip('heads', 'class/A', 8, 0x04);
+    flip('heads', 'class/B', 0, 0x10);
+    cluster.start();
 
-  const store = await db.open();
-  onTestFinished(store.close);
-  await store.scrub();
-  for (const stream of STREAMS) expect(await store.names(stream)).toEqual(NAMES);
-  expect(await linesOf(store, 'class/A')).toHaveLength(1);
-  expect(await linesOf(store, 'class/B')).toHaveLength(2);
-  expect(await store.commit([append('class/A', 1), append('class/B', 2)])).toEqual(['kept', 'kept']);
-});
+    const store = await db.open();
+    onTestFinished(store.close);
+    await store.scrub();
+    for (const stream of STREAMS) expect(await store.names(stream)).toEqual(NAMES);
+    expect(await linesOf(store, 'class/A')).toHaveLength(1);
+    expect(await linesOf(store, 'class/B')).toHaveLength(2);
+    expect(await store.commit([append('class/A', 1), append('class/B', 2)])).toEqual(['kept', 'kept']);
+  },
+);
 
 test('a server logs the class whose row its SQLite thread has corrected', async () => {
   const folder = temporaryFolder();

@@ -12,7 +12,7 @@ import { LIMITS } from '../../server/limits/limits.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { RECONNECTION } from '../../shared/wire/wire.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { badLineTo } from '../support/bad-line.ts';
 import { eventually } from '../support/eventually.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -145,26 +145,29 @@ describe('the load balancers in the manual', () => {
   });
 });
 
-test.runIf(hasPostgres)('the PostgreSQL store gives up on a silent database after databaseMs', async () => {
-  const address = new URL(await newDatabase());
-  const line = await badLineTo(Number(address.port));
-  address.port = String(line.port);
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const store = await openDatabase(address.href, pino({ level: 'silent' }), LIMITS);
-  onTestFinished(async () => {
-    vi.useRealTimers();
-    line.close();
-    await store.close();
-  });
-  const append = { stream: 'room/ABC234', after: 0, lines: ['{}'], commands: [] };
-  for (const query of [() => store.lengths([]), () => store.commit([append])]) {
-    line.state = 'whole';
-    await store.lengths([]);
-    line.state = 'dead';
-    const failed = vi.fn();
-    query().catch(failed);
-    await setImmediate();
-    await vi.advanceTimersByTimeAsync(LIMITS.databaseMs);
-    expect(failed).toHaveBeenCalled();
-  }
-});
+test.runIf(isInstalled('PostgreSQL'))(
+  'the PostgreSQL store gives up on a silent database after databaseMs',
+  async () => {
+    const address = new URL(await newDatabase());
+    const line = await badLineTo(Number(address.port));
+    address.port = String(line.port);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const store = await openDatabase(address.href, pino({ level: 'silent' }), LIMITS);
+    onTestFinished(async () => {
+      vi.useRealTimers();
+      line.close();
+      await store.close();
+    });
+    const append = { stream: 'room/ABC234', after: 0, lines: ['{}'], commands: [] };
+    for (const query of [() => store.lengths([]), () => store.commit([append])]) {
+      line.state = 'whole';
+      await store.lengths([]);
+      line.state = 'dead';
+      const failed = vi.fn();
+      query().catch(failed);
+      await setImmediate();
+      await vi.advanceTimersByTimeAsync(LIMITS.databaseMs);
+      expect(failed).toHaveBeenCalled();
+    }
+  },
+);

@@ -1,16 +1,14 @@
 /** A class plays while one server after another is killed, stopped, paused, and cut off from the database, which restarts as well. */
 import { setTimeout } from 'node:timers/promises';
 import { test } from 'vitest';
-import { hasNginx } from '../../tools/local-nginx.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { startFleet, type Fleet } from '../support/fleet.ts';
 import { playingClass } from '../support/playing-class.ts';
 import { isLong } from '../support/seeds.ts';
 import { measureSlowness } from '../support/slowness.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const isPossible = hasNginx && hasPostgres;
-if (!isPossible) console.warn('nginx or PostgreSQL is not installed: the test of a fleet is skipped.');
+const isPossible = isInstalled('nginx') && isInstalled('PostgreSQL');
 
 const SIZE = isLong ? { students: 40, rounds: 3 } : { students: 8, rounds: 1 };
 const PAUSE_MS = 20_000;

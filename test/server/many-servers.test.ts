@@ -8,9 +8,10 @@ import path from 'node:path';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { newToken } from '../../server/system/random-ids.ts';
-import { hasNginx, recipeIn } from '../../tools/local-nginx.ts';
+import { recipeIn } from '../../tools/local-nginx.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { eventually } from '../support/eventually.ts';
-import { hasHaproxy, startHaproxy } from '../support/haproxy.ts';
+import { startHaproxy } from '../support/haproxy.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
@@ -33,138 +34,138 @@ test('what Docker starts has the very nginx of the documents', () => {
 });
 
 const BALANCERS = [
-  { name: 'nginx', isThere: hasNginx, start: startBalancer },
-  { name: 'HAProxy', isThere: hasHaproxy, start: startHaproxy },
+  { name: 'nginx', isThere: isInstalled('nginx'), start: startBalancer },
+  { name: 'HAProxy', isThere: isInstalled('HAProxy'), start: startHaproxy },
 ];
-for (const { name, isThere } of BALANCERS) {
-  if (!isThere) console.warn(`${name} is not installed: the tests of several servers behind it are skipped.`);
-}
 
-describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind $name', ({ start }) => {
-  let folder: string;
-  let balancer: Balancer;
-  let servers: readonly LiveServer[];
-  let stores: readonly MoodyStore[];
-  /** By home: the servers that were asked with it. */
-  const asked = new Map<string, Set<number>>();
+for (const { name, isThere, start } of BALANCERS)
+  describe.runIf(isThere)(`three servers behind ${name}`, () => {
+    let folder: string;
+    let balancer: Balancer;
+    let servers: readonly LiveServer[];
+    let stores: readonly MoodyStore[];
+    /** By home: the servers that were asked with it. */
+    const asked = new Map<string, Set<number>>();
 
-  beforeAll(async () => {
-    folder = mkdtempSync(path.join(tmpdir(), 'three-armies-many-'));
-    const store = memoryStore(Date.now);
-    stores = [1, 2, 3].map(() => moodyStore(store));
-    servers = await Promise.all(
-      stores.map((own) => startServer({ store: own, shared: true, base: '/paxos', metrics: 'all' })),
-    );
-    for (const [i, { application }] of servers.entries()) {
-      for (const event of ['request', 'upgrade']) {
-        application.http.prependListener(event, ({ url }: { url: string }) => {
-          const home = new URL(url, 'http://here').searchParams.get('home');
-          if (home !== null) asked.set(home, (asked.get(home) ?? new Set()).add(i));
+    beforeAll(async () => {
+      folder = mkdtempSync(path.join(tmpdir(), 'three-armies-many-'));
+      const store = memoryStore(Date.now);
+      stores = [1, 2, 3].map(() => moodyStore(store));
+      servers = await Promise.all(
+        stores.map((own) => startServer({ store: own, shared: true, base: '/paxos', metrics: 'all' })),
+      );
+      for (const [i, { application }] of servers.entries()) {
+        for (const event of ['request', 'upgrade']) {
+          application.http.prependListener(event, ({ url }: { url: string }) => {
+            const home = new URL(url, 'http://here').searchParams.get('home');
+            if (home !== null) asked.set(home, (asked.get(home) ?? new Set()).add(i));
+          });
+        }
+      }
+      balancer = await start(
+        servers.map(({ origin }) => origin),
+        path.join(folder, 'balancer'),
+      );
+    });
+    afterAll(async () => {
+      await balancer.end();
+      await Promise.all(servers.map((server) => server.close()));
+      rmSync(folder, { recursive: true });
+    });
+
+    const at = (home: string): string => `${balancer.origin}?home=${home}`;
+
+    /** A game at one of them: its players, as they come back by themselves, and that server. */
+    async function playing() {
+      // Not by the balancer: it takes back a server that had failed, and the room would move while people sit down.
+      const table = await seatTable({ origin: servers[0]?.origin ?? '' });
+      const { code } = table.host;
+      const back = Promise.resolve(at(code));
+      const player = new StubbornPlayer('A1', table.at('A1'), back);
+      await player.return();
+      const [index = 0] = asked.get(code) ?? [];
+      return { table, code, player, index };
+    }
+
+    test('whoever has the same home has the same server, by whatever way they come', async () => {
+      const homes = Array.from({ length: 12 }, (_, i) => `HOME${i + 10}`);
+      for (const home of homes) {
+        for (const transports of [['websocket'], ['polling'], ['polling', 'websocket']]) {
+          const player = new LivePlayer(at(home), home, { transports });
+          expect(await player.request('look', { code: 'ZZZZ99' })).toMatchObject({ code: 'unknown-room' });
+          player.close();
+        }
+      }
+      const used = homes.map((home) => [...(asked.get(home) ?? [])]);
+      expect(used.map(({ length }) => length)).toEqual(homes.map(() => 1));
+      expect(new Set(used.flat()).size).toBeGreaterThan(1);
+    });
+
+    test('no spelling of /metrics gets through', async () => {
+      expect(await (await fetch(`${servers[0]?.origin ?? ''}/metrics`)).text()).toContain('three_armies_rooms');
+      expect(await spellingsWithMetrics(balancer.origin, ['', '/paxos'])).toEqual([]);
+    });
+
+    test('who says nothing hears signs of life, so that the balancer does not take the server for dead', async () => {
+      const silent = await RawSocket.connect(balancer.origin);
+      const signs = () => silent.frames.filter((frame) => frame === '6').length;
+      await silent.until(() => silent.closed || signs() > 3, 'signs of life');
+      expect(silent.closed).toBe(false);
+      silent.close();
+    });
+
+    test('what is asked of links goes on to the next server, where the first is too old for the game', async () => {
+      for (const store of stores.slice(1)) {
+        const read = vi.spyOn(store, 'read').mockRejectedValue(new NewerStream('room/NEWER2'));
+        onTestFinished(() => {
+          read.mockRestore();
         });
       }
-    }
-    balancer = await start(
-      servers.map(({ origin }) => origin),
-      path.join(folder, 'balancer'),
-    );
-  });
-  afterAll(async () => {
-    await balancer.end();
-    await Promise.all(servers.map((server) => server.close()));
-    rmSync(folder, { recursive: true });
-  });
+      const asking = { code: 'NEWER2', token: newToken(), session: 'some-session' };
+      // Each of them is the first once. Only a server that can read the log finds the token wrong.
+      for (const { origin } of servers)
+        expect(await offeredTo(balancer, asking), origin).toMatchObject({ code: 'bad-token' });
+    });
 
-  const at = (home: string): string => `${balancer.origin}?home=${home}`;
-
-  /** A game at one of them: its players, as they come back by themselves, and that server. */
-  async function playing() {
-    // Not by the balancer: it takes back a server that had failed, and the room would move while people sit down.
-    const table = await seatTable({ origin: servers[0]?.origin ?? '' });
-    const { code } = table.host;
-    const back = Promise.resolve(at(code));
-    const player = new StubbornPlayer('A1', table.at('A1'), back);
-    await player.return();
-    const [index = 0] = asked.get(code) ?? [];
-    return { table, code, player, index };
-  }
-
-  test('whoever has the same home has the same server, by whatever way they come', async () => {
-    const homes = Array.from({ length: 12 }, (_, i) => `HOME${i + 10}`);
-    for (const home of homes) {
-      for (const transports of [['websocket'], ['polling'], ['polling', 'websocket']]) {
-        const player = new LivePlayer(at(home), home, { transports });
-        expect(await player.request('look', { code: 'ZZZZ99' })).toMatchObject({ code: 'unknown-room' });
-        player.close();
-      }
-    }
-    const used = homes.map((home) => [...(asked.get(home) ?? [])]);
-    expect(used.map(({ length }) => length)).toEqual(homes.map(() => 1));
-    expect(new Set(used.flat()).size).toBeGreaterThan(1);
-  });
-
-  test('no spelling of /metrics gets through', async () => {
-    expect(await (await fetch(`${servers[0]?.origin ?? ''}/metrics`)).text()).toContain('three_armies_rooms');
-    expect(await spellingsWithMetrics(balancer.origin, ['', '/paxos'])).toEqual([]);
-  });
-
-  test('who says nothing hears signs of life, so that the balancer does not take the server for dead', async () => {
-    const silent = await RawSocket.connect(balancer.origin);
-    const signs = () => silent.frames.filter((frame) => frame === '6').length;
-    await silent.until(() => silent.closed || signs() > 3, 'signs of life');
-    expect(silent.closed).toBe(false);
-    silent.close();
-  });
-
-  test('what is asked of links goes on to the next server, where the first is too old for the game', async () => {
-    for (const store of stores.slice(1)) {
-      const read = vi.spyOn(store, 'read').mockRejectedValue(new NewerStream('room/NEWER2'));
-      onTestFinished(() => {
-        read.mockRestore();
+    test.each([
+      ['is too new', '/socket.io/?EIO=4&transport=websocket&version=9999'],
+      ['leads nowhere', '/nowhere'],
+    ])('a WebSocket that %s is refused, and the balancer takes no server for dead', async (_what, address) => {
+      const key = { 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': Buffer.alloc(16).toString('base64') };
+      const asking = get(balancer.origin + address, {
+        headers: { Connection: 'Upgrade', Upgrade: 'websocket', ...key },
       });
-    }
-    const asking = { code: 'NEWER2', token: newToken(), session: 'some-session' };
-    // Each of them is the first once. Only a server that can read the log finds the token wrong.
-    for (const { origin } of servers)
-      expect(await offeredTo(balancer, asking), origin).toMatchObject({ code: 'bad-token' });
-  });
+      const [answer] = (await once(asking, 'response')) as [IncomingMessage];
+      answer.resume();
+      expect([answer.statusCode, (await fetch(`${balancer.origin}/readyz`)).status]).toEqual([404, 200]);
+    });
 
-  test.each([
-    ['is too new', '/socket.io/?EIO=4&transport=websocket&version=9999'],
-    ['leads nowhere', '/nowhere'],
-  ])('a WebSocket that %s is refused, and the balancer takes no server for dead', async (_what, address) => {
-    const key = { 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': Buffer.alloc(16).toString('base64') };
-    const asking = get(balancer.origin + address, { headers: { Connection: 'Upgrade', Upgrade: 'websocket', ...key } });
-    const [answer] = (await once(asking, 'response')) as [IncomingMessage];
-    answer.resume();
-    expect([answer.statusCode, (await fetch(`${balancer.origin}/readyz`)).status]).toEqual([404, 200]);
-  });
+    test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
+      const { table, player, index, code } = await playing();
+      const store = stores[index];
+      if (store === undefined) throw new Error('no such server');
+      store.down = true;
+      await player.do({ type: 'order', value: '06:00' });
+      expect(asked.get(code)?.size).toBeGreaterThan(1);
+      const readyAt = async () => (await fetch(`${servers[index]?.origin ?? ''}/readyz`)).status;
+      expect(await readyAt()).toBe(503);
+      store.down = false;
+      await eventually(async () => (await readyAt()) === 200, 'the server to be back');
+      await player.do({ type: 'order', value: '07:00' });
+      expect(player.log.filter(({ type }) => type === 'ordered')).toHaveLength(2);
+      player.line.close();
+      table.close();
+    });
 
-  test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
-    const { table, player, index, code } = await playing();
-    const store = stores[index];
-    if (store === undefined) throw new Error('no such server');
-    store.down = true;
-    await player.do({ type: 'order', value: '06:00' });
-    expect(asked.get(code)?.size).toBeGreaterThan(1);
-    const readyAt = async () => (await fetch(`${servers[index]?.origin ?? ''}/readyz`)).status;
-    expect(await readyAt()).toBe(503);
-    store.down = false;
-    await eventually(async () => (await readyAt()) === 200, 'the server to be back');
-    await player.do({ type: 'order', value: '07:00' });
-    expect(player.log.filter(({ type }) => type === 'ordered')).toHaveLength(2);
-    player.line.close();
-    table.close();
+    test('a server that stops hands its games over, and nothing that was acknowledged is lost', async () => {
+      const { table, player, index } = await playing();
+      await player.do({ type: 'order', value: '06:00' });
+      const stopping = servers[index]?.close();
+      await player.do({ type: 'order', value: '07:00' });
+      await stopping;
+      await player.do({ type: 'order', value: '08:00' });
+      expect(player.log).toMatchObject(['06:00', '07:00', '08:00'].map((value) => ({ type: 'ordered', value })));
+      player.line.close();
+      table.close();
+    });
   });
-
-  test('a server that stops hands its games over, and nothing that was acknowledged is lost', async () => {
-    const { table, player, index } = await playing();
-    await player.do({ type: 'order', value: '06:00' });
-    const stopping = servers[index]?.close();
-    await player.do({ type: 'order', value: '07:00' });
-    await stopping;
-    await player.do({ type: 'order', value: '08:00' });
-    expect(player.log).toMatchObject(['06:00', '07:00', '08:00'].map((value) => ({ type: 'ordered', value })));
-    player.line.close();
-    table.close();
-  });
-});

@@ -7,8 +7,7 @@ import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts'
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
-import { hasNginx } from '../../tools/local-nginx.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { instructorAt, studentsAt } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { comeBack, tryToComeBack } from '../support/live-return.ts';
@@ -31,7 +30,7 @@ async function serverOn(address: string, newer: number, port = 0): Promise<LiveS
   return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
 }
 
-test.runIf(hasNginx && hasPostgres)(
+test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
   'a class plays on with its old pages while one server after another is replaced by a newer one',
   async () => {
     const address = await newDatabase();
@@ -58,7 +57,7 @@ test.runIf(hasNginx && hasPostgres)(
   },
 );
 
-test.runIf(hasNginx && hasPostgres)(
+test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
   'an older server leaves a game to the newer one that has written there, and a newer page as well',
   async () => {
     const address = await newDatabase();

@@ -1,17 +1,15 @@
 /** The real HAProxy in front of three servers, set up as the documents say. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { freePort } from '../../tools/free-port.ts';
+import { programEnv } from '../../tools/programs.ts';
 import { eventually } from './eventually.ts';
 import type { Balancer } from './nginx.ts';
 import { PATIENCE_MS } from './patience.ts';
 
 const PAGE = path.join(import.meta.dirname, '../../docs/hosting/many-servers.md');
-const ENV = { ...process.env, PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
-
-export const hasHaproxy = spawnSync('haproxy', ['-v'], { env: ENV }).status === 0;
 
 export async function startHaproxy(servers: readonly string[], folder: string): Promise<Balancer> {
   const port = await freePort();
@@ -29,7 +27,7 @@ export async function startHaproxy(servers: readonly string[], folder: string): 
       patient.replace('bind :80', `bind 127.0.0.1:${port}`),
     ),
   );
-  const child = spawn('haproxy', ['-db', '-f', file], { env: ENV, stdio: ['ignore', 'ignore', 'inherit'] });
+  const child = spawn('haproxy', ['-db', '-f', file], { env: programEnv(), stdio: ['ignore', 'ignore', 'inherit'] });
   const ended = once(child, 'exit');
   const origin = `http://127.0.0.1:${port}`;
   await eventually(

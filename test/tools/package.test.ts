@@ -10,7 +10,7 @@ import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-offi
 import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { isBuilt } from '../../tools/build.ts';
-import { hasPostgres } from '../../tools/local-postgres.ts';
+import { isInstalled } from '../../tools/programs.ts';
 import { deadLinksIn } from '../support/dead-links.ts';
 import { build, type Container } from '../support/dockerfile.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -86,7 +86,7 @@ test('its process is not root, and compose.yaml keeps the very folder of the gam
   expect(read('compose.yaml')).toContain(`games:/${path.relative(path.join(folder, 'last'), container.volume)}'`);
 });
 
-test.runIf(hasPostgres)(
+test.runIf(isInstalled('PostgreSQL'))(
   'compose.many.yaml starts it with what it knows, where PostgreSQL and nginx look for it',
   async () => {
     const said = read('compose.many.yaml');

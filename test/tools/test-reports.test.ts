@@ -19,11 +19,12 @@ test('skipped tests are counted by file, and a file that does not load is a fail
     { name: path.join(ROOT, 'a.test.ts'), message: '', assertionResults },
     { name: path.join(ROOT, 'b.test.ts'), message: 'No such module', assertionResults: [] },
   ];
-  expect(summaryOf(vitestResults({ testResults }))).toEqual([
+  expect(summaryOf(vitestResults({ testResults }), ['Install nginx.'])).toEqual([
     'Skipped: 2 in a.test.ts',
+    'Install nginx.',
     'a.test.ts: adds',
     'b.test.ts: No such module',
-    '1 passed, 2 failed',
+    '1 passed, 2 failed, 2 skipped',
   ]);
 });
 

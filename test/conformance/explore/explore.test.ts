@@ -16,10 +16,11 @@ describe('theorem of agreement, over every reachable state', () => {
     expect(explore(2)).toMatchObject({ ...FINE, states: 3921, depth: 17, growths: 0 });
   });
 
-  test.runIf(isLong)('theorem: three numbers', () => {
-    // The 192 steps: a minority still votes in an overtaken round, and a later round may then report that vote.
-    expect(explore(3)).toMatchObject({ ...FINE, states: 185_369, depth: 25, growths: 192 });
-  });
+  if (isLong)
+    test('theorem: three numbers', () => {
+      // The 192 steps: a minority still votes in an overtaken round, and a later round may then report that vote.
+      expect(explore(3)).toMatchObject({ ...FINE, states: 185_369, depth: 25, growths: 192 });
+    });
 });
 
 const { judgeGeneral, judgeProposal, choosable } = REFEREE_RULES;

@@ -51,9 +51,10 @@ describe('a slip that breaks agreement by itself', () => {
     },
   );
 
-  test.runIf(isLong).each(BREAKING.filter(([, numbers]) => numbers === 3))('%s needs three numbers', (slip) => {
-    expect(shortestBreak(2, [slip])).toMatchObject({ found: false });
-  });
+  if (isLong)
+    test.each(BREAKING.filter(([, numbers]) => numbers === 3))('%s needs three numbers', (slip) => {
+      expect(shortestBreak(2, [slip])).toMatchObject({ found: false });
+    });
 });
 
 describe('a slip that breaks nothing by itself', () => {
@@ -65,8 +66,8 @@ describe('a slip that breaks nothing by itself', () => {
   );
 });
 
-describe('two slips together', () => {
-  test.runIf(isLong)('G11 and O6: two officers with one number, and a general who promises it to both', () => {
+if (isLong)
+  test('G11 and O6 together: two officers with one number, and a general who promises it to both', () => {
     const result = shortestBreak(2, ['G11', 'O6']);
     const { outcome, violations } = judgeRecord(explorationRecord(result));
     expect(outcome).toBe('broken');
@@ -75,4 +76,3 @@ describe('two slips together', () => {
       ['G11', true],
     ]);
   });
-});

@@ -200,28 +200,29 @@ describe('games by chance', () => {
       return naiveVerdict(header, events);
     });
 
-  test.runIf(isLong)('every id, every outcome and every battle comes up often', () => {
-    const verdicts = verdictsOf(4000);
-    const violations = verdicts.flatMap((verdict) => verdict.violations);
-    for (const { id } of RULES) {
-      expect(violations.filter(({ rule }) => rule === id).length, id).toBeGreaterThanOrEqual(shareOf(20));
-    }
-    const severities = violations.filter(({ rule }) => rule === 'G1').map(({ severity }) => severity);
-    expect(severities.filter((severity) => severity === 'odd').length).toBeGreaterThanOrEqual(shareOf(20));
-    expect(severities.filter((severity) => severity === 'unsafe').length).toBeGreaterThanOrEqual(shareOf(20));
-    expect(violations.filter(({ root }) => !root).length).toBeGreaterThanOrEqual(shareOf(500));
-    for (const quadrant of ['sound', 'stuck', 'lucky', 'fatal']) {
-      expect(verdicts.filter((verdict) => verdict.quadrant === quadrant).length, quadrant).toBeGreaterThanOrEqual(
-        shareOf(50),
-      );
-    }
-    for (const outcome of ['victory', 'defeat', 'stalemate']) {
-      expect(verdicts.filter(({ battle }) => battle.outcome === outcome).length, outcome).toBeGreaterThanOrEqual(
-        shareOf(50),
-      );
-    }
-    expect(verdicts.filter(({ battle }) => battle.earned).length).toBeGreaterThanOrEqual(shareOf(50));
-  });
+  if (isLong)
+    test('every id, every outcome and every battle comes up often', () => {
+      const verdicts = verdictsOf(4000);
+      const violations = verdicts.flatMap((verdict) => verdict.violations);
+      for (const { id } of RULES) {
+        expect(violations.filter(({ rule }) => rule === id).length, id).toBeGreaterThanOrEqual(shareOf(20));
+      }
+      const severities = violations.filter(({ rule }) => rule === 'G1').map(({ severity }) => severity);
+      expect(severities.filter((severity) => severity === 'odd').length).toBeGreaterThanOrEqual(shareOf(20));
+      expect(severities.filter((severity) => severity === 'unsafe').length).toBeGreaterThanOrEqual(shareOf(20));
+      expect(violations.filter(({ root }) => !root).length).toBeGreaterThanOrEqual(shareOf(500));
+      for (const quadrant of ['sound', 'stuck', 'lucky', 'fatal']) {
+        expect(verdicts.filter((verdict) => verdict.quadrant === quadrant).length, quadrant).toBeGreaterThanOrEqual(
+          shareOf(50),
+        );
+      }
+      for (const outcome of ['victory', 'defeat', 'stalemate']) {
+        expect(verdicts.filter(({ battle }) => battle.outcome === outcome).length, outcome).toBeGreaterThanOrEqual(
+          shareOf(50),
+        );
+      }
+      expect(verdicts.filter(({ battle }) => battle.earned).length).toBeGreaterThanOrEqual(shareOf(50));
+    });
 
   test('without slips nothing at all is held against anyone', () => {
     for (const verdict of verdictsOf(400, { slips: 0 })) {

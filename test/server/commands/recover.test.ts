@@ -6,7 +6,7 @@ import { recover } from '../../../server/commands/recover.ts';
 import { openFolder } from '../../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../../server/store/open-postgres.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { hasPostgres } from '../../../tools/local-postgres.ts';
+import { isInstalled } from '../../../tools/programs.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { startServer } from '../../support/live-server.ts';
@@ -95,25 +95,28 @@ test('only the new link opens the class and its rooms, and marks, students and c
   }
 });
 
-test.runIf(hasPostgres)('running servers close the old link’s pages of the class and its rooms', async () => {
-  const env = { DATABASE_URL: await newDatabase() };
-  const server = await serve(env);
-  const [owner, inRoom] = [server.tab(), server.tab()];
-  const code = await owner.openClass();
-  accepted(await server.tab().request('attend', { code, name: 'Ada', token: newToken() }));
-  accepted(await owner.teach({ type: 'seat', all: true }));
-  await owner.until(() => owner.desk.rooms.length > 0, 'a room');
-  const [room] = owner.desk.rooms;
-  accepted(await enterRoom(inRoom, room, owner.token));
+test.runIf(isInstalled('PostgreSQL'))(
+  'running servers close the old link’s pages of the class and its rooms',
+  async () => {
+    const env = { DATABASE_URL: await newDatabase() };
+    const server = await serve(env);
+    const [owner, inRoom] = [server.tab(), server.tab()];
+    const code = await owner.openClass();
+    accepted(await server.tab().request('attend', { code, name: 'Ada', token: newToken() }));
+    accepted(await owner.teach({ type: 'seat', all: true }));
+    await owner.until(() => owner.desk.rooms.length > 0, 'a room');
+    const [room] = owner.desk.rooms;
+    accepted(await enterRoom(inRoom, room, owner.token));
 
-  const token = tokenIn(await run(env, code));
-  await eventually(() => !owner.socket.connected && !inRoom.socket.connected, 'both pages to be closed');
-  const again = server.tab(code);
-  expect(await enterRoom(again, room, owner.token)).toMatchObject({ code: 'bad-token' });
-  expect(await again.enterClass(owner.token)).toMatchObject({ code: 'bad-token' });
-  accepted(await again.enterClass(token));
-  accepted(await enterRoom(again, room, token));
-});
+    const token = tokenIn(await run(env, code));
+    await eventually(() => !owner.socket.connected && !inRoom.socket.connected, 'both pages to be closed');
+    const again = server.tab(code);
+    expect(await enterRoom(again, room, owner.token)).toMatchObject({ code: 'bad-token' });
+    expect(await again.enterClass(owner.token)).toMatchObject({ code: 'bad-token' });
+    accepted(await again.enterClass(token));
+    accepted(await enterRoom(again, room, token));
+  },
+);
 
 describe.each(readdirSync(RELEASES))('the data of release %s', (release) => {
   async function recoverAll(env): Promise<void> {
@@ -134,7 +137,9 @@ describe.each(readdirSync(RELEASES))('the data of release %s', (release) => {
   });
 
   const dump = path.join(RELEASES, release, 'postgres.sql');
-  test.runIf(hasPostgres && existsSync(dump))('is recovered in PostgreSQL', async () => {
+  // The first release had no PostgreSQL.
+  if (!existsSync(dump)) return;
+  test.runIf(isInstalled('PostgreSQL'))('is recovered in PostgreSQL', async () => {
     const DATABASE_URL = await newDatabase();
     await sql(DATABASE_URL, readFileSync(dump, 'utf8'));
     await recoverAll({ DATABASE_URL });
@@ -163,10 +168,13 @@ test.each([
   expect(existsSync(DATA)).toBe(false);
 });
 
-test.runIf(hasPostgres)('a PostgreSQL database that no server has used is refused, and gets no tables', async () => {
-  const DATABASE_URL = await newDatabase();
-  expect(await run({ DATABASE_URL }, 'K7Q4MX')).toMatch(
-    /^1 Cannot open the database .*\nNo Three Armies server has used/,
-  );
-  await expect(sql(DATABASE_URL, 'DROP SCHEMA three_armies')).rejects.toThrow('does not exist');
-});
+test.runIf(isInstalled('PostgreSQL'))(
+  'a PostgreSQL database that no server has used is refused, and gets no tables',
+  async () => {
+    const DATABASE_URL = await newDatabase();
+    expect(await run({ DATABASE_URL }, 'K7Q4MX')).toMatch(
+      /^1 Cannot open the database .*\nNo Three Armies server has used/,
+    );
+    await expect(sql(DATABASE_URL, 'DROP SCHEMA three_armies')).rejects.toThrow('does not exist');
+  },
+);

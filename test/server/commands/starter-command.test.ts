@@ -3,10 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { isInstalled } from '../../../tools/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { CLI } from '../../support/server-process.ts';
-
-const hasPython = spawnSync('python3', ['--version']).status === 0;
 
 const starter = (cwd: string, ...args: string[]) =>
   spawnSync(process.execPath, [...CLI, 'starter', ...args], { cwd, encoding: 'utf8' });
@@ -34,9 +33,13 @@ const INPUT = {
   ],
 };
 
-test.each([['javascript', process.execPath, 'mjs'], ...(hasPython ? [['python', 'python3', 'py']] : [])])(
+test.for([
+  ['javascript', process.execPath, 'mjs'],
+  ['python', 'python3', 'py'],
+])(
   'the %s starters answer every line with {}, even in a CommonJS package and an ASCII locale',
-  (language, interpreter, extension) => {
+  ([language, interpreter, extension], { skip }) => {
+    skip(language === 'python' && !isInstalled('Python'));
     const cwd = temporaryFolder();
     writeFileSync(path.join(cwd, 'package.json'), '{"type":"commonjs"}');
     expect(starter(cwd, language).status).toBe(0);

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { configFrom } from '../../../server/config.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
-import { hasNginx } from '../../../tools/local-nginx.ts';
+import { isInstalled } from '../../../tools/programs.ts';
 import { spellingsWithMetrics, startNginx } from '../../support/nginx.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
 
@@ -72,9 +72,7 @@ test('a path that is none stops the start with a sentence', () => {
     expect(() => configFrom({ BASE: wrong }, '/')).toThrow(/^BASE must be a path such as \/paxos/);
 });
 
-if (!hasNginx) console.warn('nginx is not installed: the tests behind the real nginx are skipped.');
-
-describe.runIf(hasNginx)('behind the real nginx, set up as the documents say', () => {
+describe.runIf(isInstalled('nginx'))('behind the real nginx, set up as the documents say', () => {
   test.each([
     ['passes the path on', (recipe: string) => recipe],
     ['takes the path away', (recipe: string) => recipe.replace('/paxos', '/paxos/').replace(':3000;', ':3000/;')],

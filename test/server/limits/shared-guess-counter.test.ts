@@ -5,7 +5,7 @@ import { LIMITS } from '../../../server/limits/limits.ts';
 import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
 import type { Clock } from '../../../shared/host/base/clock.ts';
 import { openDatabase } from '../../../server/store/open-postgres.ts';
-import { hasPostgres } from '../../../tools/local-postgres.ts';
+import { isInstalled } from '../../../tools/programs.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { TEST_LIMITS } from '../../support/patience.ts';
 import { newDatabase } from '../../support/postgres.ts';
@@ -46,18 +46,21 @@ function serverAt(address: string) {
   };
 }
 
-test.runIf(hasPostgres)('whoever has guessed too much at one server guesses in turns at the others', async () => {
-  const address = await newDatabase();
-  const store = await openDatabase(address, { warn: () => undefined }, TEST_LIMITS);
-  if (typeof store === 'string') throw new Error(store);
-  const [one, other] = [serverAt(address), serverAt(address)];
-  for (let i = 0; i < MOST; i += 1) expect(await one()).toBe(true);
-  // It has not heard of them yet.
-  expect(await other()).toBe(true);
-  expect(await other()).toBe(false);
-  expect(await other('192.0.2.8')).toBe(true);
-  await store.close();
-});
+test.runIf(isInstalled('PostgreSQL'))(
+  'whoever has guessed too much at one server guesses in turns at the others',
+  async () => {
+    const address = await newDatabase();
+    const store = await openDatabase(address, { warn: () => undefined }, TEST_LIMITS);
+    if (typeof store === 'string') throw new Error(store);
+    const [one, other] = [serverAt(address), serverAt(address)];
+    for (let i = 0; i < MOST; i += 1) expect(await one()).toBe(true);
+    // It has not heard of them yet.
+    expect(await other()).toBe(true);
+    expect(await other()).toBe(false);
+    expect(await other('192.0.2.8')).toBe(true);
+    await store.close();
+  },
+);
 
 test('while the database is away, each server counts alone', async () => {
   const guess = serverAt('postgresql://nobody@127.0.0.1:1/nowhere');

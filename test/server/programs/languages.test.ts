@@ -1,8 +1,9 @@
 /** Correct programs in four languages pass the real command. The Python and JavaScript ones are finished starters. */
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { isInstalled } from '../../../tools/programs.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { LAB_ENV } from '../../support/programs/cli.ts';
 import { isLong } from '../../support/seeds.ts';
@@ -12,7 +13,6 @@ import { CLI } from '../../support/server-process.ts';
 const ROOT = path.join(import.meta.dirname, '../../..');
 const source = (file) => path.join(ROOT, 'test/support/programs', file);
 const run = promisify(execFile);
-const works = (tool, ...args) => spawnSync(tool, args).status === 0;
 
 async function java(role, folder) {
   await run('javac', ['-d', folder, source('java/Paxos.java')]);
@@ -23,10 +23,10 @@ async function java(role, folder) {
 const SAMPLE = { Python: ['proposer', 'raft'], JavaScript: ['acceptor'], Perl: ['acceptor'], Java: ['proposer'] };
 
 describe.each([
-  ['Python', works('python3', '--version'), (role) => ['python3', source(`python/${role}.py`)]],
+  ['Python', isInstalled('Python'), (role) => ['python3', source(`python/${role}.py`)]],
   ['JavaScript', true, (role) => [process.execPath, source(`javascript/${role}.mjs`)]],
-  ['Perl', works('perl', '-MJSON::PP', '-e', '1'), (role) => ['perl', source(`perl/${role}.pl`)]],
-  ['Java', works('javac', '--release', '17', '-version'), java],
+  ['Perl', isInstalled('Perl'), (role) => ['perl', source(`perl/${role}.pl`)]],
+  ['Java', isInstalled('Java'), java],
 ])('%s', (language, isAvailable, build) => {
   const roles = ['acceptor', 'proposer', ...(language === 'Python' ? ['raft'] : [])];
   describe.runIf(isAvailable).each(isLong ? roles : SAMPLE[language])('as %s', (role) => {

@@ -4,14 +4,12 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { openDatabase } from '../../../server/store/open-postgres.ts';
-import { hasPostgres } from '../../../tools/local-postgres.ts';
+import { isInstalled } from '../../../tools/programs.ts';
 import { badLineTo } from '../../support/bad-line.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { newCluster, newDatabase, sql } from '../../support/postgres.ts';
 import { append, lineAt, linesOf, storeContract } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-if (!hasPostgres) console.warn('PostgreSQL is not installed: the tests of its store are skipped.');
 
 const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
 
@@ -26,7 +24,7 @@ async function opened(address: string): Promise<Store> {
   return store;
 }
 
-describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
+describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
   let address: string;
   let store: Store;
   beforeAll(async () => {
@@ -226,7 +224,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
   });
 });
 
-test.runIf(hasPostgres)(
+test.runIf(isInstalled('PostgreSQL'))(
   'the migration adds checksums to heads and names, and an older server keeps them valid',
   async () => {
     const address = await newDatabase();
@@ -253,7 +251,7 @@ test.runIf(hasPostgres)(
   },
 );
 
-describe.runIf(hasPostgres)('names from before schema 5', () => {
+describe.runIf(isInstalled('PostgreSQL'))('names from before schema 5', () => {
   const BACK = [
     [4, ''],
     [3, 'ALTER TABLE three_armies.heads DROP COLUMN checksum; ALTER TABLE three_armies.names DROP COLUMN checksum'],

@@ -5,7 +5,7 @@ import { openDatabase } from '../../../server/store/open-postgres.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { DiskBudget } from '../../../server/limits/disk-budget.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { hasPostgres } from '../../../tools/local-postgres.ts';
+import { isInstalled } from '../../../tools/programs.ts';
 import { eventually } from '../../support/eventually.ts';
 import { postFork } from '../../support/forking.ts';
 import { instructorAt, studentsAt } from '../../support/live-class.ts';
@@ -61,13 +61,14 @@ test('without a budget, the disk is the limit, and the log warns once', async ()
   expect([disk.isNearlyFull, disk.isFull, warn.mock.calls.length]).toEqual([true, false, 1]);
 });
 
-const STORES = [
-  ['SQLite', () => openFolder(temporaryFolder(), quiet)] as const,
-  ...(hasPostgres ? [['PostgreSQL', async () => openDatabase(await newDatabase(), quiet, TEST_LIMITS)] as const] : []),
-];
+const STORES = {
+  SQLite: () => openFolder(temporaryFolder(), quiet),
+  PostgreSQL: async () => openDatabase(await newDatabase(), quiet, TEST_LIMITS),
+};
 
-test.each(STORES)('%s reports what it has written', async (_, open) => {
-  const store = await open();
+test.for(Object.keys(STORES))('%s reports what it has written', async (kind, { skip }) => {
+  skip(kind === 'PostgreSQL' && !isInstalled('PostgreSQL'));
+  const store = await STORES[kind]();
   if (typeof store === 'string') throw new Error(store);
   onTestFinished(store.close);
   const used = async () => (await store.diskUse?.())?.used ?? 0;

@@ -1,5 +1,5 @@
 /** Grades as files. LibreOffice opens them, where it is installed: a spreadsheet must find the same cells in them. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
@@ -12,6 +12,7 @@ import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gra
 import { marksOf } from '../../../../shared/class/marks/marks.ts';
 import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { isInstalled } from '../../../../tools/programs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { deskView } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, row, TERM } from '../../support/gradebook.ts';
@@ -237,36 +238,31 @@ describe('as a spreadsheet', () => {
   });
 });
 
-const office = spawnSync('soffice', ['--version']).status === 0;
-
-describe.skipIf(!office)(
-  `a spreadsheet finds the same cells${office ? '' : ' (skipped: soffice is not installed)'}`,
-  () => {
-    test('in all three', () => {
-      const folder = temporaryFolder();
-      const names = ['王小明', 'Ann "Q", Smith', '=1+1'];
-      const book = bookOf(
-        names.map((name, i) => row(name, { id: `001${i}` })),
-        [meeting(1)],
-      );
-      const formats = ['moodle', 'canvas', 'spreadsheet'] as const;
-      const files = Object.fromEntries(formats.map((format) => [`${format}.csv`, fileOf(format, book).text]));
-      for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
-      // In UTF-8, and every column as text: an id may begin with zeros.
-      const columns = Array.from({ length: 20 }, (_, i) => `${i + 1}/2`).join('/');
-      execFileSync(
-        'soffice',
-        [
-          ...['--headless', `-env:UserInstallation=file://${folder}/profile`, `--infilter=CSV:44,34,76,1,${columns}`],
-          ...['--convert-to', 'csv:Text - txt - csv (StarCalc):44,34,76,1', '--outdir', `${folder}/out`],
-          ...Object.keys(files).map((name) => path.join(folder, name)),
-        ],
-        { stdio: 'ignore' },
-      );
-      for (const [name, text] of Object.entries(files)) {
-        const opened = readFileSync(path.join(folder, 'out', name), 'utf8').trimEnd();
-        expect(cells(opened), name).toEqual(cells(text));
-      }
-    });
-  },
-);
+describe.runIf(isInstalled('LibreOffice'))('a spreadsheet finds the same cells', () => {
+  test('in all three', () => {
+    const folder = temporaryFolder();
+    const names = ['王小明', 'Ann "Q", Smith', '=1+1'];
+    const book = bookOf(
+      names.map((name, i) => row(name, { id: `001${i}` })),
+      [meeting(1)],
+    );
+    const formats = ['moodle', 'canvas', 'spreadsheet'] as const;
+    const files = Object.fromEntries(formats.map((format) => [`${format}.csv`, fileOf(format, book).text]));
+    for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
+    // In UTF-8, and every column as text: an id may begin with zeros.
+    const columns = Array.from({ length: 20 }, (_, i) => `${i + 1}/2`).join('/');
+    execFileSync(
+      'soffice',
+      [
+        ...['--headless', `-env:UserInstallation=file://${folder}/profile`, `--infilter=CSV:44,34,76,1,${columns}`],
+        ...['--convert-to', 'csv:Text - txt - csv (StarCalc):44,34,76,1', '--outdir', `${folder}/out`],
+        ...Object.keys(files).map((name) => path.join(folder, name)),
+      ],
+      { stdio: 'ignore' },
+    );
+    for (const [name, text] of Object.entries(files)) {
+      const opened = readFileSync(path.join(folder, 'out', name), 'utf8').trimEnd();
+      expect(cells(opened), name).toEqual(cells(text));
+    }
+  });
+});

@@ -12,7 +12,7 @@ import { albumStream, classStream } from '../../../../shared/host/base/stream-na
 import { DAY_MS } from '../../../../shared/host/class/retention-policy.ts';
 import { deleteOld } from '../../../../shared/host/retention.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { hasPostgres } from '../../../../tools/local-postgres.ts';
+import { isInstalled } from '../../../../tools/programs.ts';
 import { instructorAt, studentsAt } from '../../../support/live-class.ts';
 import { startServer } from '../../../support/live-server.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
@@ -153,15 +153,18 @@ describe('in a database', () => {
     expect(await (await serve({ store: sqliteStore(file) })).has(1)).toEqual([true]);
   });
 
-  test.runIf(hasPostgres)('every server on PostgreSQL shows a picture until its class is deleted', async () => {
-    const address = await newDatabase();
-    const start = async () => serve({ store: await openDatabase(address, console, { databaseMs: PATIENCE_MS }) });
-    const [one, other] = [await start(), await start()];
-    await one.upload(png(1));
-    expect(await other.has(1)).toEqual([true]);
-    await one.remove();
-    expect(await other.has(1)).toEqual([false]);
-  });
+  test.runIf(isInstalled('PostgreSQL'))(
+    'every server on PostgreSQL shows a picture until its class is deleted',
+    async () => {
+      const address = await newDatabase();
+      const start = async () => serve({ store: await openDatabase(address, console, { databaseMs: PATIENCE_MS }) });
+      const [one, other] = [await start(), await start()];
+      await one.upload(png(1));
+      expect(await other.has(1)).toEqual([true]);
+      await one.remove();
+      expect(await other.has(1)).toEqual([false]);
+    },
+  );
 });
 
 test('a picture stays for another class that uses it, but not for a rehearsal', async () => {

@@ -72,9 +72,10 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
     expect(solution).toHaveLength(par);
   });
 
-  test.runIf(isLong || par < 14)('a search without shortcuts finds nothing shorter', () => {
-    expect(plainSearch(puzzle)).toBe(par);
-  });
+  if (isLong || par < 14)
+    test('a search without shortcuts finds nothing shorter', () => {
+      expect(plainSearch(puzzle)).toBe(par);
+    });
 
   test('the solution is the record in examples/puzzles/, and the referee agrees with the board', async () => {
     const record = recordAfter(puzzle, [...prologue, ...solution], id);
@@ -129,9 +130,10 @@ describe('Paxos', () => {
     expect(solve(paxos).kind).toBe('none');
   });
 
-  test.runIf(isLong)('has no break for a search without shortcuts either', () => {
-    expect(plainSearch(paxos)).toBeNull();
-  });
+  if (isLong)
+    test('has no break for a search without shortcuts either', () => {
+      expect(plainSearch(paxos)).toBeNull();
+    });
 
   test.each([
     ['first-order-wins', 'numbers'],

@@ -1,0 +1,37 @@
+# Runs each part of `npm run verify -- --long` once a week.
+# This workflow passes actionlint, but has not been run on GitHub yet.
+name: Long run
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The parts in tools/test-plan.ts.
+        part: [replay, modes, referee, rooms, lessons, course, meetings, term, labs, server, releases, pages]
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # As in ci.yml.
+    container:
+      image: node:20-bookworm
+      options: --init --shm-size=1g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm run verify -- --long ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-results-${{ matrix.part }}
+          path: test-results
+          if-no-files-found: ignore
+          retention-days: 7

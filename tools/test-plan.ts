@@ -1,0 +1,112 @@
+/**
+ * Which tests each run has. Each run has a budget (see CONTRIBUTING.md), and what doesn't fit moves to a longer one.
+ * Patterns are relative to test/, and leave out the file's ending.
+ */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { globSync } from 'tinyglobby';
+import { ROOT } from './command.ts';
+
+/** `npm test`: the referee, and a sample of every other layer. Only folders of cheap tests are listed whole. */
+const QUICK = [
+  'conformance/**/*',
+  'shared/{engine,wire,compat}/**/*',
+  'shared/protocols/paxos/{general-rules,officer-rules,march/rules,play/bots,play/help-fog,replay/why}',
+  'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
+  'shared/learning/{course/course,lessons/{check,goals,ladder,score}}',
+  'shared/class/{decide,marks,seating,steps,struggle}',
+  'shared/host/{battle,idempotent-requests,registry,retention,snapshots,stream-writer,viewer-stream}',
+  'server/{store/store-sqlite,http/app,socket/{door,fog,game,mistakes,class/class}}',
+  'client/protocols/paxos/desk/desk-battle',
+  'client/{game/room/battle,class/rooms/people,replay/library/share,platform/net/connection,pages/home}',
+  'compat/golden/golden',
+  'tools/{documents,messages,test-plan}',
+];
+
+/** Only the long run has these. They start many processes, or wait for real failures. */
+const LONG_ONLY = [
+  'server/{fleet,two-versions,store/mend-file,commands/raft-commands}',
+  'server/programs/{breakdowns,faults,languages,mutants,raft-matrix,scores,variants}',
+  'tools/{fences,bench/teaching}',
+];
+
+/** The parts of `npm run verify -- --long`. A file belongs to the first part that matches it. */
+const AREAS: Readonly<Record<string, readonly string[]>> = {
+  replay: [
+    '{shared/engine,shared/protocols/paxos,client}/replay/**/*',
+    '{shared/engine,client/ui}/diagram/*',
+    'e2e/{replay*,room-replay,analysis-board,debrief,embed,forts,judge,past-games,player,share,try-again}',
+  ],
+  modes: [
+    '**/{march,two-phase-commit}/**/*',
+    'shared/host/{march,campaign,missions}',
+    'e2e/{march*,campaign,two-phase-commit,one-raid}',
+  ],
+  referee: ['conformance/**/*', 'shared/{engine,protocols,wire}/**/*'],
+  rooms: [
+    '{shared/host,shared/simulation,server/socket}/*',
+    'client/{game,protocols/paxos,ui/board}/**/*',
+    'client/protocols/*',
+    'e2e/{alone,battle,moves-in-sight,notices,poor-line,red,red-alone,saboteur,seat,story,tables-look}',
+  ],
+  lessons: ['{shared,client}/learning/lessons/*', 'e2e/{ending,first-screen,lesson*,newcomer,robots}'],
+  course: [
+    '{shared/learning,client/learning,client/protocols/raft}/**/*',
+    'e2e/{duration,finale,opening,puzzles,raft*}',
+  ],
+  meetings: ['{shared,client}/class/**/*', 'e2e/{class*,demo,desk-places,discussion,quiz,rehearsal,*material,slide*}'],
+  term: [
+    'server/{socket,sign-in}/**/*',
+    'e2e/{assignment,course-homework,*-links,meetings,namesakes,sections,sign-in,team,term,two-instructors,upload-marks}',
+  ],
+  labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
+  server: ['server/**/*', 'e2e/{kill,subpath}'],
+  releases: ['{compat,shared/compat,client/compat,tools}/**/*'],
+  pages: ['**/*'],
+};
+
+export const PATTERNS = [...QUICK, ...LONG_ONLY, ...Object.values(AREAS).flat()];
+
+export interface Run {
+  readonly name: string;
+  readonly files: readonly string[];
+  /** Of the browser tests in those files, only those with this tag in their title. */
+  readonly tag?: string;
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+export const isBrowserTest = (file: string): boolean => file.endsWith('.spec.ts');
+
+/** The test files that match any of the patterns, and none of the exceptions. */
+export function testFiles(patterns: readonly string[], except: readonly string[] = []): readonly string[] {
+  const globs = (list: readonly string[]): string[] => list.map((pattern) => `test/${pattern}.{test,spec}.ts`);
+  return globSync(globs(patterns), { cwd: ROOT, ignore: globs(except) }).sort();
+}
+
+/** These files, and the browser tests that have the tag. */
+function withTag(name: string, files: readonly string[], tag: string): Run {
+  const specs = testFiles(['e2e/*']).filter((file) => readFileSync(path.join(ROOT, file), 'utf8').includes(tag));
+  return { name, files: [...files, ...specs], tag };
+}
+
+const NOT_IN_CI = ['e2e/*', ...LONG_ONLY];
+
+/** Every test that CI runs without a browser. */
+export const IN_NODE = testFiles(['**/*'], NOT_IN_CI);
+
+export const CI_RUNS: readonly Run[] = [
+  withTag('quick', testFiles(QUICK), '@journey'),
+  withTag('rest', testFiles(['**/*'], [...NOT_IN_CI, ...QUICK]), '@ci'),
+];
+
+/** The pure core, which needs no build, server or browser. */
+export const UNIT: Run = {
+  name: 'unit',
+  files: testFiles(['{shared,conformance}/**/*'], ['conformance/two-armies/*', ...LONG_ONLY]),
+};
+
+export const PARTS: readonly Run[] = Object.entries(AREAS).map(([name, patterns], i) => ({
+  name,
+  files: testFiles(patterns, Object.values(AREAS).slice(0, i).flat()),
+  env: { SEEDS: 'all' },
+}));
