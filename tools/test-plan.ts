@@ -99,12 +99,6 @@ export const CI_RUNS: readonly Run[] = [
   withTag('rest', testFiles(['**/*'], [...NOT_IN_CI, ...QUICK]), '@ci'),
 ];
 
-/** The pure core, which needs no build, server or browser. */
-export const UNIT: Run = {
-  name: 'unit',
-  files: testFiles(['{shared,conformance}/**/*'], ['conformance/two-armies/*', ...LONG_ONLY]),
-};
-
 export const PARTS: readonly Run[] = Object.entries(AREAS).map(([name, patterns], i) => ({
   name,
   files: testFiles(patterns, Object.values(AREAS).slice(0, i).flat()),

@@ -1,6 +1,6 @@
 /**
- * npm test: the quick run of test-plan.ts. `--unit` and `--rest` choose its other runs. Any other arguments select from
- * all tests: they go to Playwright if one names a browser test, and otherwise to Vitest.
+ * npm test: the quick run of test-plan.ts, or with `--rest` the rest of CI's tests. Any other arguments select from all
+ * tests: they go to Playwright if one names a browser test, and otherwise to Vitest.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { chromiumPath } from './chromium.ts';
 import { ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
 import { howToInstall, installWithApt, isInstalled, missingFor } from './programs.ts';
-import { CI_RUNS, isBrowserTest, UNIT, type Run } from './test-plan.ts';
+import { CI_RUNS, isBrowserTest, type Run } from './test-plan.ts';
 import { failure, playwrightResults, summaryOf, vitestResults, type TestResult } from './test-reports.ts';
 
 interface Runner extends Step {
@@ -62,17 +62,13 @@ async function resultsOf(run: Run, runners: readonly Runner[]): Promise<readonly
 }
 
 /** A strict run installs every program that its tests need, and fails without one. Any other run installs only a browser. */
-export async function runTests(
-  run: Run,
-  isStrict: boolean,
-  args: readonly string[] = [],
-): Promise<readonly TestResult[]> {
+export async function runTests(run: Run, isStrict: boolean): Promise<readonly TestResult[]> {
   const { files, tag } = run;
   installWithApt(missingFor(files).filter((program) => isStrict || program === 'Chromium'));
   const [inBrowser, inNode] = [files.filter(isBrowserTest), files.filter((file) => !isBrowserTest(file))];
   const options = [...(tag === undefined ? [] : [`--grep=${tag}`]), ...(run.name === 'quick' ? ['--workers=2'] : [])];
   const results = await resultsOf(run, [
-    ...(inNode.length > 0 ? [vitest(run, [...inNode, ...args])] : []),
+    ...(inNode.length > 0 ? [vitest(run, inNode)] : []),
     ...(inBrowser.length > 0 ? [playwright(run, [...options, ...inBrowser])] : []),
   ]);
   const missing = isStrict ? missingFor(skippedIn(results)) : [];
@@ -98,8 +94,6 @@ function selected(args: readonly string[]): Promise<readonly TestResult[]> {
 
 if (import.meta.filename === process.argv[1]) {
   const args = process.argv.slice(2);
-  const [first = '--quick', ...others] = args;
-  const run = [...CI_RUNS, UNIT].find(({ name }) => first === `--${name}`);
-  const isStrict = process.env['CI'] !== undefined && others.length === 0;
-  conclude(await (run === undefined ? selected(args) : runTests(run, isStrict, others)));
+  const run = CI_RUNS.find(({ name }) => `--${name}` === (args[0] ?? '--quick'));
+  conclude(await (run === undefined ? selected(args) : runTests(run, process.env['CI'] !== undefined)));
 }
