@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { chooseHost, chosenHost, hostsFor, joinLink } from '../../../../client/platform/net/invite-address.ts';
+import { chooseHost, chosenHost, hostsFor } from '../../../../client/platform/net/invite-address.ts';
 import JoinPanel from '../../../../client/class/steps/arrive/JoinPanel.svelte';
 import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
@@ -51,10 +51,9 @@ test('the address that was chosen counts, as long as there is one like it', () =
   expect(chosenHost(['192.168.1.5:3000'])).toBe('192.168.1.5:3000');
 });
 
-test('the address to type and the QR code lead to the same place', () => {
-  render(JoinPanel, { view: deskView() });
-  const link = joinLink(location.host, 'K7Q4MX');
-  expect(link).toMatch(/\/class\/K7Q4MX$/);
+test('the address to type and the QR code lead to the same place, which phones can reach', () => {
+  render(JoinPanel, { view: deskView({ lan: ['192.168.1.5'] }) });
+  const link = `http://192.168.1.5:${location.port}/class/K7Q4MX`;
   expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();
   expect(screen.getByText(link.replace(/^https?:\/\//, ''))).toBeTruthy();
 });
@@ -78,6 +77,9 @@ test('a room on the server’s own machine has a link that others can open, in t
   const networks = screen.getByRole<HTMLSelectElement>('combobox');
   await fireEvent.change(networks, { target: { value: networks.options[1]?.value } });
   expect(link()).toMatch(/^http:\/\/10\.0\.0\.1/);
+  const copied = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  await press(/^Copy/);
+  expect(copied).toHaveBeenCalledWith(link());
 });
 
 test('arrows go from tab to tab, and round', async () => {

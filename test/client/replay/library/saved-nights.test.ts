@@ -288,6 +288,17 @@ describe('Past games', () => {
     expect(await library.list()).toEqual([]);
   });
 
+  test('deleting a game keeps the others', async () => {
+    for (const id of ['g1', 'g2']) {
+      const from = { origin: 'file', name: `${id}.jsonl`, codes: [] } as const;
+      await keepRecord(library, recordOf(id), judgeText(PROTOCOLS, recordOf(id)), from);
+    }
+    render(LibraryPage);
+    await fireEvent.click(await screen.findByRole('button', { name: /^Delete: .*g1/ }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete permanently' }));
+    await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g2' }]));
+  });
+
   test('campaigns of one room are told apart, and the newest comes first', () => {
     const card = (campaign: string, number: number, savedAt: number) =>
       ({ id: `${campaign}${number}`, seat: null, savedAt, night: { campaign, number, stars: TWO_STARS } }) as never;
