@@ -34,10 +34,11 @@ function playwright(run: Run, args: readonly string[]): Runner {
   const report = path.join(folderOf(run), 'playwright.json');
   const env = { ...envOf(run), PLAYWRIGHT_JSON_OUTPUT_FILE: report };
   // Without a browser, the tests are only listed, which reports them as skipped.
-  const mode = isInstalled('Chromium') ? ['--reporter=list,json'] : ['--reporter=json', '--list'];
+  const canRun = isInstalled('Chromium');
+  const mode = canRun ? ['--reporter=list,json'] : ['--reporter=json', '--list'];
   const options = [...mode, `--output=${path.join(folderOf(run), 'e2e')}`];
   const start = (label?: string) => runPackage('@playwright/test/cli.js', ['test', ...options, ...args], env, label);
-  return { name: 'browser', run: start, report, read: playwrightResults };
+  return { name: canRun ? 'browser' : 'browser listing', run: start, report, read: playwrightResults };
 }
 
 async function resultsOf(run: Run, runners: readonly Runner[]): Promise<readonly TestResult[]> {

@@ -9,6 +9,8 @@ export function partsAtOnce(): Plugin {
     name: 'parts-at-once',
     enforce: 'pre',
     transform(code, id) {
+      // Svelte's plugin can't find the styles of a component that was imported with a query.
+      if (id.endsWith('.svelte?drawn')) return code.replace(/<style>.*/s, '');
       if (!id.endsWith('.svelte')) return null;
       if (id.endsWith('/Soon.svelte')) return AT_ONCE;
       // Hills are only scenery, which the browser tests draw. Their strokes would take a tenth of a desk's test.
