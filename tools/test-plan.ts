@@ -23,10 +23,13 @@ const QUICK = [
   'tools/{documents,messages,test-plan}',
 ];
 
-/** Only the long run has these. They start many processes, or wait for real failures. */
+/** Only the long run has these. They search many games, start many processes or wait for real failures. */
 const LONG_ONLY = [
-  'server/{fleet,two-versions,store/mend-file,commands/raft-commands}',
-  'server/programs/{breakdowns,faults,languages,mutants,raft-matrix,scores,variants}',
+  'shared/{host/march,protocols/{raft/search,paxos/march/any-night},learning/{lessons/any-play,puzzles/design}}',
+  'client/{game/seat/steady-controls,learning/puzzles/puzzle-repairs}',
+  'client/protocols/{paxos/desk/desk-lessons,raft/raft-board}',
+  'server/{fleet,two-versions,store/mend-file,commands/{raft-commands,replay-option}}',
+  'server/programs/{breakdowns,check,faults,languages,mutants,raft-matrix,scores,variants}',
   'tools/{fences,bench/teaching}',
 ];
 

@@ -32,7 +32,7 @@ test('a link to the judge opens without a reload, and Back returns', async ({ pa
   await expect(page.locator('body')).toHaveAttribute('data-marked', 'yes');
 });
 
-test('an error in a code or a name appears beside its field', async ({ page, baseURL }) => {
+test('an error in a code or a name appears beside its field @ci', async ({ page, baseURL }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Join' }).click();
   await expect(page.getByLabel('Room or class code')).toBeFocused();
@@ -94,7 +94,7 @@ test('a name may contain anything, and stays text @ci', async ({ page, browser }
   expect(await name.evaluate((element) => element.tagName)).toBe('BDI');
 });
 
-test('a removed player is told, and can return once the host agrees', async ({ page, browser }) => {
+test('a removed player is told, and can return once the host agrees @ci', async ({ page, browser }) => {
   const code = await new Person(page, 'Ada').open();
   const guest = await Person.arrive(browser, 'Bob', {});
   await followLink(guest, code);

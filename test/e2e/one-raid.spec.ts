@@ -14,7 +14,7 @@ const isOfPage = (address: string): boolean => address.endsWith('.js') && !addre
 
 test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
 
-test('two-phase commit blocks, Paxos carries on without downloading it, and the replays are compared @ci', async ({
+test('two-phase commit blocks, Paxos carries on without downloading it, and the replays are compared', async ({
   page,
   context,
 }) => {

@@ -153,7 +153,7 @@ test('students sign in to a class and its homework, and the instructor matches t
   expect(log.join('')).not.toMatch(/code=|state=|\w@[\w.]*example\.edu/);
 });
 
-test('an instructor finds a class on another device, when the callback reaches another server @ci', async ({
+test('an instructor finds a class on another device, when the callback reaches another server', async ({
   page,
   browser,
   startSite,
