@@ -164,8 +164,8 @@ export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
   });
 }
 
-export function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
-  return new Map([...students].flatMap(([student, { place }]) => (place?.room === room ? [[student, place]] : [])));
+export function placesIn(state: ClassState, room: string): Map<Student, SeatPlace> {
+  return new Map((placesOf(state).byRoom.get(room) ?? []).map(({ student, place }) => [student, place]));
 }
 
 /** Whether this is a place from which a student can only look on. */

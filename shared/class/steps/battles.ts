@@ -10,7 +10,7 @@ import type { BattleSet, ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { isPaused, stepId, type BattlesStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
-import { holders, leftOver, placesIn, type RoomPlaces } from '../state/seating.ts';
+import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playing } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { gamesIn } from './traits.ts';
@@ -75,15 +75,16 @@ const seatsTaken = (places: RoomPlaces): Seat[] =>
 
 /** What the host knows about the students, and the class's log doesn't. */
 export interface Attendance {
-  /** The student is connected, or was until a moment ago. */
+  /** The student is connected, or was seen to leave a moment ago. */
   readonly isAround: (student: Student) => boolean;
   /** Nobody may see two seats of one game. */
   readonly mayTake: (student: Student, place: SeatPlace) => boolean;
 }
 
 /**
- * Gives a seat to everybody who is around and has none, in place of a bot. They join the room that has the fewest people, and
- * `fresh` rooms are added first. `lacking` is the number of further rooms that it takes to seat them all.
+ * Gives a seat to everybody who is around and has none, in place of a bot, unless the instructor has taken it from them. They
+ * join the room that has the fewest people, and `fresh` rooms are added first. `lacking` is the number of further rooms that it
+ * takes to seat them all.
  */
 export function seatWaiting(
   outline: Outline,
@@ -92,18 +93,18 @@ export function seatWaiting(
   fresh: readonly string[],
 ): { readonly events: readonly ClassEvent[]; readonly lacking: number } {
   if (gamesIn(state.plan) !== 'battles' || isPaused(state.plan)) return { events: [], lacking: 0 };
-  const onlookers = new Set(leftOver(state).map(({ student }) => student));
-  const waiting = [...state.students].flatMap(([student, { place }]) =>
-    (place === null || onlookers.has(student)) && isAround(student) ? [student] : [],
+  const waiting = [...state.students].flatMap(([student, { place, byHand }]) =>
+    (place === null || isOnlooker(place)) && !byHand && isAround(student) ? [student] : [],
   );
-  const rooms = [...state.rooms, ...fresh].map((room) => ({
+  if (waiting.length + fresh.length === 0) return { events: [], lacking: 0 };
+  const rooms = [...state.rooms, ...fresh].map((room, i) => ({
     room,
+    isFresh: i >= state.rooms.length,
     parts: partsOf(outline, state, currentBattle(state, room)?.earlier ?? 0),
     taken: seatsTaken(placesIn(state, room)),
   }));
   // A room that has been left empty is used only if the others are full, so that people play with people.
-  const isSpare = ({ room, taken }: (typeof rooms)[number]): number =>
-    Number(taken.length + Number(fresh.includes(room)) === 0);
+  const isSpare = ({ isFresh, taken }: (typeof rooms)[number]): number => Number(taken.length === 0 && !isFresh);
   const seated = waiting.flatMap((student) => {
     for (const { room, parts, taken } of rooms.toSorted(
       (a, b) => isSpare(a) - isSpare(b) || a.taken.length - b.taken.length,
@@ -130,11 +131,11 @@ export function decideNextBattle(
   outline: Outline,
   state: ClassState,
   { room, after }: Pick<BattleSet, 'room' | 'after'>,
-  whereabouts: { readonly isAround: Attendance['isAround']; readonly isHere: (student: Student) => boolean },
+  whereabouts: (student: Student) => 'here' | 'away' | 'gone',
 ): readonly ClassEvent[] {
   const [last, before] = [currentBattle(state, room), placesIn(state, room)];
-  const players = [...before].filter(([student, { role }]) => role === 'player' && whereabouts.isAround(student));
-  if (!startsBattles(state) || last?.after === after || !players.some(([student]) => whereabouts.isHere(student)))
+  const players = [...before].filter(([student, { role }]) => role === 'player' && whereabouts(student) !== 'gone');
+  if (!startsBattles(state) || last?.after === after || !players.some(([student]) => whereabouts(student) === 'here'))
     return [];
   const earlier = last === undefined ? 0 : last.earlier + 1;
   const number = (state.battles?.get(room)?.number ?? 0) + 1;

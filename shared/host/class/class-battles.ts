@@ -41,10 +41,14 @@ export class ClassBattles {
       const fresh: string[] = [];
       const seating = () => seatWaiting(this.#outline, this.#log.decided, this.#attendance, fresh);
       // Coming and going must not open rooms without end.
-      const mayOpen = ({ rooms, students }: ClassState) => rooms.length + fresh.length < students.size;
-      while (!this.#log.writer.closed && seating().lacking > 0 && mayOpen(this.#log.decided))
-        fresh.push((await this.#openRoom()).code);
-      const { events } = seating();
+      const mayOpen = ({ decided: { rooms, students }, writer }: ClassLog) =>
+        !writer.closed && rooms.length + fresh.length < students.size;
+      let { events, lacking } = seating();
+      // Somebody may arrive while the rooms are opened.
+      while (lacking > 0 && mayOpen(this.#log)) {
+        for (; lacking > 0 && mayOpen(this.#log); lacking -= 1) fresh.push((await this.#openRoom()).code);
+        ({ events, lacking } = seating());
+      }
       if (events.length > 0) this.#log.append(null, () => events);
     });
   }
@@ -60,8 +64,8 @@ export class ClassBattles {
     if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
     if (set?.after === after)
       return classControl.beginBattle(settingsOfBattle(this.#outline, durable, set.earlier), set.number);
-    const isHere = (student: Student): boolean => this.#presence.whereabouts(student).is === 'here';
-    const events = decideNextBattle(this.#outline, decided, { room: code, after }, { ...this.#attendance, isHere });
+    const whereabouts = (student: Student) => this.#presence.whereabouts(student).is;
+    const events = decideNextBattle(this.#outline, decided, { room: code, after }, whereabouts);
     if (events.length > 0) this.#log.append(null, () => events);
   }
 
