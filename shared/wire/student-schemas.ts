@@ -125,9 +125,8 @@ export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
   ),
 );
 
-const activity = v.custom<Activity>(
-  (id) => typeof id === 'string' && /^(game|warm-up|vote|ticket)( \S{1,80})?$/.test(id),
-);
+/** One that the student hasn't missed is refused later, so this needs no list of the kinds. */
+const activity = v.custom<Activity>((id) => typeof id === 'string' && /^[a-z-]{1,20}( \S{1,80})?$/.test(id));
 
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('merge'), from: record, into: record }),
