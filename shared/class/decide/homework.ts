@@ -109,7 +109,7 @@ export function moveAssignment(
   return (current.meeting ?? null) === meeting ? done() : done({ type: 'assignment-moved', assignment, meeting });
 }
 
-/** Gives each of two meetings the other's homework. */
+/** Gives each of two meetings the other's homework. A draft keeps its id, because what it says hasn't changed. */
 export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingKey): readonly ClassEvent[] {
   const meetings = meetingSummaries(state);
   const targets = new Map([
@@ -123,9 +123,9 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
       const meeting = targetOf(terms);
       return meeting === undefined ? [] : [{ type: 'assignment-moved', assignment: i + 1, meeting }];
     }),
-    ...drafts.map(({ id, homework }, i): ClassEvent => ({
+    ...drafts.map(({ id, homework }): ClassEvent => ({
       type: 'draft-saved',
-      id: (state.lastDraft ?? 0) + i + 1,
+      id,
       replaces: id,
       homework: { ...homework, meeting: targetOf(homework) ?? null },
     })),

@@ -16,7 +16,8 @@ export function evolveDrafts(state: ClassState, event: DraftEvent): ClassState {
   if (event.type === 'draft-dropped') return { ...state, drafts: drafts.filter(({ id }) => id !== event.draft) };
   const saved = { id: event.id, homework: event.homework };
   const at = drafts.findIndex(({ id }) => id === event.replaces);
-  return { ...state, drafts: at === -1 ? [...drafts, saved] : drafts.with(at, saved), lastDraft: saved.id };
+  const lastDraft = Math.max(saved.id, state.lastDraft ?? 0);
+  return { ...state, drafts: at === -1 ? [...drafts, saved] : drafts.with(at, saved), lastDraft };
 }
 
 /** Deletes one of the class's lessons. The drafts that play it keep a copy, as assignments do. */
