@@ -1,32 +1,45 @@
 /**
- * Before wire version 8, no mark was above 100. Such a client reads a mark with a bonus as 100, and leaves it as it is by
- * writing that back.
+ * Marks for older clients. Before wire version 8, no mark was above 100, so a mark with a bonus is read as 100. Before version 9,
+ * there were fewer reasons for a cell to be blank. Writing back what was read leaves the stored mark as it is.
  */
 import * as v from 'valibot';
-import type { Gradebook, GradebookRow } from '../../shared/class/marks/gradebook.ts';
-import type { MarkPair } from '../../shared/class/model/marks.ts';
-import { recordOf, type Register } from '../../shared/class/students/records.ts';
+import { cellOf, type Gradebook, type GradebookRow } from '../../shared/class/marks/gradebook.ts';
+import { MARK_KINDS, type MarkPair } from '../../shared/class/model/marks.ts';
+import type { Adjustment, Changes } from '../../shared/class/students/adjustments.ts';
+import { recordOf, type RecordCommand, type Register } from '../../shared/class/students/records.ts';
 import { pointsOf, withBonus, type UploadedMark } from '../../shared/class/students/uploaded-marks.ts';
 import type { RequestSchemas } from '../../shared/wire/schemas.ts';
 import { mark, markList, record, uploadShapes } from '../../shared/wire/student-schemas.ts';
-import { BONUS_SINCE } from '../../shared/wire/wire.ts';
+import { BONUS_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE, RECORDS_SINCE } from '../../shared/wire/wire.ts';
 import { MARKS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
-import type { Handlers } from '../socket/session.ts';
+import type { Handlers, Session } from '../socket/session.ts';
 
 export const OLDER_MARKS = {
   gradebook: async (session, request) => {
     const answer = await MARKS.gradebook(session, request);
-    return answer.ok && session.version < BONUS_SINCE ? { ...answer, gradebook: cappedBook(answer.gradebook) } : answer;
+    return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
   },
 
   ownTerm: async (session) => {
     const answer = await MARKS.ownTerm(session);
-    return answer.ok && session.version < BONUS_SINCE ? { ...answer, gradebook: cappedBook(answer.gradebook) } : answer;
+    return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
   },
 
-  records: async (session, request) => {
-    const answer = await RECORDS.records(session, request);
+  /** A student who is excused from everything is left out, like one who was offered nothing. */
+  marks: async (session, request) => {
+    const answer = await MARKS.marks(session, request);
+    if (!answer.ok || session.version >= EXCUSES_SINCE) return answer;
+    const isMarked = (who: string): boolean => answer.marks[who]?.allExcused === undefined;
+    const marks = Object.fromEntries(Object.entries(answer.marks).filter(([who]) => isMarked(who)));
+    const counted = Object.fromEntries(Object.entries(answer.counted).filter(([, who]) => isMarked(who)));
+    return { ...answer, marks, counted };
+  },
+
+  records: async (session, { command }) => {
+    const mayRepeat = session.version < EXCUSES_SINCE && (command?.type === 'adjust' || command?.type === 'edit');
+    const meant = mayRepeat ? await withoutStandIns(session, command) : command;
+    const answer = await RECORDS.records(session, meant ? { command: meant } : {});
     if (!answer.ok || session.version >= BONUS_SINCE) return answer;
     const records = answer.records.map((one) =>
       one.uploaded ? { ...one, uploaded: mapValues(one.uploaded, withBonus) } : one,
@@ -65,6 +78,68 @@ function asStored(register: Register, column: string, given: UploadedMark, isSam
     ...(given.mark === withBonus(stored) &&
       !('points' in given) && { mark: stored, ...(points !== undefined && { points }) }),
   };
+}
+
+function bookFor(version: number, book: Gradebook): Gradebook {
+  if (version >= EXCUSES_SINCE) return book;
+  const known = { ...book, rows: book.rows.map((row) => withKnownBlanks(version, book, row)) };
+  return version < BONUS_SINCE ? cappedBook(known) : known;
+}
+
+/**
+ * Null unless this version would count a mark that is blank today. Its cell is then shown as pending, which blanks both marks,
+ * and an override stands in for one that isn't blank.
+ */
+function standInsFor(version: number, book: Gradebook, row: GradebookRow, index: number): Adjustment | null {
+  const { id = '' } = book.columns[index] ?? {};
+  const cells = MARK_KINDS.map((kind) => ({ kind, ...cellOf(book, row, index, kind) }));
+  const isMisread = cells.some(
+    ({ state, adjustment }) =>
+      (state === 'excused' && !adjustment.excused) ||
+      (version < MARK_DETAILS_SINCE && (state === 'damaged' || (state === 'ungraded' && row.ungraded?.includes(id)))),
+  );
+  const marked = cells.flatMap(({ kind, state, grade }) =>
+    grade === null || state === 'overridden' ? [] : [[kind, grade] as const],
+  );
+  return isMisread ? Object.fromEntries(marked) : null;
+}
+
+function withKnownBlanks(version: number, book: Gradebook, whole: GradebookRow): GradebookRow {
+  return book.columns.reduce((row, { id }, i) => {
+    const standIns = standInsFor(version, book, whole, i);
+    if (standIns === null) return row;
+    const { adjustment, computed = row.marks[i] ?? null } = row.adjusted?.[id] ?? {};
+    // The first gradebooks could only leave both marks out.
+    if (version < RECORDS_SINCE)
+      return computed?.allExcused && !adjustment ? { ...row, marks: row.marks.with(i, null) } : row;
+    const adjusted = { ...row.adjusted, [id]: { adjustment: { ...adjustment, ...standIns }, computed } };
+    const pending = [...new Set([...(row.pending ?? []), id])];
+    return { ...row, pending, ...(Object.keys(standIns).length > 0 && { adjusted }) };
+  }, whole);
+}
+
+/** A stand-in that the client sends back is not an override of its own. */
+async function withoutStandIns(
+  session: Session,
+  command: Extract<RecordCommand, { type: 'adjust' | 'edit' }>,
+): Promise<RecordCommand> {
+  const answer = await MARKS.gradebook(session, {});
+  const book = answer.ok ? answer.gradebook : null;
+  const row = book?.rows.find(({ record: id }) => id === command.record);
+  if (!book || !row) return command;
+  const shown = new Map(book.columns.map(({ id }, i) => [id, standInsFor(session.version, book, row, i)]));
+  function own<Fields extends Changes>(fields: Fields, ...columns: readonly string[]): Fields {
+    const isStandIn = (field: string, value: unknown): boolean =>
+      columns.every((id) => shown.get(id)?.[field as keyof Adjustment] === value);
+    return Object.fromEntries(Object.entries(fields).filter(([field, value]) => !isStandIn(field, value))) as Fields;
+  }
+  if (command.type === 'adjust') return { ...command, adjustment: own(command.adjustment, ...command.columns) };
+  const cells = command.cells.map(({ column, seen, changes }) => ({
+    column,
+    seen: own(seen, column),
+    changes: own(changes, column),
+  }));
+  return { ...command, cells };
 }
 
 function cappedBook(book: Gradebook): Gradebook {

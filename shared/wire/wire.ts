@@ -78,6 +78,8 @@ export const OWN_MEETING_SINCE = 8;
 export const CLASS_BATTLES_SINCE = 9;
 /** Before this version, a warm-up could repeat a puzzle that homework or another meeting had named. */
 export const NEXT_PUZZLES_SINCE = 9;
+/** The first version whose clients know that a single activity can be excused. */
+export const EXCUSES_SINCE = 9;
 /** Meetings have dates, and homework follows a meeting. */
 export const DATES_SINCE = 9;
 /** The first version whose clients know the march. */

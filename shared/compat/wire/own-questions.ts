@@ -5,7 +5,7 @@
 import { isOwn, type PosedClassQuestion } from '../../class/model/questions.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { WorkView } from '../../wire/marks-view.ts';
-import { CLASS_BATTLES_SINCE, MARK_DETAILS_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE } from '../../wire/wire.ts';
 import type { ActivityView } from '../../class/marks/activities.ts';
 
 const OWN_QUESTIONS_SINCE = 4;
@@ -30,9 +30,10 @@ export function viewForVersion(view: ClassView, version: number): ClassView {
 export function workForVersion({ marks, evidence, activities }: WorkView, version: number): WorkView {
   const known = (one: ActivityView): ActivityView =>
     one.kind === 'play' && version < CLASS_BATTLES_SINCE ? { ...one, kind: 'game', at: null } : one;
+  const isCounted = ({ excused }: ActivityView): boolean => !excused || version >= EXCUSES_SINCE;
   return {
     marks,
-    ...(version >= MARK_DETAILS_SINCE && activities && { activities: activities.map(known) }),
+    ...(version >= MARK_DETAILS_SINCE && activities && { activities: activities.filter(isCounted).map(known) }),
     evidence: evidence.map((one) => {
       const { source } = one;
       const isHidden = source.kind !== 'move' && isTooNew(source.answered, version);
