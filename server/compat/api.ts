@@ -12,6 +12,7 @@ import {
 } from '../../shared/compat/class/commands.ts';
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
+import { unpacked } from '../../shared/compat/wire/steps.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import { BONUS_SINCE } from '../../shared/wire/wire.ts';
@@ -68,7 +69,13 @@ export const COMPAT = {
   host: MIXED_HOST,
   createApi(protocols: BaseProtocols): Api {
     const handlers = { ...HANDLERS, ...OLDER_CLIENTS, ...OLDER_MARKS, sheets };
-    const schemas = allSchemas(protocols);
+    const all = allSchemas(protocols);
+    const unpack = v.transform((request: unknown) => unpacked(protocols, request));
+    const schemas = {
+      ...all,
+      teach: v.pipe(v.unknown(), unpack, all.teach),
+      openClass: v.pipe(v.unknown(), unpack, all.openClass),
+    } as RequestSchemas;
     const beforeBonus = { ...schemas, uploads: olderUploads(schemas.uploads) };
     const schemasFor = (version: number): RequestSchemas => (version < BONUS_SINCE ? beforeBonus : schemas);
     return { schemas, schemasFor, checkAccess: checkAnyAccess, handlers };

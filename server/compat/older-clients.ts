@@ -24,7 +24,7 @@ import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
-import { stepsForVersion } from '../../shared/compat/wire/battles.ts';
+import { packed, stepsForVersion } from '../../shared/compat/wire/steps.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
@@ -66,7 +66,7 @@ export const OLDER_CLIENTS = {
     if (!answer.ok) return answer;
     const meetings = answer.material.meetings.map((one) => ({
       ...one,
-      steps: stepsForVersion(one.steps, session.version),
+      steps: packed(session.deps.protocols, one.steps, session.version),
     }));
     return { ...answer, material: { ...answer.material, meetings } };
   },

@@ -16,7 +16,7 @@ import { headChecksum, isIntact, nameChecksum, rowChecksum } from './row-checksu
  * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
  * it with LOG_VERSION, so that an older server refuses the file.
  */
-export const VERSION = 10;
+export const VERSION = 11;
 
 export const NAMES_TABLE = `CREATE TABLE IF NOT EXISTS names (
     stream TEXT NOT NULL,
@@ -82,6 +82,8 @@ const STEPS: Readonly<Record<number, string>> = {
   8: '',
   // Version 9 has the same tables, and logs up to version 6.
   9: '',
+  // Version 10 has the same tables, and logs up to version 7.
+  10: '',
 };
 
 function migrate(db: Database.Database, version: number): void {

@@ -139,8 +139,8 @@
   {#if isOn && waiting.length > 0}
     <p class="line-2">
       {m.wall_waits({ names: waiting.map(shownName).join(m.list_comma()) })}
-      {#if goesOn && cards.length > 0 && waiting.length < FEWEST_IN_NEW_ROOM}
-        <span>{progress === undefined ? m.now_seat_battle() : m.now_seat_mission()}</span>
+      {#if progress !== undefined && cards.length > 0 && waiting.length < FEWEST_IN_NEW_ROOM}
+        <span>{m.now_seat_mission()}</span>
       {:else}
         <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
           {m.now_seat_late()}

@@ -36,7 +36,9 @@ import { withShownPlans } from '../state/shown-plan.ts';
 export const POLICY: Policy = {
   countedBy: 'instructor',
   marches: true,
+  shown: (step) => step,
   rotation: rotated,
+  keepsPairs: false,
   takesPreparedMeeting: true,
   skipsSetPuzzles: true,
   nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)),

@@ -13,7 +13,7 @@ import { everyStudent, studentWith, teacherWith } from '../state/students.ts';
 import { decideNextMission } from '../steps/missions.ts';
 import { adoptTickets, decideMarking, decideUpload } from './marks.ts';
 import { deleting } from './seats.ts';
-import { gamesAt } from '../model/plan.ts';
+import { gamesAt, stepAt } from '../model/plan.ts';
 import { rulesOf } from '../steps/table.ts';
 
 /** `mostStudents` is a limit of the server. */
@@ -141,7 +141,7 @@ function admit(
 /** If the rooms are playing, their step finds the student a place. */
 function arrive(outline: Outline, state: ClassState, token: string, student: Student): ClassDecision {
   const { plan } = state;
-  const place = rulesOf(plan.steps[gamesAt(plan)]).games?.latecomer(outline, state, student) ?? null;
+  const place = rulesOf(stepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
   return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));
 }
 

@@ -9,6 +9,7 @@ import {
   gamesAt,
   isPaused,
   minutesOf,
+  stepAt,
   stepId,
   type Games,
   type Plan,
@@ -23,7 +24,7 @@ import { inTurn, afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets, beginCounting } from './marks.ts';
-import { growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
+import { endWaiting, growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
 import { nameFreshPuzzle } from '../steps/warm-up.ts';
 import type { Policy } from '../model/policy.ts';
@@ -75,8 +76,9 @@ export function changeFor(
 ): StepChange | null {
   const { plan, rooms } = state;
   const effect = effectOf(plan, go, playing.size > 0);
-  const step = plan.steps[go.to];
-  if (effect === null || step === undefined) return null;
+  const planned = plan.steps[go.to];
+  if (effect === null || planned === undefined) return null;
+  const step = effect === 'start' ? policy.shown(planned) : (stepAt(plan, go.to) ?? planned);
   const protocol = meetingProtocol(protocols, state);
   const { outline } = protocol;
   const { games } = rulesOf(step);
@@ -102,6 +104,7 @@ export function changeFor(
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
       // Without this, a step's missions are those of the ladder, which older dashboards still start.
       campaign: true,
+      ...(effect === 'start' && step !== planned && { startedAs: step }),
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
       ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
@@ -144,6 +147,7 @@ export function takeStep(
     // Starting afresh forgets the questions, on which nobody has voted.
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
     (now) => (skipsSetPuzzles ? nameFreshPuzzle(protocol.outline, now, change.stepped.step) : []),
+    endWaiting,
     change.prepare,
     (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
     (now) => (change.startsGames ? growCompanies(protocol.outline, now) : []),

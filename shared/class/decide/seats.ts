@@ -7,6 +7,7 @@ import type { ClassState } from '../model/state.ts';
 import {
   botSeatsIn,
   COMPANY,
+  holders,
   isOnlooker,
   isSeatedByCompany,
   leftOver,
@@ -19,7 +20,7 @@ import {
   type SeatingRules,
 } from '../state/seating.ts';
 import { FEWEST_IN_NEW_ROOM } from '../steps/missions.ts';
-import type { Rotation } from '../model/policy.ts';
+import type { Policy } from '../model/policy.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
 export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {
@@ -157,7 +158,18 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
   return done(...promoted(state, student, place), { type: 'placed', student, place });
 }
 
-/** The instructor's move. A pair or a watcher that it makes is meant, so `replaceBots` leaves them alone. */
+/** Whoever the instructor leaves without a seat is meant to have none, so they aren't given a bot's. */
+export function placedByHand(student: Student, place: SeatPlace | null): ClassEvent {
+  return { type: 'placed', student, place, ...((place === null || isOnlooker(place)) && { byHand: true }) };
+}
+
+/** Those whom the instructor has sent to the waiting room stay there only for the rest of the step. */
+export function endWaiting({ students }: ClassState): readonly ClassEvent[] {
+  return [...students].flatMap(([student, { place, byHand }]) =>
+    place === null && byHand ? { type: 'placed', student, place } : [],
+  );
+}
+
 export function moveByHand(
   outline: Outline,
   state: ClassState,
@@ -165,14 +177,13 @@ export function moveByHand(
   place: SeatPlace | null,
 ): ClassDecision {
   const decision = move(outline, state, student, place);
-  if (!decision.ok || !isOnlooker(place)) return decision;
-  return done(...promoted(state, student, place), { type: 'placed', student, place, byHand: true });
+  return decision.ok ? done(...promoted(state, student, place), placedByHand(student, place)) : decision;
 }
 
 export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
   const [a, b] = [students.get(one), students.get(other)];
   if (!a || !b) return refuse('unknown-student');
-  return done({ type: 'placed', student: one, place: b.place }, { type: 'placed', student: other, place: a.place });
+  return done(placedByHand(one, b.place), placedByHand(other, a.place));
 }
 
 export function leaving(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
@@ -194,14 +205,17 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 }
 
 /** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function newRound(outline: Outline, state: ClassState, rotation: Rotation | null = null): readonly ClassEvent[] {
+export function newRound(outline: Outline, state: ClassState, policy: Policy | null = null): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
-  return isPlayed ? nextRound(outline, state, rotation) : [];
+  return isPlayed ? nextRound(outline, state, policy) : [];
 }
 
-/** Without a `rotation`, everybody keeps their seat. */
-export function nextRound(outline: Outline, state: ClassState, rotation: Rotation | null): readonly ClassEvent[] {
+/** Without a `policy` to rotate them by, everybody keeps their seat. */
+export function nextRound(outline: Outline, state: ClassState, policy: Policy | null): readonly ClassEvent[] {
   const { room: settings } = state.settings;
+  const { rotation = null, keepsPairs = false } = policy ?? {};
+  const wasMeant = ({ room, seat: own, role }: SeatPlace): boolean =>
+    holders(placesIn(state, room), own, role).some((one) => state.students.get(one)?.byHand);
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
     if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotation !== null)];
@@ -209,6 +223,11 @@ export function nextRound(outline: Outline, state: ClassState, rotation: Rotatio
   });
   return [
     { type: 'round', round: state.round + 1 },
-    ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+    ...moves.map(([student, place]): ClassEvent => ({
+      type: 'placed',
+      student,
+      place,
+      ...(keepsPairs && wasMeant(place) && { byHand: true }),
+    })),
   ];
 }

@@ -57,7 +57,7 @@ export type ClassEvent =
   | SectionEvent
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }
-  /** Null: back in the waiting room. `byHand`: the instructor has made this student a partner or a watcher. */
+  /** Null: back in the waiting room. `byHand`: the instructor means this student to wait, or to be a partner or a watcher. */
   | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null; readonly byHand?: true }
   /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
@@ -188,7 +188,7 @@ export type PlanEvent =
   /** The whole plan. `step`: the current step's new index. */
   | (Pick<Plan, 'steps' | 'idle'> & { readonly type: 'planned'; readonly step?: number; readonly slide?: number })
   /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-  | (Pick<Plan, 'campaign' | 'roads' | 'preview' | 'idle' | 'paused'> & {
+  | (Pick<Plan, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
       readonly type: 'stepped';
       readonly step: number;
       readonly at: number;

@@ -121,6 +121,8 @@ export interface Plan {
   readonly roads?: string;
   /** Each room shows the picture of its first night of the march before it starts. */
   readonly preview?: true;
+  /** The games that are on or paused are those of this step, because whoever started them was shown it instead of the plan's. */
+  readonly startedAs?: StoredStep;
   /** The current step has games, but the class has only returned to it, so none is started. */
   readonly idle?: true;
   /** The id of the step from which the class went back. Its games wait until the class returns. */
@@ -290,6 +292,11 @@ export function gamesAt(plan: Plan): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
   // A first step waits until its games are started. In an older client's plan, which has no ids, seating starts them.
   return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
+}
+
+/** The step whose rules apply at this index, which by default is the current one. */
+export function stepAt(plan: Plan, index = plan.at): StoredStep | undefined {
+  return plan.startedAs && index === gamesAt(plan) ? plan.startedAs : plan.steps[index];
 }
 
 export function isPaused(plan: Plan): boolean {

@@ -13,8 +13,12 @@ export interface Policy {
   readonly countedBy: 'instructor' | 'students';
   /** Whether missions are the protocol's campaign on a road, such as the march, or nights of the protocol itself. */
   readonly marches: boolean;
+  /** A step as the sender is shown it, which is what they start. */
+  readonly shown: (step: StoredStep) => StoredStep;
   /** How seats change between single games. */
   readonly rotation: Rotation;
+  /** Whether the player who then becomes the partner in a pair that the instructor has made stays one, although a bot has a seat. */
+  readonly keepsPairs: boolean;
   /** Whether a new meeting is the first of those that the instructor has prepared. */
   readonly takesPreparedMeeting: boolean;
   /** Whether a warm-up that names no puzzle passes over those that the class has been set elsewhere. */

@@ -20,7 +20,7 @@ export interface Enrolled {
   readonly token: string;
   /** Null while the student waits. */
   readonly place: SeatPlace | null;
-  /** The instructor has made this student a partner or a watcher. */
+  /** The instructor means this student to wait, or to be a partner or a watcher. */
   readonly byHand?: true;
 }
 

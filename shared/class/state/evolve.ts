@@ -101,7 +101,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
       const students = new Map(
         [...state.students].map(([student, enrolled]) => [
           student,
-          enrolled.place?.room === event.room ? { ...enrolled, place: null } : enrolled,
+          enrolled.place?.room === event.room ? { token: enrolled.token, place: null } : enrolled,
         ]),
       );
       return { ...state, students, rooms: state.rooms.filter((room) => room !== event.room) };
@@ -239,7 +239,7 @@ function seatedIn(protocols: Outlined, students: ClassState['students'], room: R
         place !== null &&
         place.seat !== null &&
         !seatsIn(outline, room, students.values(), place.room).includes(place.seat);
-      return [student, gone ? { ...enrolled, place: null } : enrolled];
+      return [student, gone ? { token: enrolled.token, place: null } : enrolled];
     }),
   );
 }

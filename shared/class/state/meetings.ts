@@ -6,7 +6,7 @@ import { protocolField } from '../../engine/game/protocol-id.ts';
 import { withEntry } from '../collections.ts';
 import type { MeetingEvent, PlanEvent } from '../model/events.ts';
 import type { Student } from '../model/people.ts';
-import { newPlan, stepId, type Plan } from '../model/plan.ts';
+import { gamesAt, newPlan, stepId, type Plan } from '../model/plan.ts';
 import { NO_WARM_UP, type ClassState } from '../model/state.ts';
 import { everyStudent } from './students.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
@@ -98,7 +98,9 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
   switch (event.type) {
     case 'planned': {
       const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
-      return { ...plan, steps, at, slide, ...(idle && { idle }) };
+      const { startedAs, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
+      const isSameStep = steps[gamesAt(next)]?.kind === plan.steps[gamesAt(plan)]?.kind;
+      return startedAs && isSameStep ? { ...next, startedAs } : next;
     }
     case 'stepped': {
       if (event.afresh) return newPlan(plan.steps, round, plan.previous);
@@ -106,6 +108,7 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
       // An instructor who looks through the plan alone finishes nothing.
       const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
       const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
+      const startedAs = keepsGames ? plan.startedAs : event.startedAs;
       return {
         ...newPlan(plan.steps, round, plan.previous),
         ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
@@ -113,6 +116,7 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
         ...(campaign && { campaign }),
         ...(roads !== undefined && { roads }),
         ...(preview && { preview }),
+        ...(startedAs && { startedAs }),
         ...(idle && { idle }),
         ...(paused !== undefined && { paused }),
       };

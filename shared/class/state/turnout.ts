@@ -5,13 +5,13 @@
 import { withEntry } from '../collections.ts';
 import type { ActivityCounted, Participated } from '../model/events.ts';
 import { isUnanswered, scopeKey, workIn, type Activity, type Portfolio } from '../model/evidence.ts';
-import { gamesAt, stepId, type Plan } from '../model/plan.ts';
+import { gamesAt, stepAt, stepId, type Plan } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { traitsOf } from '../steps/traits.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */
 export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
-  const step = plan.steps[at];
+  const step = stepAt(plan, at);
   return traitsOf(step).games === 'battles' || (step && 'optional' in step) ? `play ${stepId(plan, at)}` : null;
 }
 

@@ -25,12 +25,12 @@ export const play: StepRules<PlayStep> = {
     }),
   plays: (step) => step,
   games: {
-    prepare: (protocol, state, step, { rotation }) =>
+    prepare: (protocol, state, step, policy) =>
       inTurn(
         protocol,
         state,
         (now) => undraft(protocol.outline, now),
-        (now) => newRound(protocol.outline, now, rotation),
+        (now) => newRound(protocol.outline, now, policy),
         (now) => settleFor(protocol, now, step),
       ),
     seats: () => true,

@@ -2,7 +2,7 @@
  * The facts about each kind of step that the fold, the marks and the pages ask for. They stand apart from its rules
  * (`table.ts`), which are built on the fold and the marks. Code outside this folder asks for a trait or a rule instead of a kind.
  */
-import { gamesAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
+import { gamesAt, stepAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
 
 export interface Traits {
   /** `single`: every room plays one game. `battles`, `nights`: each plays one after another, at its own pace. */
@@ -52,4 +52,4 @@ export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): Traits {
 export const traitsAt = ({ steps, at }: Pick<Plan, 'steps' | 'at'>): Traits => traitsOf(steps[at]);
 
 /** The games that are running or paused. */
-export const gamesIn = (plan: Plan): Traits['games'] => traitsOf(plan.steps[gamesAt(plan)]).games;
+export const gamesIn = (plan: Plan): Traits['games'] => traitsOf(stepAt(plan, gamesAt(plan))).games;

@@ -22,7 +22,7 @@ import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from '
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
 import { anyInstruction } from './instructions.ts';
 import { forHost, forLog } from './log.ts';
-import { withoutBattles } from '../wire/battles.ts';
+import { withoutBattles } from '../wire/steps.ts';
 
 export class MixedClassroom extends Classroom {
   readonly older: OlderStudents;

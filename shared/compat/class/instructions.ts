@@ -2,14 +2,21 @@
 import { decideClass, POLICY, withProtocol } from '../../class/decide/class.ts';
 import { instructionFor, type Instruction } from '../../class/decide/instruction.ts';
 import { effectOf, repeatedPlan, roomsForStep } from '../../class/decide/plan.ts';
-import { nextRound } from '../../class/decide/seats.ts';
+import { isStale } from '../../class/decide/meeting-list.ts';
+import { nextRound, placedByHand } from '../../class/decide/seats.ts';
 import type { ClassCommand } from '../../class/model/commands.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
+import type { ClassEvent } from '../../class/model/events.ts';
+import { stepId, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
+import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
+import { placesIn } from '../../class/state/seating.ts';
+import { shownSteps } from '../../class/state/shown-plan.ts';
 import {
+  CLASS_BATTLES_SINCE,
   COUNTING_SINCE,
   MARCH_SINCE,
   MEETING_LIST_SINCE,
@@ -22,16 +29,18 @@ import type { PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze, show, thaw } from '../poll/poll.ts';
 import { oldRotation } from '../rounds/rotation.ts';
 import { oldChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
-import { withoutRounds } from '../rounds/stored-plans.ts';
+import { withoutRounds, withStoredFields } from '../rounds/stored-plans.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
-import { withBattles } from '../wire/battles.ts';
+import { fitted, shownTo, withHiddenFields } from '../wire/steps.ts';
 
 /** What the release that has this wire version did. */
 function policyOf(version: number): Policy {
   return {
     ...POLICY,
+    shown: (step) => shownTo(version, step),
+    keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
     ...(version < NEXT_PUZZLES_SINCE && {
       skipsSetPuzzles: false,
@@ -48,9 +57,13 @@ function policyOf(version: number): Policy {
 function policyIn(state: ClassState, command: ClassCommand, version: number, isPlaying: boolean): Policy {
   const policy = policyOf(version);
   const { plan, rooms, missions, sittings } = state;
-  if (command.type === 'next-meeting' && sittings === undefined)
-    return { ...policy, nextPlan: (outline, last) => policy.nextPlan(outline, withoutRounds(last, version)) };
-  if (command.type !== 'go') return policy;
+  // Battles are repeated like the `play` step that the sender takes them for.
+  const nextPlan: Policy['nextPlan'] = (outline, stored) => {
+    const last = command.type === 'next-meeting' && sittings === undefined ? withoutRounds(stored, version) : stored;
+    const shown = last.map((step) => (step.kind === 'battles' ? policy.shown(step) : step));
+    return policy.nextPlan(outline, shown).map((step) => last[shown.indexOf(step)] ?? step);
+  };
+  if (command.type !== 'go') return { ...policy, nextPlan };
   const effect = effectOf(plan, command, isPlaying);
   // Paused games stay what they are, whoever pauses or resumes them.
   if (effect === 'pause' || effect === 'resume') return { ...policy, marches: plan.roads !== undefined };
@@ -65,13 +78,13 @@ export function anyInstruction(
   version: number,
   games: () => PolledGames,
 ): Instruction {
-  if (isRetiredCommand(sent)) return retiredInstruction(protocols, sent, games);
+  if (isRetiredCommand(sent)) return retiredInstruction(protocols, sent, version, games);
   // `hold-wall` once had more scenes, and a plan stores any scene's name.
   const command = sent as ClassCommand;
   const today = (state: ClassState, { playing }: DecisionContext): Instruction =>
     instructionFor(
       protocols,
-      withBattles(state, command, version),
+      withHiddenFields(protocols, state, command, version),
       policyIn(state, command, version, playing.size > 0),
     );
   return {
@@ -95,6 +108,10 @@ function decideAsBefore(
   if (command.type === 'seat' && askThatIsOn(state)) return refuse('frozen');
   if (command.type === 'drop-lesson' && version < MEETING_LIST_SINCE && state.lessons.has(command.lesson))
     return done({ type: 'lesson-dropped', lesson: command.lesson });
+  if (version < CLASS_BATTLES_SINCE) {
+    const decision = decideWithoutBattles(protocols, state, command, version, context);
+    if (decision !== null) return decision;
+  }
   if (version >= RECORDS_SINCE) return null;
   if (command.type === 'slide' && state.plan.steps[state.plan.at]?.kind !== 'brief') return refuse('unknown-step');
   if (command.type === 'remove') {
@@ -110,10 +127,57 @@ function decideAsBefore(
   return lags && decideClass(protocols, state, command, context).ok ? done() : null;
 }
 
+/** Null unless battles that the sender can't see would refuse or undo the command. */
+function decideWithoutBattles(
+  protocols: ClassProtocols,
+  state: StoredClass,
+  command: ClassCommand,
+  version: number,
+  context: DecisionContext,
+): StoredDecision | null {
+  const { plan } = state;
+  if (plan.steps.every(({ kind }) => kind !== 'battles')) return null;
+  const withSteps = (steps: readonly StoredStep[], one: ClassCommand, ...more: ClassEvent[]): StoredDecision => {
+    const decision = decideClass(protocols, { ...state, plan: { ...plan, steps } }, one, context);
+    return decision.ok ? done(...more, ...decision.events) : decision;
+  };
+  switch (command.type) {
+    case 'close':
+      return withSteps(
+        plan.steps,
+        command,
+        ...[...placesIn(state, command.room).keys()].map((one) => placedByHand(one, null)),
+      );
+    case 'settle': {
+      const steps = fitted(protocols, command.settings.room, plan.steps, version);
+      return steps === plan.steps ? null : withSteps(steps, command, { type: 'planned', steps });
+    }
+    case 'set-steps': {
+      // The current step may be turned into a real `play` step.
+      const [current, restored] = [plan.steps[plan.at], withHiddenFields(protocols, state, command, version)];
+      const sent = restored.steps.find((_, at) => stepId({ ...restored, at }) === stepId(plan));
+      if (current?.kind !== 'battles' || sent?.kind !== 'play' || !isCurrentMeeting(state, command.meeting))
+        return null;
+      const { replaces: _checked, ...rest } = restored;
+      return isStale(restored, shownSteps(plan.steps)) ? null : withSteps(plan.steps.with(plan.at, sent), rest);
+    }
+    default:
+      return null;
+  }
+}
+
 /** A full log still takes these, so each is charged like one of today's commands for which that holds. */
 const CHARGED_AS: Readonly<Record<string, ClassCommand['type']>> = { thaw: 'close', 'drop-sheets': 'drop-draft' };
 
-function retiredInstruction(protocols: ClassProtocols, command: RetiredCommand, games: () => PolledGames): Instruction {
+function retiredInstruction(
+  protocols: ClassProtocols,
+  command: RetiredCommand,
+  version: number,
+  games: () => PolledGames,
+): Instruction {
+  // Apart from these two, rounds are played in the same way whichever version sends their commands.
+  const { shown, keepsPairs } = policyOf(version);
+  const policy = { ...policyOf(OLDEST_WIRE_VERSION), shown, keepsPairs };
   const step = command.type === 'step' ? command : null;
   return {
     type: CHARGED_AS[command.type] ?? command.type,
@@ -123,34 +187,40 @@ function retiredInstruction(protocols: ClassProtocols, command: RetiredCommand, 
     endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
     newRooms(state, context) {
       const protocol = meetingProtocol(protocols, state);
-      return roomsForStep(protocol, state, step && oldChangeFor(protocol, state, step, context, ROUNDS));
+      return roomsForStep(protocol, state, step && oldChangeFor(protocol, state, step, context, policy));
     },
-    decide: (state, context) => forHost(decideRetired(protocols, state, command, { ...context, ...games() })),
+    decide: (state, context) => forHost(decideRetired(protocols, state, command, { ...context, ...games() }, policy)),
   };
 }
-
-/** Rounds are played in the same way, whichever version sends their commands. */
-const ROUNDS = policyOf(OLDEST_WIRE_VERSION);
 
 function decideRetired(
   protocols: ClassProtocols,
   state: StoredClass,
   command: RetiredCommand,
   context: DecisionContext & PolledGames,
+  policy: Policy,
 ): StoredDecision {
   const protocol = meetingProtocol(protocols, state);
   switch (command.type) {
     case 'step':
-      return takeOldStep(protocol, state, command, context, ROUNDS);
+      return takeOldStep(protocol, state, command, context, policy);
     case 'plan': {
       if (!(state.plan.at in command.steps)) return refuse('unknown-step');
-      const events = [{ type: 'planned', steps: command.steps }] as const;
-      return withProtocol(protocols, state, command, { ok: true, events }, context);
+      const { protocol: id = protocol.outline.id } = command;
+      const stored = id === protocol.outline.id ? state.plan.steps : [];
+      const steps = withStoredFields(command.steps, stored);
+      return withProtocol(
+        protocols,
+        state,
+        { ...command, steps },
+        { ok: true, events: [{ type: 'planned', steps }] },
+        context,
+      );
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');
       if (askThatIsOn(state)) return refuse('frozen');
-      return done(...nextRound(protocol.outline, state, command.rotate ? oldRotation : null));
+      return done(...nextRound(protocol.outline, state, command.rotate ? policy : null));
     case 'freeze':
       return freeze(state, command.rooms, context);
     case 'show':

@@ -1,4 +1,5 @@
 /** The steps and commands of a class that is run in rounds. */
+import type { StoredStep } from '../../class/model/plan.ts';
 
 /** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
 export const SCENES = {
@@ -25,6 +26,16 @@ export interface OldStep {
   readonly kind: OldKind;
   readonly minutes: number | null;
   readonly lesson?: string | null;
+}
+
+/** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
+export function oldKind(step: StoredStep | undefined): OldKind {
+  if (step?.kind === 'battles') return 'play';
+  return OLD_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
+}
+
+export function oldStep(step: StoredStep): OldStep {
+  return { kind: oldKind(step), minutes: step.minutes, ...('lesson' in step && { lesson: step.lesson }) };
 }
 
 /** A `missions` step plays the campaign only with `campaign`, because older clients expect the ladder of missions. */

@@ -14,9 +14,9 @@ import { done, refuse, type StoredDecision } from '../class/log.ts';
 import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
-import type { OldGo } from './model.ts';
+import { oldKind, type OldGo } from './model.ts';
 import type { Policy } from '../../class/model/policy.ts';
-import { traitsOf } from '../../class/steps/traits.ts';
+import { gamesIn, traitsOf } from '../../class/steps/traits.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
 export function oldChangeFor(
@@ -26,13 +26,17 @@ export function oldChangeFor(
   { playing }: DecisionContext,
   policy: Policy,
 ): StepChange | null {
-  const step = state.plan.steps[to];
-  if (from !== state.plan.at || step === undefined) return null;
+  const { plan } = state;
+  const planned = plan.steps[to];
+  if (from !== plan.at || planned === undefined) return null;
+  // Battles that today's pages have started go on as battles.
+  const step = playing.size > 0 && gamesIn(plan) === 'battles' ? planned : policy.shown(planned);
+  const startedAs = step !== planned && traitsOf(step).games !== null && { startedAs: step };
   const events = playing.size > 0 ? [] : prepare(protocol, state, step, to, policy);
   return {
     prepare: () => events,
     seats: (now) => step.kind === 'sit' || (rulesOf(step).games?.seats(protocol.outline, now) ?? false),
-    stepped: { step: to, ...(campaign && { campaign }) },
+    stepped: { step: to, ...(campaign && { campaign }), ...startedAs },
   };
 }
 
@@ -85,7 +89,7 @@ export function oldStepEndsGames(plan: Plan, { from, to }: OldGo): boolean {
   const { steps, at } = plan;
   // Games that today's pages have paused resume.
   if (isPaused(plan) && gamesAt(plan) === to) return false;
-  const [before, after] = [steps[at]?.kind, steps[to]?.kind];
+  const [before, after] = [at, to].map((index) => steps[index] && oldKind(steps[index]));
   if (at !== from || after === undefined) return false;
   const isAfterPlay = before === 'look-back' || traitsOf(steps[at]).callsLastOrders;
   return (before === 'missions') !== (after === 'missions') || (after === 'play' && isAfterPlay);

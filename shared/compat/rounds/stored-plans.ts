@@ -3,13 +3,14 @@
  * is stored for as long as older clients run it. Today's pages see its `shownPlan`, and their first command stores that.
  */
 import type { ClassCommand } from '../../class/model/commands.ts';
-import { PLANS, minutesOf, type StoredStep } from '../../class/model/plan.ts';
+import { PLANS, minutesOf, stepId, type StoredStep } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { isHidden, isRetired, shownPlan } from '../../class/state/shown-plan.ts';
 import { RECORDS_SINCE } from '../../wire/wire.ts';
 import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
+import { oldStep, type OldStep } from './model.ts';
 
 /** Whether the command refers to the plan as today's pages see it, and finds the class in the middle of rounds. */
 export function needsUpgrade(state: ClassState, command: ClassCommand, version: number): boolean {
@@ -46,4 +47,37 @@ export function withoutRounds(steps: readonly StoredStep[], version: number): re
   const isOwn = steps.some(({ id }) => id !== undefined);
   if (isOwn || length === 0 || has('missions') || !(has('play') || version < RECORDS_SINCE)) return steps;
   return PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
+}
+
+/**
+ * The `plan` command knows only a step's kind, minutes and lesson. Each step that it sends back keeps everything else. There
+ * are no ids to go by, so a step is recognised by its own minutes or by both of its neighbours, and the best matches come first.
+ */
+export function withStoredFields(sent: readonly OldStep[], stored: readonly StoredStep[]): readonly StoredStep[] {
+  const shown = stored.map(oldStep);
+  const isAlike = (i: number, k: number): boolean =>
+    sent[i]?.kind === shown[k]?.kind && sent[i]?.lesson === shown[k]?.lesson;
+  const likeness = (i: number, k: number): number =>
+    isAlike(i, k) ? 2 + Number(sent[i]?.minutes === shown[k]?.minutes) : 0;
+  const pairs = sent.flatMap((_, i) =>
+    shown.flatMap((_one, k) => {
+      const isRecognised = likeness(i, k) === 3 || (isAlike(i, k) && isAlike(i - 1, k - 1) && isAlike(i + 1, k + 1));
+      return isRecognised ? { i, k, score: 10 * likeness(i, k) + likeness(i - 1, k - 1) + likeness(i + 1, k + 1) } : [];
+    }),
+  );
+  const origins = new Map<number, number>();
+  for (const { i, k } of pairs.sort((a, b) => b.score - a.score)) {
+    if (!origins.has(i) && ![...origins.values()].includes(k)) origins.set(i, k);
+  }
+  const steps = sent.map((step, i) => ({ ...(stored[origins.get(i) ?? -1] ?? step), minutes: step.minutes }));
+  if (steps.every((step) => !('id' in step))) return steps as readonly StoredStep[];
+  // A step without an id is known by its index, which another may have as its id.
+  const taken = stored.map((_, at) => stepId({ steps: stored, at }));
+  const free = Array.from({ length: stored.length + sent.length }, (_, i) => String(i)).filter(
+    (id) => !taken.includes(id),
+  );
+  return steps.map((step, i) => ({
+    ...step,
+    id: taken[origins.get(i) ?? -1] ?? free.shift(),
+  })) as readonly StoredStep[];
 }

@@ -1,13 +1,13 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
 import { memo } from '../../class/collections.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { Plan, StoredStep } from '../../class/model/plan.ts';
+import type { Plan } from '../../class/model/plan.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { StoredClass } from '../class/log.ts';
 import type { Ask, GroundTruth, Guess, GuessGrades } from '../poll/model.ts';
-import { OLD_KINDS, SCENES, WALL_SCENES, type OldKind, type OldStep, type WallScene } from '../rounds/model.ts';
+import { oldKind, oldStep, SCENES, WALL_SCENES, type OldKind, type OldStep, type WallScene } from '../rounds/model.ts';
 import { handedIn, NO_SHEETS } from '../sheets/sheets.ts';
 import { ABSENCE_SINCE } from '../../wire/wire.ts';
 
@@ -149,16 +149,6 @@ function oldStudentView(state: StoredClass, student: Student): OldStudentView {
     collecting: sheets.collecting,
     handedIn: handedIn(sheets, code, token),
   };
-}
-
-/** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
-function oldKind(step: StoredStep | undefined): OldKind {
-  if (step?.kind === 'battles') return 'play';
-  return OLD_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
-}
-
-function oldStep(step: StoredStep): OldStep {
-  return { kind: oldKind(step), minutes: step.minutes, ...('lesson' in step && { lesson: step.lesson }) };
 }
 
 /** The projector's scene. It never reveals the answer to the last question before the ground truth is shown. */

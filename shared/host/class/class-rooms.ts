@@ -18,7 +18,7 @@ import type { Refused } from '../../wire/refusal.ts';
 import { isSeatedByCompany, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { traitsAt } from '../../class/steps/traits.ts';
+import { gamesIn, traitsAt } from '../../class/steps/traits.ts';
 import { ClassBattles } from './class-battles.ts';
 
 /** A value that matches no token's hash. */
@@ -238,7 +238,7 @@ export class ClassRooms {
     const { since } = plan;
     const last = played.findLast((one) => one.room === room.code);
     if (since === null || plan.round !== round || plan.idle || isPaused(plan)) return;
-    if (traitsAt(plan).games === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
+    if (gamesIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
     if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
   }
 }

@@ -136,7 +136,10 @@ describe('move', () => {
 
   test('the second one of a pair plays when the first one goes', () => {
     const pair = [...TWO, placed('s3', beside('R1', 'P1'))];
-    expect(ruled(given(...pair), move('s1', null))).toEqual([placed('s3', at('R1', 'P1')), placed('s1', null)]);
+    expect(ruled(given(...pair), move('s1', null))).toEqual([
+      placed('s3', at('R1', 'P1')),
+      { ...placed('s1', null), byHand: true },
+    ]);
     expect(ruled(given(...pair), { type: 'remove', student: 's1' })).toEqual([
       placed('s3', at('R1', 'P1')),
       { type: 'deleted', who: ['s1'] },
@@ -158,7 +161,7 @@ describe('move', () => {
 
   test('swap: both change places, whatever these are', () => {
     expect(ruled(given(...TWO), { type: 'swap', students: ['s1', 's3'] })).toEqual([
-      placed('s1', null),
+      { ...placed('s1', null), byHand: true },
       placed('s3', at('R1', 'P1')),
     ]);
     refused(

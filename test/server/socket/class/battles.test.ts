@@ -1,5 +1,5 @@
 /** A class plays battles: who sits where, how the rooms go on by themselves, and what that does to the marks. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
@@ -58,6 +58,15 @@ describe('seating', () => {
     await live.arrive(2);
     expect(sizesOf(live)).toEqual([6, 2]);
     expect(live.rooms[1].playing).toBe(true);
+  });
+
+  test('opening many rooms asks about each student only a few times', async () => {
+    const live = await BattleClass.open('many');
+    await live.arrive(60, 'idle');
+    const asked = vi.spyOn(live.classroom.presence, 'wasJustHere');
+    await live.next();
+    expect(live.rooms).toHaveLength(10);
+    expect(asked.mock.calls.length).toBeLessThanOrEqual(3 * 60);
   });
 
   test('the story’s scenes come first, with a part for everybody', async () => {
@@ -145,6 +154,22 @@ describe('nobody holds a room up', () => {
     live.connect(gone);
     await live.pass(2);
     expect(isCovered(live, gone)).toBe(false);
+  });
+
+  test('after a restart, those who have yet to reconnect keep their seats for five minutes', async () => {
+    const live = await started(4);
+    await live.teach({ type: 'hold-nights', on: true });
+    await live.play(1);
+    await live.server.restart();
+    for (const one of live.people) one.page = null;
+    await live.openDesk();
+    live.connect(live.people[0]);
+    await live.teach({ type: 'hold-nights', on: false });
+    const seated = () => live.people.filter((one) => live.placeOf(one) !== null).length;
+    await live.pass(50, () => live.rooms[0].state.series === 2);
+    expect([live.rooms[0].state.series, seated()]).toEqual([2, 4]);
+    expect(await live.pass(280, () => seated() < 4)).toBe(false);
+    expect(await live.pass(600, () => seated() === 1)).toBe(true);
   });
 
   test('a room whose network is down waits for its students', async () => {

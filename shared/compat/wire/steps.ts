@@ -1,0 +1,170 @@
+/**
+ * The steps of a plan, for a client that doesn't know all of their fields. It is shown a step of battles as a `play` step, in
+ * which the rooms play what they are set up for. If it sends a step back, the step gets what the client didn't know again.
+ */
+import type { ClassCommand } from '../../class/model/commands.ts';
+import type { Step, StoredStep } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/state.ts';
+import { digestOf } from '../../class/plan-edits.ts';
+import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
+import { shownSteps } from '../../class/state/shown-plan.ts';
+import { sittingOf } from '../../class/state/sittings.ts';
+import { isPlay } from '../../class/state/turnout.ts';
+import type { Outlined } from '../../engine/game/outline.ts';
+import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
+import { allConcepts } from '../../learning/questions/concepts.ts';
+import type { ClassView } from '../../wire/class-view.ts';
+import { CLASS_BATTLES_SINCE } from '../../wire/wire.ts';
+
+/** The version that introduced each field. Those from before version 9 have always been sent to every client. */
+const SINCE: Readonly<Record<string, number>> = {
+  ...{ rich: 7, puzzle: 7, clock: 7, firstNight: 8 },
+  ...{ story: 9, optional: 9, concepts: 9 },
+};
+
+const isUnknown = (version: number, field: string): boolean => version < (SINCE[field] ?? 0);
+const isHidden = (version: number, field: string): boolean => isUnknown(Math.max(version, 8), field);
+
+/** The same object, unless the step has something that this version isn't shown. */
+export function shownTo<One extends StoredStep>(version: number, step: One): One {
+  const kind = step.kind === 'battles' && version < CLASS_BATTLES_SINCE ? 'play' : step.kind;
+  const fields = Object.entries(step).filter(([field]) => !isHidden(version, field));
+  const isWhole = kind === step.kind && fields.length === Object.keys(step).length;
+  return isWhole ? step : ({ ...Object.fromEntries(fields), kind } as One);
+}
+
+export function stepsForVersion<One extends StoredStep>(steps: readonly One[], version: number): readonly One[] {
+  const shown = steps.map((step) => shownTo(version, step));
+  return shown.every((step, i) => step === steps[i]) ? steps : shown;
+}
+
+export function withoutBattles(view: ClassView, version: number): ClassView {
+  if (version >= CLASS_BATTLES_SINCE) return view;
+  if (view.role === 'student')
+    return view.activity.kind === 'battles' ? { ...view, activity: { ...view.activity, kind: 'play' } } : view;
+  const { agenda, counting, ...rest } = view;
+  const [steps, previous] = [agenda.steps, agenda.previous];
+  return {
+    ...rest,
+    ...(counting && !isPlay(counting.activity) && { counting }),
+    agenda: {
+      ...agenda,
+      steps: stepsForVersion(steps, version),
+      previous: previous && stepsForVersion(previous, version),
+    },
+  };
+}
+
+/** In a protocol that has no battles, they become the `play` steps that this version takes them for. */
+export function fitted<One extends StoredStep>(
+  protocols: Outlined,
+  meeting: Named,
+  steps: readonly One[],
+  version: number,
+): readonly One[] {
+  if (findProtocol(protocols, meeting)?.outline.hasCunning !== undefined) return steps;
+  return steps.map((step) => (step.kind === 'battles' ? shownTo(version, step) : step));
+}
+
+/** The command as it would be if its sender had known every field of the class's plans. */
+export function withHiddenFields<Command extends ClassCommand>(
+  protocols: Outlined,
+  state: ClassState,
+  command: Command,
+  version: number,
+): Command;
+export function withHiddenFields(
+  protocols: Outlined,
+  state: ClassState,
+  command: ClassCommand,
+  version: number,
+): ClassCommand {
+  if (version >= CLASS_BATTLES_SINCE) return command;
+  const { type } = command;
+  if (type === 'add-material') {
+    const meetings = command.material.meetings.map((one) => ({
+      ...one,
+      steps: fitted(protocols, one, one.steps, version),
+    }));
+    return { ...command, material: { ...command.material, meetings } };
+  }
+  if (type !== 'set-steps' && type !== 'add-meeting' && type !== 'swap-meeting' && type !== 'remove-meeting')
+    return command;
+  const all = meetingsIn(state);
+  const key = type === 'set-steps' || type === 'remove-meeting' ? command.meeting : undefined;
+  const meeting = type === 'add-meeting' ? undefined : findMeeting(all, key ?? sittingOf(state).meeting);
+  const own = shownSteps(meeting?.steps ?? []);
+  const isFresh = 'replaces' in command && command.replaces === digestOf(stepsForVersion(own, version));
+  const checked = isFresh ? { ...command, replaces: digestOf(own) } : command;
+  if (checked.type !== 'set-steps' && checked.type !== 'add-meeting') return checked;
+  // Ids repeat from one plan to the next, so another meeting's steps count only if they have been copied as a whole.
+  const idsOf = (steps: readonly Step[]): string => digestOf(steps.map(({ id, kind }) => [id, kind]));
+  const isCopied = (steps: readonly Step[]): boolean => idsOf(stepsForVersion(steps, version)) === idsOf(checked.steps);
+  const source = [own, ...all.map(({ steps }) => shownSteps(steps))].find(isCopied) ?? own;
+  const steps = checked.steps.map((step) => restored(step, source, version));
+  return { ...checked, steps: fitted(protocols, { ...meeting, ...checked }, steps, version) };
+}
+
+function restored(sent: Step, steps: readonly Step[], version: number): Step {
+  const stored = steps.find((one) => one.id === sent.id && shownTo(version, one).kind === sent.kind);
+  // A `play` step that has been given a lesson or settings is meant as one.
+  if (stored === undefined || 'lesson' in sent || 'settings' in sent) return sent;
+  const unknown = Object.entries(stored).filter(([field]) => isUnknown(version, field));
+  return { ...Object.fromEntries(unknown), ...sent, kind: stored.kind } as Step;
+}
+
+/*
+ * Material is copied to classes that don't have the original, perhaps by way of a file. Its steps have no ids, so a step
+ * that loses something gets one that says what: a digit in base 36 for each of the words below. Files keep these ids, so new
+ * words can only be appended.
+ */
+const PACKED = /^v9-\d+-([a-z\d]+)$/;
+const wordsOf = (protocols: Outlined): readonly string[] => [
+  ...['battles', 'story', 'optional', 'concepts'],
+  ...allConcepts(protocols),
+];
+
+export function packed(protocols: Outlined, steps: readonly Step[], version: number): readonly Step[] {
+  const words = wordsOf(protocols);
+  return steps.map((step, at) => {
+    const shown = shownTo(version, step);
+    if (shown === step) return step;
+    const lost = [
+      ...(shown.kind === step.kind ? [] : [step.kind]),
+      ...Object.keys(step).filter((field) => !(field in shown)),
+      ...('concepts' in step ? step.concepts : []),
+    ];
+    return { ...shown, id: `v9-${at}-${lost.map((word) => words.indexOf(word).toString(36)).join('')}` };
+  });
+}
+
+/** Where a request has steps. */
+const PATHS = [['plan'], ['command', 'steps'], ['command', 'material', 'meetings', 'steps']];
+
+/** Takes a request that has yet to be validated, because a client that duplicates a packed step also duplicates its id. */
+export function unpacked(protocols: Outlined, request: unknown): unknown {
+  function within(value: unknown, [field, ...rest]: readonly string[]): unknown {
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+    if (field === undefined) return unpackedStep(protocols, value as Record<string, unknown>);
+    const inner = (value as Record<string, unknown>)[field];
+    if (inner === undefined) return value;
+    return { ...value, [field]: Array.isArray(inner) ? inner.map((one) => within(one, rest)) : within(inner, rest) };
+  }
+  return PATHS.reduce(within, request);
+}
+
+function unpackedStep(protocols: Outlined, sent: Record<string, unknown>): object {
+  const { id, ...step } = sent;
+  const digits = typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined;
+  if (digits === undefined) return sent;
+  const words = wordsOf(protocols);
+  const lost = Array.from(digits, (digit) => words[parseInt(digit, 36)] ?? '');
+  const isBattles = lost.includes('battles') && step['kind'] === 'play' && !('lesson' in step || 'settings' in step);
+  return {
+    ...(isBattles && lost.includes('story') && { story: true }),
+    ...((isBattles || step['kind'] === 'missions') && lost.includes('optional') && { optional: true }),
+    ...(step['kind'] === 'ticket' && lost.includes('concepts') && { concepts: lost.slice(1) }),
+    ...step,
+    ...(isBattles && { kind: 'battles' }),
+  };
+}
