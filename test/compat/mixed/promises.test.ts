@@ -1,0 +1,365 @@
+/** Programs of every released wire version, in classes that today's pages have made. */
+import { describe, expect, test } from 'vitest';
+import { newToken } from '../../../server/system/random-ids.ts';
+import { cellOf } from '../../../shared/class/marks/gradebook.ts';
+import { MARK_KINDS } from '../../../shared/class/model/marks.ts';
+import { withIds } from '../../../shared/class/model/plan.ts';
+import { digestOf } from '../../../shared/class/plan-edits.ts';
+import { rulesOf, STEP_KINDS } from '../../../shared/class/steps/table.ts';
+import { Dice } from '../../../shared/engine/game/dice.ts';
+import { defaultSettings } from '../../../shared/engine/room/settings.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
+import { BattleClass } from '../../support/battle-class.ts';
+import { seedsFrom } from '../../support/seeds.ts';
+import { RELEASES } from './clients.ts';
+import { anyStep, prepare, STEP_FIELDS, taughtClass } from './page-class.ts';
+
+const VERSIONS = Array.from({ length: RELEASES.at(-1).wire }, (_, i) => i + 1);
+
+/** The version that introduced each kind of step and each field, if that was after 4. */
+const SINCE = { rich: 7, puzzle: 7, clock: 7, firstNight: 8, battles: 9, story: 9, optional: 9, concepts: 9 };
+const knows = (version, name) => (SINCE[name] ?? 1) <= version;
+
+/** An instructor's program. It fails the test if it is refused. */
+async function programOf(live, version, { code, token } = live) {
+  const line = live.server.connect(version);
+  const ask = async (name, request = {}) => {
+    const answer = await line.ask(name, request);
+    expect(answer, `${name} ${JSON.stringify(request)} of version ${version}`).toMatchObject({ ok: true });
+    return answer;
+  };
+  const view = async () => (await ask('enterClass', { code, token })).class;
+  await view();
+  const teach = async (command) => {
+    await ask('teach', { id: newToken(), command });
+    await live.pass(2);
+  };
+  /** What is left of steps once the program has read them into its own types. */
+  const read = (steps) =>
+    steps.map((step) => {
+      expect(knows(version, step.kind), step.kind).toBe(true);
+      return Object.fromEntries(Object.entries(step).filter(([field]) => knows(version, field)));
+    });
+  const go = async (to) => {
+    const from = (await view()).plan.at;
+    await teach({ type: version < 4 ? 'step' : 'go', from, to });
+  };
+  return { version, ask, view, teach, read, go };
+}
+
+test('the classes below have every field of every kind of step', () => {
+  const fieldsOf = (kind) => Object.keys(rulesOf({ kind }).schema(PROTOCOLS).entries).slice(5);
+  const sampled = Object.entries(STEP_FIELDS).map(([kind, fields]) => [kind, Object.keys(fields)]);
+  expect(sampled).toEqual(STEP_KINDS.map((kind) => [kind, fieldsOf(kind)]));
+});
+
+/** Short meetings, so that some students have only one activity to be excused from. */
+const MEETINGS = [['battles'], ['ticket'], ['warm-up', 'ticket'], ['vote'], ['missions'], ['battles', 'ticket']];
+const taught = (seed) => taughtClass(new Dice(`${seed}`), MEETINGS[seed % MEETINGS.length]);
+
+describe('reading and writing back loses nothing', () => {
+  async function asPagesSee({ desk }) {
+    const { settings, agenda, drafts, assignments } = desk.view;
+    const answers = ['material', 'gradebook', 'records'].map((name) =>
+      desk.ask(name, name === 'material' ? { part: 0 } : {}),
+    );
+    const [{ material }, { gradebook }, { records }] = await Promise.all(answers);
+    const homework = [...drafts.map(({ id: _, ...draft }) => draft), ...assignments];
+    return { settings, steps: agenda.steps, homework, material, gradebook, records };
+  }
+
+  const setSteps = ({ teach, read }, steps, meeting?) =>
+    teach({ type: 'set-steps', steps: read(steps), replaces: digestOf(steps), meeting });
+
+  async function eachAdjustment({ ask }, commandFor) {
+    const { gradebook } = await ask('gradebook');
+    for (const { record, adjusted = {} } of gradebook.rows) {
+      for (const [column, { adjustment }] of Object.entries(adjusted))
+        await ask('records', { command: { record, ...commandFor(column, adjustment) } });
+    }
+  }
+
+  /** Each has the first version that could do it. */
+  const WRITE_BACKS = {
+    settle: [1, async ({ view, teach }) => teach({ type: 'settle', settings: (await view()).settings })],
+    plan: [1, async ({ view, teach }) => teach({ type: 'plan', steps: (await view()).plan.steps })],
+    'set-steps': [4, async (program) => setSteps(program, (await program.view()).agenda.steps)],
+    meeting: [
+      8,
+      async (program) => setSteps(program, (await program.ask('meeting', { meeting: 'later' })).meeting.steps, 'later'),
+    ],
+    'save-draft': [
+      8,
+      async ({ view, ask, teach }) => {
+        const [{ id }] = (await view()).drafts;
+        const { title, until, task } = (await ask('draft', { draft: id })).homework;
+        await teach({ type: 'save-draft', homework: { title, until, task }, replaces: id });
+      },
+    ],
+    adjust: [
+      4,
+      (program) => eachAdjustment(program, (column, adjustment) => ({ type: 'adjust', columns: [column], adjustment })),
+    ],
+    edit: [
+      5,
+      (program) =>
+        eachAdjustment(program, (column, seen) => ({ type: 'edit', cells: [{ column, seen, changes: seen }] })),
+    ],
+  };
+
+  test.each(seedsFrom(0, 20))('in the same class: seed %s', async (seed) => {
+    const live = await taught(seed);
+    const before = await asPagesSee(live);
+    for (const version of VERSIONS) {
+      const program = await programOf(live, version);
+      for (const [name, [since, writeBack]] of Object.entries(WRITE_BACKS)) {
+        if (version < since) continue;
+        await writeBack(program);
+        expect(await asPagesSee(live), `${name} of version ${version}`).toEqual(before);
+      }
+    }
+  });
+
+  test.each(seedsFrom(0, 50))('beside the program’s own change to the plan: seed %s', async (seed) => {
+    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
+    await prepare(live, dice);
+    for (const version of VERSIONS) {
+      const { view, teach } = await programOf(live, version);
+      const [{ steps }, at] = [live.desk.view.agenda, 1 + dice.below(live.desk.view.agenda.steps.length - 1)];
+      // Of two neighbours that look the same to the program, nobody could say which one it has removed.
+      if ([at - 1, at + 1].some((i) => steps[i]?.minutes === steps[at].minutes)) continue;
+      const change = dice.pick([
+        (all) => all.with(at, { ...all[at], minutes: 40 + version }),
+        (all) => all.toSpliced(at, 0, { kind: 'discuss', minutes: 20 + version }),
+        (all) => all.toSpliced(at, 1),
+      ]);
+      await teach({ type: 'plan', steps: change((await view()).plan.steps) });
+      expect(live.desk.view.agenda.steps, `version ${version}`).toEqual(
+        change(steps).map((step) => ({ ...step, id: step.id ?? expect.any(String) })),
+      );
+    }
+  });
+
+  test.each(seedsFrom(0, 20))('in a copy of the class: seed %s', async (seed) => {
+    const live = await BattleClass.open(`${seed}`);
+    await prepare(live, new Dice(`${seed}`));
+    const plansOf = async ({ ask }) => (await ask('material', { part: 0 })).material.meetings.map(({ steps }) => steps);
+    const original = await plansOf(await programOf(live, undefined));
+    for (const version of VERSIONS.filter((one) => one >= 8)) {
+      const source = await programOf(live, version);
+      const { material } = await source.ask('material', { part: 0 });
+      const meetings = material.meetings.map((one) => ({ ...one, steps: source.read(one.steps) }));
+      expect(meetings, 'a file that its own release reads').toEqual(material.meetings);
+
+      const copy = await source.ask('openClass', { token: newToken(), plan: meetings[0].steps });
+      const { teach } = await programOf(live, version, copy);
+      await teach({ type: 'add-material', material });
+      await teach({ type: 'add-meeting', id: 'again', ...meetings[1], dates: undefined });
+      const copied = await plansOf(await programOf(live, undefined, copy));
+      expect(copied, `version ${version}`).toEqual([original[0], ...original, original[1]]);
+    }
+  });
+});
+
+describe('a mark reads as the same number or the same blank', () => {
+  /** What a release's `cellOf` made of a cell, from version 4 on. */
+  function gradeIn(version, { columns }, row, index, kind) {
+    const column = columns[index];
+    const { adjustment = {}, computed: marks = row.marks[index] } = row.adjusted?.[column.id] ?? {};
+    const lists = (field) => row[field]?.includes(column.id);
+    const isUngraded = kind === 'understanding' && (column.ungraded || (version >= 5 && lists('ungraded')));
+    if (adjustment.excused) return null;
+    if (kind in adjustment) return adjustment[kind];
+    if ((version >= 5 && row.damaged) || lists('unassigned') || isUngraded || lists('pending')) return null;
+    if (version >= 9 && kind === 'participation' && marks?.allExcused) return null;
+    return marks === null || (kind === 'understanding' && marks.incomplete) ? 0 : marks[kind];
+  }
+
+  const gradesIn = (book, gradeOf) =>
+    book.rows.map((row) => book.columns.map((_, i) => MARK_KINDS.map((kind) => gradeOf(book, row, i, kind))));
+  const todaysGrade = (...cell) => cellOf(...cell).grade;
+
+  test.each(seedsFrom(0, 30))('for the instructor and for each student: seed %s', async (seed) => {
+    const live = await taught(seed);
+    const { gradebook } = await live.desk.ask('gradebook', {});
+    const grades = gradesIn(gradebook, todaysGrade);
+    for (const version of VERSIONS.filter((one) => one >= 4)) {
+      const gradeOf = (...cell) => gradeIn(version, ...cell);
+      const { ask } = await programOf(live, version);
+      expect(gradesIn((await ask('gradebook')).gradebook, gradeOf), `version ${version}`).toEqual(grades);
+      const student = await programOf(live, version, { code: live.code, token: live.people[0].token });
+      expect(gradesIn((await student.ask('ownTerm')).gradebook, gradeOf), `version ${version}`).toEqual([grades[0]]);
+    }
+  });
+
+  test.each(seedsFrom(0, 30))('in the marks of one meeting, and in what is behind them: seed %s', async (seed) => {
+    const live = await taught(seed);
+    const scope = { meeting: 1 };
+    const { marks } = await live.desk.ask('marks', { scope });
+    for (const version of VERSIONS.filter((one) => one >= 2 && one < 9)) {
+      const { ask } = await programOf(live, version);
+      const [read, { rows }] = [(await ask('marks', { scope })).marks, (await ask('gradebook')).gradebook];
+      for (const [who, { participation, allExcused }] of Object.entries(marks)) {
+        const { marks: cells, adjusted } = rows.find(({ record }) => record === `r${who}`);
+        const expected = allExcused ? undefined : participation;
+        expect(read[who]?.participation, `${who}, version ${version}`).toBe(expected);
+        if (version < 4 && adjusted === undefined) expect(cells[0]?.participation, who).toBe(expected);
+        const { activities = [], marks: own } = await ask('evidence', { scope, who });
+        if (version >= 5) expect(activities, who).toHaveLength(own.activities.offered);
+      }
+    }
+  });
+});
+
+describe('a command that is answered ok has its released effect', () => {
+  /** Seven students, and a plan whose second step is one of battles. */
+  async function arrived(seed, version) {
+    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    const steps = withIds(['arrive', 'battles', 'play', 'end'].map((kind) => anyStep(dice, kind)));
+    await live.teach({ type: 'set-steps', steps });
+    await live.arrive(7, 'idle');
+    return { live, dice, steps, program: await programOf(live, version) };
+  }
+
+  const cases = (versions) => seedsFrom(0, 10).flatMap((seed) => versions.map((version) => [version, seed]));
+  const placesIn = (live) => live.people.map((one) => live.placeOf(one));
+
+  async function endGames(live, { ask }) {
+    for (const { code } of live.rooms) {
+      await ask('enter', { code, token: live.token, session: null, have: 0, beside: true });
+      await ask('act', { id: newToken(), room: code, command: { type: 'end' } });
+    }
+  }
+
+  test.each(cases(VERSIONS))('seats stay as version %s has arranged them: seed %s', async (version, seed) => {
+    const { live, dice, program } = await arrived(seed, version);
+    await (dice.below(2) === 0 ? live.next() : program.go(1));
+    const [waiting, watching, swapped] = dice.shuffled(live.people);
+    const { room } = live.placeOf(watching);
+    await program.teach({ type: 'move', student: waiting.student, place: null });
+    await program.teach({ type: 'move', student: watching.student, place: { room, seat: null, role: 'watcher' } });
+    const roles = () => [waiting, watching, swapped].map((one) => live.placeOf(one)?.role);
+    expect(roles()).toEqual([undefined, 'watcher', 'player']);
+
+    await live.teach({ type: 'hold-nights', on: true });
+    await endGames(live, program);
+    await program.teach({ type: 'swap', students: [watching.student, swapped.student] });
+    await live.teach({ type: 'hold-nights', on: false });
+    await live.server.restart();
+    await live.openDesk();
+    for (const one of live.people) live.connect(one);
+    await live.pass(50);
+    expect(roles()).toEqual([undefined, 'player', 'watcher']);
+
+    await (await programOf(live, version)).go(2);
+    expect(roles()).toEqual(['player', 'player', 'watcher']);
+  });
+
+  const BEFORE_BATTLES = VERSIONS.filter((version) => !knows(version, 'battles'));
+
+  test.each(cases(BEFORE_BATTLES))('version %s starts the step that it was shown: seed %s', async (version, seed) => {
+    const { live, dice, steps, program } = await arrived(seed, version);
+    const room = { ...live.desk.view.settings.room, armies: 5, level: 'exam' };
+    await program.teach({ type: 'settle', settings: { room, leftovers: 'pairs' } });
+    await live.arrive(4, 'idle');
+    live.disconnect(dice.pick(live.people));
+    await live.pass(310);
+    await program.go(1);
+    const { header } = live.rooms[0].game;
+    expect([live.rooms.length, header.armies, header.level, header.battle]).toEqual([1, 5, 'exam', undefined]);
+    expect(placesIn(live).map(({ role }) => role)).toEqual([...Array(10).fill('player'), 'partner']);
+
+    // It stays that step when a page pauses it, and over a restart.
+    await live.teach({ type: 'go', from: 1, to: 0 });
+    await live.server.restart();
+    await live.openDesk();
+    for (const one of live.people) live.connect(one);
+    await live.next();
+    const places = placesIn(live);
+    await endGames(live, await programOf(live, version));
+    await live.pass(60);
+    expect([live.desk.view.played.length, placesIn(live)]).toEqual([1, places]);
+    expect(live.desk.view.agenda.steps).toEqual(steps);
+
+    await live.teach({ type: 'go', from: 1, to: 1 });
+    expect(live.rooms[0].game.header.armies).toBe(3);
+    expect(live.rooms[0].state.series).toBe(1);
+  });
+
+  test.each(cases(BEFORE_BATTLES))(
+    'version %s closes a room, and its students wait: seed %s',
+    async (version, seed) => {
+      const { live, program } = await arrived(seed, version);
+      await live.next();
+      await live.teach({ type: 'hold-nights', on: true });
+      await endGames(live, program);
+      const [room, other] = live.desk.view.rooms;
+      await program.teach({ type: 'close', room });
+      expect(live.desk.view.rooms).toEqual([other]);
+      expect(placesIn(live).filter((place) => place === null)).toHaveLength(4);
+    },
+  );
+
+  test.each(cases([7, 8]))('version %s keeps the pair that it has made: seed %s', async (version, seed) => {
+    const { live, program } = await arrived(seed, version);
+    await program.go(1);
+    await endGames(live, program);
+    const [player, partner] = live.people.filter((one) => live.placeOf(one).room === live.rooms[0].code);
+    await program.teach({
+      type: 'move',
+      student: partner.student,
+      place: { ...live.placeOf(player), role: 'partner' },
+    });
+    for (const _ of ['second game', 'third game']) {
+      await program.go(1);
+      expect(placesIn(live).filter(({ role }) => role === 'partner')).toHaveLength(1);
+      await endGames(live, program);
+    }
+  });
+
+  test.each(cases([4, 8]))('version %s goes on with what it takes for a play step: seed %s', async (version, seed) => {
+    const { live, program } = await arrived(seed, version);
+    const kinds = async () => (await program.view()).agenda.steps.map(({ kind }) => kind);
+    await live.teach({
+      type: 'set-steps',
+      steps: withIds(['arrive', 'battles'].map((kind) => ({ kind, minutes: 10 }))),
+    });
+    await program.go(1);
+    await program.teach({ type: 'next-meeting', from: 1 });
+    expect(await kinds()).toEqual(['arrive', 'play']);
+    expect(live.desk.view.agenda.steps[1].kind).toBe('battles');
+
+    const { steps } = (await program.view()).agenda;
+    const settings = { room: defaultSettings(twoPhaseCommit), leftovers: 'bots' };
+    await program.teach(
+      version < 8 ? { type: 'settle', settings } : { type: 'set-steps', steps, protocol: twoPhaseCommit.id },
+    );
+    expect([live.desk.view.settings.room, await kinds()]).toEqual([settings.room, ['arrive', 'play']]);
+  });
+
+  test.each(cases([4, 8]))('version %s gives the current step a lesson: seed %s', async (version, seed) => {
+    const { live, program } = await arrived(seed, version);
+    await program.go(1);
+    const { steps } = (await program.view()).agenda;
+    const edited = steps.with(1, { ...steps[1], lesson: null });
+    await program.teach({ type: 'set-steps', steps: edited, replaces: digestOf(steps) });
+    expect([live.desk.view.agenda.steps, live.rooms[0].playing]).toEqual([edited, true]);
+  });
+
+  test.each(cases([8, 9]))('version %s assigns a draft after meetings are swapped: seed %s', async (version, seed) => {
+    const { live, dice, program } = await arrived(seed, version);
+    await prepare(live, dice);
+    const { drafts, agenda } = await program.view();
+    const swap = { type: 'swap-meeting', meeting: 'later', current: 1 };
+    await (version === 8 ? program.teach({ ...swap, replaces: digestOf(agenda.steps) }) : live.teach(swap));
+    await live.teach({ type: 'save-draft', homework: { title: 'Third', until: null, task: drafts[0].task } });
+    for (const { id, title, task } of drafts)
+      await program.teach({ type: 'assign', draft: id, title, task, until: null });
+    expect(live.desk.view.assignments.map(({ title, meeting }) => [title, meeting])).toEqual([
+      ['First', 'later'],
+      ['Second', 1],
+    ]);
+    expect(live.desk.view.drafts).toMatchObject([{ id: 3, title: 'Third' }]);
+  });
+});
