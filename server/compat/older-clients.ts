@@ -24,7 +24,7 @@ import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
-import { packed, stepsForVersion } from '../../shared/compat/wire/steps.ts';
+import { fitted, packed, stepsForVersion } from '../../shared/compat/wire/steps.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,
@@ -35,6 +35,12 @@ export const OLDER_CLIENTS = {
     // A version-1 client assigns the built-in lessons that it knows.
     const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);
     return INSTRUCTOR_ONLY.teach(session, script ? { ...request, command: { ...command, script } } : request);
+  },
+
+  openClass: (session, request) => {
+    const plan =
+      request.plan && fitted(session.deps.protocols, request.settings?.room ?? {}, request.plan, session.version);
+    return CLASS.openClass(session, { ...request, ...(plan && { plan: [...plan] }) });
   },
 
   enterClass: async (session, request) => {

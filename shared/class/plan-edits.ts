@@ -7,7 +7,7 @@ type Steps = Agenda['steps'];
 type Step = Steps[number];
 
 /** JSON that doesn't depend on the order of the keys. */
-function canonical(value: unknown): string {
+export function canonical(value: unknown): string {
   return JSON.stringify([value], (_key, one: unknown) =>
     typeof one !== 'object' || one === null || Array.isArray(one)
       ? one

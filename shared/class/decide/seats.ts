@@ -3,7 +3,7 @@ import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState, Enrolled } from '../model/state.ts';
 import {
   botSeatsIn,
   COMPANY,
@@ -20,6 +20,7 @@ import {
   type SeatingRules,
 } from '../state/seating.ts';
 import { FEWEST_IN_NEW_ROOM } from '../steps/missions.ts';
+import { gamesIn } from '../steps/traits.ts';
 import type { Policy } from '../model/policy.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
@@ -30,11 +31,16 @@ export function botSeatFor(outline: Outline, state: ClassState, student: Student
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */
 export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
-  if (!hasSeats(outline)) return 0;
+  if (!hasSeats(outline) || returnsToBattles(state, all)) return 0;
   const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
   if (!isSeatedByCompany(outline, state.settings.room)) return newRooms(waiting, boards, seatingRules(outline, state));
   if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
   return Math.max(Math.floor(waiting / COMPANY.usual), Math.ceil(waiting / COMPANY.most));
+}
+
+/** Battles seat whoever may play, so those who were sent to wait only need to be let back. */
+function returnsToBattles(state: ClassState, all: boolean): boolean {
+  return !all && gamesIn(state.plan) === 'battles' && endWaiting(state).length > 0;
 }
 
 function seatingRules(outline: Outline, { settings: { room, leftovers } }: ClassState): SeatingRules {
@@ -62,6 +68,7 @@ export function seat(
 ): ClassDecision {
   if (!hasSeats(outline)) return refuse('no-rooms');
   if (all && playing.size > 0) return refuse('game-on');
+  if (returnsToBattles(state, all)) return done(...endWaiting(state));
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');
   const { seats } = seatingRules(outline, state);
@@ -183,7 +190,12 @@ export function moveByHand(
 export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
   const [a, b] = [students.get(one), students.get(other)];
   if (!a || !b) return refuse('unknown-student');
-  return done(placedByHand(one, b.place), placedByHand(other, a.place));
+  // Somebody who was only left over hasn't been taken out of the game.
+  const moved = (student: Student, from: Enrolled, { place }: Enrolled): ClassEvent =>
+    from.byHand || (from.place && !isOnlooker(from.place))
+      ? placedByHand(student, place)
+      : { type: 'placed', student, place };
+  return done(moved(one, a, b), moved(other, b, a));
 }
 
 export function leaving(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
@@ -214,8 +226,12 @@ export function newRound(outline: Outline, state: ClassState, policy: Policy | n
 export function nextRound(outline: Outline, state: ClassState, policy: Policy | null): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const { rotation = null, keepsPairs = false } = policy ?? {};
-  const wasMeant = ({ room, seat: own, role }: SeatPlace): boolean =>
-    holders(placesIn(state, room), own, role).some((one) => state.students.get(one)?.byHand);
+  // The two of a pair either take turns on their seat, or move on together.
+  const wasMeant = (student: Student, place: SeatPlace): boolean =>
+    isOnlooker(place) &&
+    [student, ...holders(placesIn(state, place.room), place.seat, place.role)].some(
+      (one) => state.students.get(one)?.byHand,
+    );
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
     if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotation !== null)];
@@ -227,7 +243,7 @@ export function nextRound(outline: Outline, state: ClassState, policy: Policy | 
       type: 'placed',
       student,
       place,
-      ...(keepsPairs && wasMeant(place) && { byHand: true }),
+      ...(keepsPairs && wasMeant(student, place) && { byHand: true }),
     })),
   ];
 }

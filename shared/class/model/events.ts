@@ -186,7 +186,11 @@ export type MeetingEvent =
 
 export type PlanEvent =
   /** The whole plan. `step`: the current step's new index. */
-  | (Pick<Plan, 'steps' | 'idle'> & { readonly type: 'planned'; readonly step?: number; readonly slide?: number })
+  | (Pick<Plan, 'steps' | 'idle' | 'startedAs'> & {
+      readonly type: 'planned';
+      readonly step?: number;
+      readonly slide?: number;
+    })
   /** The class goes to this step. `at`: when, in milliseconds since 1970. */
   | (Pick<Plan, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
       readonly type: 'stepped';

@@ -98,9 +98,10 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
   switch (event.type) {
     case 'planned': {
       const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
-      const { startedAs, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
+      const { startedAs: before, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
       const isSameStep = steps[gamesAt(next)]?.kind === plan.steps[gamesAt(plan)]?.kind;
-      return startedAs && isSameStep ? { ...next, startedAs } : next;
+      const startedAs = event.startedAs ?? (isSameStep ? before : undefined);
+      return startedAs ? { ...next, startedAs } : next;
     }
     case 'stepped': {
       if (event.afresh) return newPlan(plan.steps, round, plan.previous);

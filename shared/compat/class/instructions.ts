@@ -7,7 +7,7 @@ import { nextRound, placedByHand } from '../../class/decide/seats.ts';
 import type { ClassCommand } from '../../class/model/commands.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { ClassEvent } from '../../class/model/events.ts';
-import { stepId, type StoredStep } from '../../class/model/plan.ts';
+import { isPaused, stepId, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
@@ -15,6 +15,7 @@ import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { shownSteps } from '../../class/state/shown-plan.ts';
+import { gamesIn } from '../../class/steps/traits.ts';
 import {
   CLASS_BATTLES_SINCE,
   COUNTING_SINCE,
@@ -33,13 +34,13 @@ import { withoutRounds, withStoredFields } from '../rounds/stored-plans.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
-import { fitted, shownTo, withHiddenFields } from '../wire/steps.ts';
+import { fitted, startedBy, withHiddenFields } from '../wire/steps.ts';
 
 /** What the release that has this wire version did. */
 function policyOf(version: number): Policy {
   return {
     ...POLICY,
-    shown: (step) => shownTo(version, step),
+    shown: (step) => startedBy(version, step),
     keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
     ...(version < NEXT_PUZZLES_SINCE && {
@@ -153,7 +154,8 @@ function decideWithoutBattles(
       return steps === plan.steps ? null : withSteps(steps, command, { type: 'planned', steps });
     }
     case 'set-steps': {
-      // The current step may be turned into a real `play` step.
+      // The current step may be turned into a real `play` step, unless a page has started its battles.
+      if (gamesIn(plan) === 'battles') return null;
       const [current, restored] = [plan.steps[plan.at], withHiddenFields(protocols, state, command, version)];
       const sent = restored.steps.find((_, at) => stepId({ ...restored, at }) === stepId(plan));
       if (current?.kind !== 'battles' || sent?.kind !== 'play' || !isCurrentMeeting(state, command.meeting))
@@ -209,13 +211,11 @@ function decideRetired(
       const { protocol: id = protocol.outline.id } = command;
       const stored = id === protocol.outline.id ? state.plan.steps : [];
       const steps = withStoredFields(command.steps, stored);
-      return withProtocol(
-        protocols,
-        state,
-        { ...command, steps },
-        { ok: true, events: [{ type: 'planned', steps }] },
-        context,
-      );
+      // The class stays at its index, so battles may have come to be its current step.
+      const current = steps[state.plan.at];
+      const isNew = current?.kind === 'battles' && gamesIn(state.plan) !== 'battles' && !isPaused(state.plan);
+      const events = [{ type: 'planned', steps, ...(isNew && { startedAs: policy.shown(current) }) }] as const;
+      return withProtocol(protocols, state, { ...command, steps }, { ok: true, events }, context);
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');

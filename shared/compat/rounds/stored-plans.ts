@@ -65,7 +65,8 @@ export function withStoredFields(sent: readonly OldStep[], stored: readonly Stor
       return isRecognised ? { i, k, score: 10 * likeness(i, k) + likeness(i - 1, k - 1) + likeness(i + 1, k + 1) } : [];
     }),
   );
-  const origins = new Map<number, number>();
+  const isOnlyRetimed = sent.length === shown.length && sent.every((_, i) => isAlike(i, i));
+  const origins = new Map<number, number>(isOnlyRetimed ? sent.map((_, i) => [i, i]) : []);
   for (const { i, k } of pairs.sort((a, b) => b.score - a.score)) {
     if (!origins.has(i) && ![...origins.values()].includes(k)) origins.set(i, k);
   }

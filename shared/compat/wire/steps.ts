@@ -5,7 +5,7 @@
 import type { ClassCommand } from '../../class/model/commands.ts';
 import type { Step, StoredStep } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
-import { digestOf } from '../../class/plan-edits.ts';
+import { canonical, digestOf } from '../../class/plan-edits.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
 import { shownSteps } from '../../class/state/shown-plan.ts';
 import { sittingOf } from '../../class/state/sittings.ts';
@@ -16,22 +16,28 @@ import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { CLASS_BATTLES_SINCE } from '../../wire/wire.ts';
 
-/** The version that introduced each field. Those from before version 9 have always been sent to every client. */
+/** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {
   ...{ rich: 7, puzzle: 7, clock: 7, firstNight: 8 },
   ...{ story: 9, optional: 9, concepts: 9 },
 };
 
 const isUnknown = (version: number, field: string): boolean => version < (SINCE[field] ?? 0);
-const isHidden = (version: number, field: string): boolean => isUnknown(Math.max(version, 8), field);
+
+/** Earlier releases sent every client the other fields, and it may pass them on. A file must not have `concepts` either. */
+const HIDDEN = ['story', 'optional'];
+const HIDDEN_IN_MATERIAL = [...HIDDEN, 'concepts'];
 
 /** The same object, unless the step has something that this version isn't shown. */
-export function shownTo<One extends StoredStep>(version: number, step: One): One {
+export function shownTo<One extends StoredStep>(version: number, step: One, hidden = HIDDEN): One {
   const kind = step.kind === 'battles' && version < CLASS_BATTLES_SINCE ? 'play' : step.kind;
-  const fields = Object.entries(step).filter(([field]) => !isHidden(version, field));
+  const fields = Object.entries(step).filter(([field]) => !hidden.includes(field) || !isUnknown(version, field));
   const isWhole = kind === step.kind && fields.length === Object.keys(step).length;
   return isWhole ? step : ({ ...Object.fromEntries(fields), kind } as One);
 }
+
+/** A step stays optional whoever starts it, so that nobody loses a mark for a game that they were told wouldn't count. */
+export const startedBy = (version: number, step: StoredStep): StoredStep => shownTo(version, step, ['story']);
 
 export function stepsForVersion<One extends StoredStep>(steps: readonly One[], version: number): readonly One[] {
   const shown = steps.map((step) => shownTo(version, step));
@@ -97,12 +103,19 @@ export function withHiddenFields(
   const isFresh = 'replaces' in command && command.replaces === digestOf(stepsForVersion(own, version));
   const checked = isFresh ? { ...command, replaces: digestOf(own) } : command;
   if (checked.type !== 'set-steps' && checked.type !== 'add-meeting') return checked;
-  // Ids repeat from one plan to the next, so another meeting's steps count only if they have been copied as a whole.
-  const idsOf = (steps: readonly Step[]): string => digestOf(steps.map(({ id, kind }) => [id, kind]));
-  const isCopied = (steps: readonly Step[]): boolean => idsOf(stepsForVersion(steps, version)) === idsOf(checked.steps);
-  const source = [own, ...all.map(({ steps }) => shownSteps(steps))].find(isCopied) ?? own;
+  const protocol = checked.protocol ?? meeting?.protocol;
+  const plans = [meeting, ...all].flatMap((one) => (one?.protocol === protocol && one ? [shownSteps(one.steps)] : []));
+  const source = sourceOf(checked.steps, plans, version) ?? (meeting?.protocol === protocol ? own : []);
   const steps = checked.steps.map((step) => restored(step, source, version));
   return { ...checked, steps: fitted(protocols, { ...meeting, ...checked }, steps, version) };
+}
+
+/** Ids repeat from one plan to the next, so this is the first of the plans from which the most steps come, if most of them do. */
+function sourceOf(sent: readonly Step[], plans: readonly (readonly Step[])[], version: number) {
+  const texts = sent.map(canonical);
+  const counts = plans.map((steps) => steps.filter((one) => texts.includes(canonical(shownTo(version, one)))).length);
+  const most = Math.max(0, ...counts);
+  return 2 * most > sent.length ? plans[counts.indexOf(most)] : undefined;
 }
 
 function restored(sent: Step, steps: readonly Step[], version: number): Step {
@@ -127,7 +140,7 @@ const wordsOf = (protocols: Outlined): readonly string[] => [
 export function packed(protocols: Outlined, steps: readonly Step[], version: number): readonly Step[] {
   const words = wordsOf(protocols);
   return steps.map((step, at) => {
-    const shown = shownTo(version, step);
+    const shown = shownTo(version, step, HIDDEN_IN_MATERIAL);
     if (shown === step) return step;
     const lost = [
       ...(shown.kind === step.kind ? [] : [step.kind]),
@@ -141,22 +154,32 @@ export function packed(protocols: Outlined, steps: readonly Step[], version: num
 /** Where a request has steps. */
 const PATHS = [['plan'], ['command', 'steps'], ['command', 'material', 'meetings', 'steps']];
 
+type Raw = Readonly<Record<string, unknown>>;
+const isRaw = (value: unknown): value is Raw => typeof value === 'object' && value !== null && !Array.isArray(value);
+const digitsOf = ({ id }: Raw): string | undefined => (typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined);
+
 /** Takes a request that has yet to be validated, because a client that duplicates a packed step also duplicates its id. */
 export function unpacked(protocols: Outlined, request: unknown): unknown {
-  function within(value: unknown, [field, ...rest]: readonly string[]): unknown {
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-    if (field === undefined) return unpackedStep(protocols, value as Record<string, unknown>);
-    const inner = (value as Record<string, unknown>)[field];
-    if (inner === undefined) return value;
-    return { ...value, [field]: Array.isArray(inner) ? inner.map((one) => within(one, rest)) : within(inner, rest) };
+  function within(value: unknown, path: readonly string[]): unknown {
+    const [field, ...rest] = path;
+    if (field === undefined) return Array.isArray(value) ? unpackedSteps(protocols, value) : value;
+    if (Array.isArray(value)) return value.map((one: unknown) => (isRaw(one) ? within(one, path) : one));
+    return isRaw(value) && field in value ? { ...value, [field]: within(value[field], rest) } : value;
   }
   return PATHS.reduce(within, request);
 }
 
-function unpackedStep(protocols: Outlined, sent: Record<string, unknown>): object {
-  const { id, ...step } = sent;
-  const digits = typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined;
-  if (digits === undefined) return sent;
+function unpackedSteps(protocols: Outlined, steps: readonly unknown[]): readonly unknown[] {
+  // A step without an id is known by its index, which another may have as its id.
+  const needsIds = steps.some((step) => isRaw(step) && 'id' in step && digitsOf(step) === undefined);
+  return steps.map((step, at) => {
+    const digits = isRaw(step) ? digitsOf(step) : undefined;
+    if (digits === undefined) return step;
+    return { ...unpackedStep(protocols, step as Raw, digits), ...(needsIds && { id: `copied-${at}` }) };
+  });
+}
+
+function unpackedStep(protocols: Outlined, { id: _, ...step }: Raw, digits: string): Raw {
   const words = wordsOf(protocols);
   const lost = Array.from(digits, (digit) => words[parseInt(digit, 36)] ?? '');
   const isBattles = lost.includes('battles') && step['kind'] === 'play' && !('lesson' in step || 'settings' in step);

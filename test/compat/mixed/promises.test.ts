@@ -133,12 +133,41 @@ describe('reading and writing back loses nothing', () => {
         (all) => all.with(at, { ...all[at], minutes: 40 + version }),
         (all) => all.toSpliced(at, 0, { kind: 'discuss', minutes: 20 + version }),
         (all) => all.toSpliced(at, 1),
+        (all) => all.map((step) => ({ ...step, minutes: step.minutes && Math.ceil(step.minutes / 2) })),
       ]);
       await teach({ type: 'plan', steps: change((await view()).plan.steps) });
       expect(live.desk.view.agenda.steps, `version ${version}`).toEqual(
         change(steps).map((step) => ({ ...step, id: step.id ?? expect.any(String) })),
       );
     }
+  });
+
+  test.each(seedsFrom(0, 30))('in a copy of a meeting whose steps have another’s ids: seed %s', async (seed) => {
+    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed}`)];
+    const plans = ['battles', 'play'].map((kind, i) =>
+      withIds(['arrive', kind, 'ticket', 'end'].map((one) => ({ ...anyStep(dice, one), minutes: 5 + i }))),
+    );
+    await live.teach({ type: 'set-steps', steps: plans[0] });
+    await live.teach({ type: 'add-meeting', id: 'second', topic: null, protocol: 'paxos', steps: plans[1] });
+    const { ask, teach } = await programOf(live, 8);
+    const added = { kind: 'discuss', minutes: 3, id: 'added' };
+    for (const [i, meeting] of [1, 'second'].entries()) {
+      const { steps } = (await ask('meeting', { meeting })).meeting;
+      await teach({ type: 'add-meeting', id: `copy-${i}`, topic: null, protocol: 'paxos', steps: [...steps, added] });
+      expect((await live.desk.ask('meeting', { meeting: `copy-${i}` })).meeting.steps).toEqual([...plans[i], added]);
+    }
+  });
+
+  test('in a copy that the program rearranges, or uses for another protocol', async () => {
+    const live = await BattleClass.open('rearranged', { story: true });
+    const { ask, teach } = await programOf(live, 8);
+    const [arrive, game, ...rest] = (await ask('material', { part: 0 })).material.meetings[0].steps;
+    const steps = [arrive, game, game, ...rest.map((step, i) => ({ ...step, id: `${i + 2}` }))];
+    await teach({ type: 'add-meeting', id: 'twice', topic: null, protocol: 'paxos', steps });
+    const copied = (await live.desk.ask('meeting', { meeting: 'twice' })).meeting.steps;
+    expect(copied.slice(1, 3)).toMatchObject(Array(2).fill({ kind: 'battles', story: true }));
+    const settings = { room: defaultSettings(twoPhaseCommit), leftovers: 'bots' };
+    await ask('openClass', { token: newToken(), settings, plan: [arrive, game] });
   });
 
   test.each(seedsFrom(0, 20))('in a copy of the class: seed %s', async (seed) => {
@@ -301,7 +330,7 @@ describe('a command that is answered ok has its released effect', () => {
     },
   );
 
-  test.each(cases([7, 8]))('version %s keeps the pair that it has made: seed %s', async (version, seed) => {
+  test.each(cases([4, 7, 8]))('version %s keeps the pair that it has made: seed %s', async (version, seed) => {
     const { live, program } = await arrived(seed, version);
     await program.go(1);
     await endGames(live, program);
@@ -345,6 +374,34 @@ describe('a command that is answered ok has its released effect', () => {
     const edited = steps.with(1, { ...steps[1], lesson: null });
     await program.teach({ type: 'set-steps', steps: edited, replaces: digestOf(steps) });
     expect([live.desk.view.agenda.steps, live.rooms[0].playing]).toEqual([edited, true]);
+  });
+
+  test('battles that become the current step by a change of plan are played as they are shown', async () => {
+    const { live, program } = await arrived(0, 3);
+    await live.teach({
+      type: 'set-steps',
+      steps: withIds(['arrive', 'brief', 'battles'].map((kind) => ({ kind, minutes: 5 }))),
+    });
+    await program.go(1);
+    await program.teach({ type: 'plan', steps: (await program.view()).plan.steps.toSpliced(1, 1) });
+    await program.teach({ type: 'seat', all: false });
+    expect([live.desk.view.agenda.steps[1].kind, live.rooms[0].state.series]).toEqual(['battles', undefined]);
+  });
+
+  test('an optional step that a program starts counts only if the instructor says so', async () => {
+    const live = await BattleClass.open('optional');
+    const [arrive, battles, ...rest] = live.desk.view.agenda.steps;
+    await live.teach({ type: 'set-steps', steps: [arrive, rest[0], { ...battles, optional: true }, rest.at(-1)] });
+    const [idle] = await live.arrive(1, 'idle');
+    await live.next();
+    const program = await programOf(live, 8);
+    await program.go(2);
+    await live.pass(100);
+    await endGames(live, program);
+    await live.pass(2);
+    expect(await live.activitiesOf(idle)).toEqual([]);
+    await live.teach({ type: 'count-activity', activity: live.desk.view.counting.activity, on: true });
+    expect(await live.activitiesOf(idle)).toEqual(['play false']);
   });
 
   test.each(cases([8, 9]))('version %s assigns a draft after meetings are swapped: seed %s', async (version, seed) => {

@@ -69,6 +69,32 @@ describe('seating', () => {
     expect(asked.mock.calls.length).toBeLessThanOrEqual(3 * 60);
   });
 
+  test.each([{}, { story: true }])('a student who was sent to wait plays again once seated: %j', async (step) => {
+    const live = await started(4, step);
+    for (const { student } of live.people.slice(2)) await live.teach({ type: 'move', student, place: null });
+    await live.pass(5);
+    const roles = () => live.people.map((one) => live.placeOf(one)?.role);
+    expect(roles()).toEqual(['player', 'player', undefined, undefined]);
+    await live.teach({ type: 'seat', all: false });
+    expect(roles()).toEqual(Array(4).fill('player'));
+  });
+
+  test('two watchers who were only left over still get seats after they have been swapped', async () => {
+    const live = await BattleClass.open('swapped', { kind: 'play' });
+    const { settings, agenda } = live.desk.view;
+    await live.teach({ type: 'settle', settings: { ...settings, leftovers: 'watch' } });
+    await live.teach({
+      type: 'set-steps',
+      steps: agenda.steps.with(2, { kind: 'battles', minutes: null, id: 'next' }),
+    });
+    await live.arrive(8);
+    await live.next();
+    expect(live.placeOf(live.people[7]).role).toBe('watcher');
+    await live.teach({ type: 'swap', students: ['s7', 's8'] });
+    await live.next();
+    expect(live.people.map((one) => live.placeOf(one).role)).toEqual(Array(8).fill('player'));
+  });
+
   test('the story’s scenes come first, with a part for everybody', async () => {
     const live = await started(6, { story: true });
     expect(sizesOf(live)).toEqual([3, 3]);
