@@ -42,7 +42,7 @@ export class Provider {
   async begin(fresh: boolean): Promise<{ readonly url: string; readonly checks: Checks }> {
     const { redirectUri, scope } = this.#settings;
     const checks = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
-    const url = oidc.buildAuthorizationUrl(this.#client(await this.discover(), oidc.ClientSecretPost), {
+    const url = oidc.buildAuthorizationUrl(this.#client(await this.discover()), {
       redirect_uri: redirectUri.href,
       scope,
       state: checks.state,
@@ -58,24 +58,29 @@ export class Provider {
   async finish(response: string, { state, nonce, verifier }: Checks): Promise<Claims> {
     const metadata = await this.discover();
     const url = Object.assign(new URL(this.#settings.redirectUri), { search: response });
-    const exchange = async (method: typeof oidc.ClientSecretPost): Promise<Claims> => {
-      const client = this.#client(metadata, method);
-      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
-      const tokens = await oidc.authorizationCodeGrant(client, url, checks);
-      const idToken = tokens.claims();
-      if (idToken === undefined) throw new Error('the provider sent no ID token');
-      if (metadata.userinfo_endpoint === undefined) return idToken;
-      const userInfo = await oidc.fetchUserInfo(client, tokens.access_token, idToken.sub).catch((error: unknown) => {
-        if (isIncomplete(idToken, this.#settings)) throw error;
-        return {};
-      });
-      return combined(idToken, userInfo);
+    const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
+    const client = this.#client(metadata);
+    const isClientRefused = (error: unknown): boolean => {
+      const response = responseOf(error);
+      if (response?.url !== new URL(String(metadata.token_endpoint)).href) return false;
+      return response.status === 401 || ['invalid_client', 'unauthorized_client'].includes(oauthError(error) ?? '');
     };
     // A provider's metadata doesn't say which method this client was registered with. The wrong one doesn't use up the code.
-    return exchange(oidc.ClientSecretPost).catch((error: unknown) => {
-      if (oauthError(error) === 'invalid_client') return exchange(oidc.ClientSecretBasic);
-      throw error;
+    const tokens = await oidc.authorizationCodeGrant(client, url, checks).catch((first: unknown) => {
+      if (!isClientRefused(first)) throw first;
+      return oidc.authorizationCodeGrant(this.#client(metadata, basic), url, checks).catch((second: unknown) => {
+        // A provider that doesn't know Basic would hide that the secret is wrong.
+        throw oauthError(second) === 'invalid_request' ? first : second;
+      });
     });
+    const idToken = tokens.claims();
+    if (idToken === undefined) throw new Error('the provider sent no ID token');
+    if (metadata.userinfo_endpoint === undefined) return idToken;
+    const userInfo = await oidc.fetchUserInfo(client, tokens.access_token, idToken.sub).catch((error: unknown) => {
+      if (isIncomplete(idToken, this.#settings)) throw error;
+      return {};
+    });
+    return combined(idToken, userInfo);
   }
 
   /** The settings allow http only on loopback. */
@@ -83,13 +88,27 @@ export class Provider {
     return this.#settings.issuer.protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
   }
 
-  #client(metadata: oidc.ServerMetadata, method: typeof oidc.ClientSecretPost): oidc.Configuration {
+  #client(
+    metadata: oidc.ServerMetadata,
+    method: (secret: string) => oidc.ClientAuth = oidc.ClientSecretPost,
+  ): oidc.Configuration {
     const { clientId, clientSecret } = this.#settings;
     const client = new oidc.Configuration(metadata, clientId, undefined, method(clientSecret));
     client.timeout = this.#seconds;
     for (const extend of [...this.#extensions, oidc.enableNonRepudiationChecks]) extend(client);
     return client;
   }
+}
+
+/** openid-client's own also escapes `-`, `_` and `.`, which fails with providers that don't decode the header. */
+function basic(secret: string): oidc.ClientAuth {
+  return (_server, { client_id }, _body, headers) =>
+    headers.set('authorization', `Basic ${btoa([client_id, secret].map(encodeURIComponent).join(':'))}`);
+}
+
+function responseOf(error: unknown): Response | undefined {
+  const { response, cause } = error as { readonly response?: Response; readonly cause?: unknown };
+  return cause instanceof Response ? cause : response;
 }
 
 function oauthError(error: unknown): string | null {
@@ -111,11 +130,22 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   temporarily_unavailable: 'provider-down',
 };
 
+/** What openid-client may give as the innermost cause of an error. */
+interface Details {
+  readonly status?: number;
+  readonly body?: { readonly issuer?: unknown };
+  readonly alg?: string;
+  readonly header?: { readonly alg?: string };
+}
+
+const UNREACHABLE =
+  'Check DNS, the firewall and certificates. An outbound proxy needs HTTPS_PROXY, NODE_USE_ENV_PROXY=1, and Node 22.21, 24 or later';
+
 /** Whose fault it is, and a reason for the log. That has only messages, because an error's other fields can hold tokens. */
 export function explain(error: unknown): { readonly code: Failure; readonly reason: string } {
   const chain: Error[] = [];
   for (let one = error; one instanceof Error; one = one.cause) chain.push(one);
-  const cause = chain.at(-1)?.cause as { status?: number; body?: { issuer?: unknown } } | undefined;
+  const cause = chain.at(-1)?.cause as Details | undefined;
   const { status = cause?.status, error_description, code } = error as Partial<oidc.ResponseBodyError>;
   const named = oauthError(error);
   const issuer = typeof cause?.body?.issuer === 'string' && `the provider's issuer is ${cause.body.issuer}`;
@@ -124,10 +154,12 @@ export function explain(error: unknown): { readonly code: Failure; readonly reas
   const parts = [...messages, named, error_description, issuer, status !== undefined && `HTTP ${status}`];
   const reason = parts.filter(Boolean).join(': ').slice(0, 500);
 
-  const isUnreachable =
-    chain.some(({ name, message }) => name === 'TimeoutError' || ['fetch failed', 'terminated'].includes(message)) ||
-    (status !== undefined && (status >= 500 || status === 429));
-  if (isUnreachable) return { code: 'provider-down', reason };
+  if (chain.some(({ name, message }) => name === 'TimeoutError' || ['fetch failed', 'terminated'].includes(message)))
+    return { code: 'provider-down', reason: `${reason}. ${UNREACHABLE}` };
+  if (status !== undefined && (status >= 500 || status === 429)) return { code: 'provider-down', reason };
+  const [alg] = /^(HS\d{3}|none)$/.exec(cause?.alg ?? cause?.header?.alg ?? '') ?? [];
+  if (alg !== undefined)
+    return { code: 'sign-in-misconfigured', reason: `${reason}. Have the provider sign with RS256 instead of ${alg}` };
   if (named !== null) return { code: FAILURES[named] ?? 'sign-in-misconfigured', reason };
   const isForged = ['OAUTH_INVALID_RESPONSE', 'OAUTH_JWT_CLAIM_COMPARISON_FAILED'].includes(String(code));
   return { code: isForged ? 'sign-in-failed' : 'sign-in-misconfigured', reason };

@@ -2,18 +2,19 @@
 import { onTestFinished } from 'vitest';
 import { signInFrom } from '../../server/sign-in/settings.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import { logIn, startCampus, verified } from './campus.ts';
+import { logIn, startCampus, verified, type CampusOptions } from './campus.ts';
 import { accepted, TermClass } from './term-class.ts';
 
 /** No browser visits it. */
 export const HOME = 'http://127.0.0.1:9/paxos';
 
-export async function campusClass(env: Record<string, string> = {}, store?: Store) {
-  const campus = await startCampus(`${HOME}/sign-in`, {
+export async function campusClass(env: Record<string, string> = {}, store?: Store, options?: CampusOptions) {
+  const people = {
     ada: verified('Ada', 'ada@example.edu'),
     bob: verified('Bob', 'bob@example.edu'),
     prof: verified('Prof', 'prof@staff.example.edu'),
-  });
+  };
+  const campus = await startCampus(`${HOME}/sign-in`, people, options);
   onTestFinished(campus.close);
   const term = await TermClass.open(store);
   onTestFinished(() => term.close());

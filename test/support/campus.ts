@@ -7,13 +7,31 @@ import Provider from 'oidc-provider';
 
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const CLIENT = { client_id: 'three-armies', client_secret: 'a-client-secret~with.signs' };
-const LOGIN = `<!doctype html><link rel="icon" href="data:,"><form method="post">
+const PAGE = '<!doctype html><link rel="icon" href="data:,">';
+const LOGIN = `${PAGE}<form method="post">
   <label>Campus login <input name="sub"></label><button>Log in</button></form>`;
+const SIGN_OUT_PAGES = {
+  logoutSource: (context, form: string) => {
+    context.body = `${PAGE}${form}<button form="op.logoutForm" name="logout" value="yes">Log out</button>`;
+  },
+  postLogoutSuccessSource: (context) => void (context.body = `${PAGE}Logged out`),
+};
 
 export const verified = (name: string, email: string) => ({ name, email, email_verified: true });
 
+/** `client` is added to the client's registration, and the others to the provider's configuration. */
+export interface CampusOptions {
+  readonly client?: object;
+  readonly features?: object;
+  readonly enabledJWA?: object;
+}
+
 /** Like many providers, it gives all claims but `sub` only through UserInfo. */
-export async function startCampus(redirectUri: string, people: Record<string, object> = {}) {
+export async function startCampus(
+  redirectUri: string,
+  people: Record<string, object> = {},
+  { client, features, ...more }: CampusOptions = {},
+) {
   const http = createServer().listen(0, '127.0.0.1');
   await once(http, 'listening');
   const issuer = `http://127.0.0.1:${http.address().port}`;
@@ -39,11 +57,12 @@ export async function startCampus(redirectUri: string, people: Record<string, ob
   const { warn } = console;
   console.warn = () => undefined;
   const provider = new Provider(issuer, {
-    clients: [{ ...CLIENT, redirect_uris: [redirectUri] }],
+    ...more,
+    clients: [{ ...CLIENT, redirect_uris: [redirectUri], ...client }],
     jwks: { keys: [privateKey.export({ format: 'jwk' })] },
     cookies: { keys: ['a key for cookies'] },
     pkce: { required: () => true },
-    features: { devInteractions: { enabled: false } },
+    features: { devInteractions: { enabled: false }, rpInitiatedLogout: SIGN_OUT_PAGES, ...features },
     claims: { email: ['email', 'email_verified'], profile: ['name', 'preferred_username', 'number', 'groups', 'hd'] },
     ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
     findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...people[sub] }) }),
@@ -87,8 +106,7 @@ function forge(token: string, { claims, key = privateKey }): string {
 }
 
 /** Logs in as a browser would, and returns the query that the provider sends it back with. An empty `sub` cancels. */
-export async function logIn(start: string, sub: string): Promise<string> {
-  const cookies = new Map<string, string>();
+export async function logIn(start: string, sub: string, cookies = new Map<string, string>()): Promise<string> {
   let url = new URL(start);
   while (url.origin === new URL(start).origin) {
     const response = await fetch(url, {

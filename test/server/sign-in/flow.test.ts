@@ -21,6 +21,7 @@ test('a sign-in uses PKCE, returns to its page, survives a restart, and its code
   expect(url).not.toMatch(/secret/);
   const response = await logIn(url, 'ada');
   await term.restart();
+  term.now += HOUR / 2;
   const answer = await ask('finishSignIn', { flow, response });
   expect(answer).toMatchObject({ ok: true, to: `${HOME}/desk?tab=marks`, label: 'ada@example.edu' });
   expect(await ask('finishSignIn', { flow, response })).toMatchObject({ code: 'sign-in-failed' });
@@ -110,11 +111,13 @@ test('a provider that is down or slow is reported, disturbs nobody, and works as
   campus.intercept = (request) => Boolean(request.socket.destroy());
   await term.restart();
   expect(await begin()).toMatchObject({ code: 'provider-down' });
+  expect(term.logged.at(-1).reason).toContain('NODE_USE_ENV_PROXY=1');
   await term.attend('Ada');
   accepted(await term.instructor.request('tieAccount', { proof }));
   for (const path of ['/token', '/jwks', '/me']) {
     campus.intercept = ({ url }, response) => url === path && Boolean(response.writeHead(503).end('Maintenance'));
     expect(await finish('ada'), path).toMatchObject({ code: 'provider-down' });
+    expect(term.logged.at(-1).reason).not.toContain('PROXY');
   }
   campus.intercept = null;
   accepted(await finish('ada'));
@@ -133,13 +136,90 @@ test('UserInfo may fail if the ID token has all that is needed', async () => {
   expect(await finish('ada')).toMatchObject({ label: 'al7@example.edu' });
 });
 
-test('a client that may only use Basic authentication signs in', async () => {
+const JSON_TYPE = { 'Content-Type': 'application/json' };
+
+/** Answers the token requests that use this method in the provider's place, and returns the method of each request. */
+function refuseTokens(campus, method: 'post' | 'basic', status: number, headers = {}, body = ''): string[] {
+  const methods: string[] = [];
+  campus.intercept = (request, response) => {
+    if (request.url !== '/token') return false;
+    methods.push(request.headers.authorization === undefined ? 'post' : 'basic');
+    return methods.at(-1) === method && Boolean(response.writeHead(status, headers).end(body));
+  };
+  return methods;
+}
+
+test('a client that may only use Basic authentication signs in, however the provider refuses its first try', async () => {
   const { campus, finish } = await campusClass();
+  for (const refusal of [
+    [401, JSON_TYPE, '{"error":"invalid_client"}'],
+    [400, JSON_TYPE, '{"error":"invalid_client"}'],
+    [400, JSON_TYPE, '{"error":"unauthorized_client"}'],
+    [403, JSON_TYPE, '{"error":"unauthorized_client"}'],
+    [401, JSON_TYPE, '{"error":"invalid_request"}'],
+    [401, JSON_TYPE, '{"message":"Unauthorized"}'],
+    [401, { 'Content-Type': 'text/html' }, '<h1>Unauthorized</h1>'],
+    [401, { 'WWW-Authenticate': 'Basic realm="campus"' }],
+    [401, { 'WWW-Authenticate': 'Bearer realm="campus"' }],
+    [401],
+  ]) {
+    const methods = refuseTokens(campus, 'post', ...refusal);
+    expect([(await finish('ada')).ok, methods], JSON.stringify(refusal)).toEqual([true, ['post', 'basic']]);
+  }
+});
+
+test('Basic authentication escapes only what it must, because some providers don’t decode it', async () => {
+  const secret = 'a:b+c%d e~f.g-h_i';
+  const { campus, finish } = await campusClass({ OIDC_CLIENT_SECRET: secret }, undefined, {
+    client: { client_secret: secret },
+  });
+  let sent;
   campus.intercept = ({ url, headers }, response) =>
-    url === '/token' &&
-    headers.authorization === undefined &&
-    Boolean(response.writeHead(401, { 'Content-Type': 'application/json' }).end('{"error":"invalid_client"}'));
+    url === '/token' && (sent = headers.authorization) === undefined && Boolean(response.writeHead(401).end());
   accepted(await finish('ada'));
+  expect(sent).toBe(`Basic ${btoa('three-armies:a%3Ab%2Bc%25d%20e~f.g-h_i')}`);
+});
+
+test('a provider that takes the secret only in the body gets one request, and a wrong secret is named', async () => {
+  const refusal = ['basic', 400, JSON_TYPE, '{"error":"invalid_request"}'];
+  const right = await campusClass();
+  const once = refuseTokens(right.campus, ...refusal);
+  expect([(await right.finish('ada')).ok, once]).toEqual([true, ['post']]);
+
+  const { campus, term, finish } = await campusClass({ OIDC_CLIENT_SECRET: 'an-expired-secret' });
+  const twice = refuseTokens(campus, ...refusal);
+  expect([(await finish('ada')).code, twice]).toEqual(['sign-in-misconfigured', ['post', 'basic']]);
+  expect(term.logged.at(-1).reason).toContain('invalid_client');
+});
+
+test('a code is sent only once if anything but the client is refused', async () => {
+  const { campus, finish } = await campusClass();
+  const methods = refuseTokens(campus, 'post', 400, JSON_TYPE, '{"error":"invalid_grant"}');
+  expect([(await finish('ada')).code, methods]).toEqual(['sign-in-failed', ['post']]);
+  for (const path of ['/jwks', '/me']) {
+    let requests = 0;
+    campus.intercept = ({ url }, response) => {
+      if (url === '/token') requests += 1;
+      return url === path && Boolean(response.writeHead(401, { 'WWW-Authenticate': 'Basic realm="campus"' }).end());
+    };
+    expect([(await finish('ada')).code, requests], path).toEqual(['sign-in-misconfigured', 1]);
+  }
+});
+
+test.each([
+  ['HS512', ['RS256', 'HS512']],
+  ['HS256', ['RS256']],
+])('for an ID token signed with %s by a provider that lists %j, the log says what to set', async (alg, listed) => {
+  const { campus, term, finish } = await campusClass({}, undefined, {
+    client: { id_token_signed_response_alg: alg },
+    enabledJWA: { idTokenSigningAlgValues: ['RS256', alg] },
+  });
+  const metadata = await (await fetch(`${campus.issuer}/.well-known/openid-configuration`)).json();
+  const served = JSON.stringify({ ...metadata, id_token_signing_alg_values_supported: listed });
+  campus.intercept = ({ url }, response) =>
+    url.startsWith('/.well-known/') && Boolean(response.writeHead(200, JSON_TYPE).end(served));
+  expect(await finish('ada')).toMatchObject({ code: 'sign-in-misconfigured' });
+  expect(term.logged.at(-1).reason).toContain(`with RS256 instead of ${alg}`);
 });
 
 test('a wrong secret or issuer is called a misconfiguration, and the log says which', async () => {
