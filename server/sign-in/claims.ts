@@ -9,6 +9,7 @@ type Rules = Pick<ProviderSettings, 'matchClaim' | 'matchField' | 'tenant' | 'in
 
 const LONGEST = 254;
 const MOST_IDENTIFIERS = 10;
+const ROUNDING_SECONDS = 2;
 
 /** A claim may be a number or a list. A name with dots that is no claim itself leads into objects. */
 function valuesOf(claims: Claims, name: string): readonly string[] {
@@ -40,6 +41,14 @@ export function isIncomplete(claims: Claims, { matchClaim, tenant, instructors }
   const needed = [matchClaim ?? [], conditions.map(({ claim }) => claim)].flat();
   if (matchClaim === null && verifiedEmails(claims).length === 0) return true;
   return needed.some((name) => valuesOf(claims, name).length === 0);
+}
+
+/**
+ * Whether the person logged in before a sign-in that has taken `elapsedMs` began. Both claims come from the provider's
+ * clock, so it may differ from ours. Without an `auth_time`, nobody can tell.
+ */
+export function isOldLogin({ iat, auth_time }: Claims, elapsedMs: number): boolean {
+  return Number(auth_time) > 0 && Number(iat) - Number(auth_time) > elapsedMs / 1000 + ROUNDING_SECONDS;
 }
 
 export function isInTenant(claims: Claims, { tenant }: Rules): boolean {

@@ -1,13 +1,19 @@
 /** The authorization code flow with one OpenID provider. Failures are thrown, and `explain` sorts them. */
 import * as oidc from 'openid-client';
 import { combined, isIncomplete, type Claims } from './claims.ts';
-import type { ProviderSettings } from './settings.ts';
+import { GOOGLE, type ProviderSettings } from './settings.ts';
 
 /** What ties the provider's response to the browser that asked for it. */
 export interface Checks {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
+}
+
+interface Login {
+  readonly claims: Claims;
+  /** The page that ends the browser's session with the provider, if it has one. */
+  readonly signOut?: string;
 }
 
 export class Provider {
@@ -40,7 +46,7 @@ export class Provider {
 
   /** `fresh`: asks the provider not to reuse the session that this browser has with it. */
   async begin(fresh: boolean): Promise<{ readonly url: string; readonly checks: Checks }> {
-    const { redirectUri, scope } = this.#settings;
+    const { issuer, redirectUri, scope } = this.#settings;
     const checks = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
     const url = oidc.buildAuthorizationUrl(this.#client(await this.discover()), {
       redirect_uri: redirectUri.href,
@@ -49,13 +55,14 @@ export class Provider {
       nonce: checks.nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(checks.verifier),
       code_challenge_method: 'S256',
-      ...(fresh && { prompt: 'login' }),
+      // Google has no `login`, so its list of accounts is the most that can be asked for.
+      ...(fresh && { prompt: issuer.hostname === GOOGLE ? 'select_account' : 'login' }),
     });
     return { url: url.href, checks };
   }
 
   /** `response`: the query with which the provider sent the browser back. */
-  async finish(response: string, { state, nonce, verifier }: Checks): Promise<Claims> {
+  async finish(response: string, { state, nonce, verifier }: Checks): Promise<Login> {
     const metadata = await this.discover();
     const url = Object.assign(new URL(this.#settings.redirectUri), { search: response });
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
@@ -75,12 +82,12 @@ export class Provider {
     });
     const idToken = tokens.claims();
     if (idToken === undefined) throw new Error('the provider sent no ID token');
-    if (metadata.userinfo_endpoint === undefined) return idToken;
+    if (metadata.userinfo_endpoint === undefined) return { claims: idToken, ...signOutField(client, tokens.id_token) };
     const userInfo = await oidc.fetchUserInfo(client, tokens.access_token, idToken.sub).catch((error: unknown) => {
       if (isIncomplete(idToken, this.#settings)) throw error;
       return {};
     });
-    return combined(idToken, userInfo);
+    return { claims: combined(idToken, userInfo), ...signOutField(client, tokens.id_token) };
   }
 
   /** The settings allow http only on loopback. */
@@ -104,6 +111,16 @@ export class Provider {
 function basic(secret: string): oidc.ClientAuth {
   return (_server, { client_id }, _body, headers) =>
     headers.set('authorization', `Basic ${btoa([client_id, secret].map(encodeURIComponent).join(':'))}`);
+}
+
+/** Some providers sign nobody out without the ID token. But one that lists many groups wouldn't fit in an address. */
+function signOutField(client: oidc.Configuration, idToken = ''): Pick<Login, 'signOut'> {
+  try {
+    return { signOut: oidc.buildEndSessionUrl(client, idToken.length > 4000 ? {} : { id_token_hint: idToken }).href };
+  } catch {
+    // The provider has no such page, or its address isn't a safe one.
+    return {};
+  }
 }
 
 function responseOf(error: unknown): Response | undefined {

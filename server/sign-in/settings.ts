@@ -43,6 +43,7 @@ const VARIABLES = [
 ] as const;
 type Variable = (typeof VARIABLES)[number];
 
+export const GOOGLE = 'accounts.google.com';
 const NAME_CLAIMS = ['name', 'given_name', 'family_name', 'middle_name', 'nickname'];
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
@@ -98,7 +99,7 @@ function providerFrom(read: (name: Variable) => string | null, base: string): Pr
     fail('OIDC_ISSUER admits every Microsoft tenant. Use your own: https://login.microsoftonline.com/TENANT-ID/v2.0');
   const tenantText = read('TENANT');
   const tenant = tenantText === null ? null : conditionIn(tenantText, 'TENANT');
-  if (tenant === null && issuer.hostname === 'accounts.google.com')
+  if (tenant === null && issuer.hostname === GOOGLE)
     fail('Google signs in anybody, so name your domain: OIDC_TENANT=hd=example.edu');
 
   const redirectUri = address('REDIRECT_URI', required('REDIRECT_URI'));

@@ -9,7 +9,7 @@ import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import { hashOf } from '../system/random-ids.ts';
-import { accountIn, isInTenant, mayStartClass } from './claims.ts';
+import { accountIn, isInTenant, isOldLogin, mayStartClass } from './claims.ts';
 import { explain, Provider, type Checks } from './provider.ts';
 import type { ProviderSettings, SignInSettings } from './settings.ts';
 
@@ -23,7 +23,8 @@ export interface SignedIn {
 }
 
 interface Sealed {
-  readonly flow: Checks & { readonly to: string };
+  /** `freshSince`: when the provider was told to ask who it is, if it was. */
+  readonly flow: Checks & { readonly to: string; readonly freshSince?: number };
   readonly proof: SignedIn;
 }
 
@@ -76,22 +77,24 @@ export class SignIn {
     if (url === null || !`${page}/`.startsWith(home)) return refused('foreign-return', { address: home });
     const begun = await this.#provider.begin(fresh).catch((error: unknown) => this.#failed(error));
     if ('ok' in begun) return begun;
-    return { ok: true, url: begun.url, flow: await this.#seal('flow', { ...begun.checks, to: page + url.search }) };
+    const flow = { ...begun.checks, to: page + url.search, ...(fresh && { freshSince: this.#deps.wallTime() }) };
+    return { ok: true, url: begun.url, flow: await this.#seal('flow', flow) };
   }
 
   async finish(sealed: string, response: string): Promise<Answer<'finishSignIn'>> {
     const flow = await this.#unseal('flow', sealed);
     if (flow === null) return refused('sign-in-expired');
-    const outcome = await this.#provider.finish(response, flow).then(
-      (claims) => ({ claims }),
-      (error: unknown) => this.#failed(error),
-    );
+    const outcome = await this.#provider.finish(response, flow).catch((error: unknown) => this.#failed(error));
     if ('ok' in outcome) return outcome;
-    const { claims } = outcome;
-    const { log } = this.#deps;
+    const { claims, ...wayOut } = outcome;
+    const { log, wallTime } = this.#deps;
+    if (flow.freshSince !== undefined && isOldLogin(claims, wallTime() - flow.freshSince)) {
+      log.warn('sign-in refused: the provider ignored prompt=login, and reused an earlier session');
+      return refused('old-login', wayOut);
+    }
     if (!isInTenant(claims, this.#settings)) {
       log.warn({ claims: Object.keys(claims) }, 'sign-in refused: the account does not meet OIDC_TENANT');
-      return refused('other-tenant');
+      return refused('other-tenant', wayOut);
     }
     const secret = hashOf(JSON.stringify([claims['iss'], claims['sub']]));
     const account = accountIn(claims, hashOf(secret), this.#settings);
@@ -108,7 +111,7 @@ export class SignIn {
       claims: names.slice(0, MOST_CLAIMS),
       mayStartClass: mayStartClass(claims, account, this.#settings),
     };
-    return { ok: true, to: flow.to, proof: await this.#seal('proof', signedIn), label: account.label };
+    return { ok: true, to: flow.to, proof: await this.#seal('proof', signedIn), label: account.label, ...wayOut };
   }
 
   async read(proof: string): Promise<SignedIn | Refused> {

@@ -103,6 +103,8 @@ export type WireRefusal =
   | 'sign-in-failed'
   /** The flow or the proof is too old, or isn't this server's. */
   | 'sign-in-expired'
+  /** The provider was told to ask who it is, but reused an earlier login. */
+  | 'old-login'
   /** Sign-in returns only to pages under `address`. */
   | 'foreign-return'
   /** The account belongs to another organisation. */

@@ -187,8 +187,13 @@ interface Data {
   readonly signIn: Joined & { readonly in?: boolean };
   /** The browser keeps `flow`, and goes to `url`. */
   readonly beginSignIn: { readonly url: string; readonly flow: string };
-  /** `proof` shows for an hour who has signed in, and `label` names that account to its user. */
-  readonly finishSignIn: { readonly to: string; readonly proof: string; readonly label: string };
+  /** `proof` shows for an hour who has signed in, and `label` names that account. `signOut` is the provider's page. */
+  readonly finishSignIn: {
+    readonly to: string;
+    readonly proof: string;
+    readonly label: string;
+    readonly signOut?: string;
+  };
   /** Null while the account waits for the instructor. */
   readonly accountLink: { readonly link: string | null };
   readonly accountClasses: { readonly classes: readonly TiedClass[] };

@@ -1,7 +1,7 @@
-/** What campus sign-in leaves in this browser. A student's leaves only their personal link. */
+/** What campus sign-in leaves in this browser. A student's leaves only their personal link and the way to sign out. */
 import type { TiedClass } from '../../../shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../browser/base.ts';
-import { forget, recall, remember } from '../browser/storage.ts';
+import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
 import type { Credential } from './credentials.ts';
 
 /** The instructor who has signed in here. */
@@ -27,13 +27,30 @@ export function rememberAccount(account: CampusAccount | null): void {
   else remember('account', JSON.stringify(account));
 }
 
-/** The provider still knows whoever was here before, so the next sign-in tells it to ask. */
-export function expectSomebodyElse(isExpected = true): void {
-  if (isExpected && HAS_SIGN_IN) remember('sign-in-afresh', 'on');
-  else forget('sign-in-afresh');
+const SIGN_OUT = 'campus-sign-out';
+
+/** `signOut`: the provider's page that ends this person's session. */
+export function noteSignedIn(signOut: string | undefined): void {
+  forget('sign-in-afresh');
+  tabMemory.forget(SIGN_OUT);
+  if (signOut === undefined) forget(SIGN_OUT);
+  else remember(SIGN_OUT, signOut);
+}
+
+/**
+ * The provider still knows whoever was here before, so the next sign-in tells it to ask. The address for signing them out
+ * has their ID token, so from now on only this tab keeps it.
+ */
+export function expectSomebodyElse(signOut = recall(SIGN_OUT)): void {
+  if (HAS_SIGN_IN) remember('sign-in-afresh', 'on');
+  if (signOut !== null) tabMemory.remember(SIGN_OUT, signOut);
+  forget(SIGN_OUT);
 }
 
 export const expectsSomebodyElse = (): boolean => recall('sign-in-afresh') !== null;
+
+/** The provider's page for signing out whoever has left. */
+export const campusSignOut = (): string | null => tabMemory.recall(SIGN_OUT);
 
 /** For `openClass`. */
 export function proofField(): { readonly proof?: string } {

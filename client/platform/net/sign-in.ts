@@ -2,7 +2,13 @@
 import { forgetClassNote } from './class-notes.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { askToPersist, tabMemory } from '../browser/storage.ts';
-import { expectSomebodyElse, expectsSomebodyElse, recallAccount, rememberAccount } from './campus-account.ts';
+import {
+  expectSomebodyElse,
+  expectsSomebodyElse,
+  noteSignedIn,
+  recallAccount,
+  rememberAccount,
+} from './campus-account.ts';
 import type { Credential } from './credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
 import { once } from './join-requests.ts';
@@ -62,8 +68,9 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
   if (signedIn === undefined) {
     if (response === undefined) return refused('sign-in-expired');
     const reply = await withRetry(() => once(({ request }) => request('finishSignIn', { flow, response })));
+    if (!reply.ok && 'signOut' in reply.params) expectSomebodyElse(String(reply.params['signOut']));
     if (!reply.ok) return reply;
-    expectSomebodyElse(false);
+    noteSignedIn(reply.signOut);
     keep({ purpose, flow, to: reply.to, signedIn: { proof: reply.proof, label: reply.label } });
     return continueSignIn();
   }

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { expectSomebodyElse } from '../../platform/net/campus-account.ts';
+  import { campusSignOut, expectSomebodyElse } from '../../platform/net/campus-account.ts';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import type { Purpose } from '../../platform/net/sign-in.ts';
   import { refusalWords } from '../words/refusals.ts';
 
-  /** Begins campus sign-in, and says why if it can't. A server without campus sign-in shows nothing. */
+  /**
+   * Begins campus sign-in, and says why if it can't. After somebody has left, it also offers the provider's sign-out. A server
+   * without campus sign-in shows nothing.
+   */
   interface Props {
     purpose: Purpose;
     label?: string;
@@ -18,6 +21,7 @@
   }
   let { purpose, label, to, another = false, primary = false }: Props = $props();
 
+  const signOut = campusSignOut();
   let isBusy = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
 
@@ -35,6 +39,10 @@
   <button type="button" class={['button', { primary }]} aria-disabled={isBusy} onclick={() => void begin()}>
     {label ?? (another ? m.sign_in_another() : m.sign_in_button())}
   </button>
+  {#if signOut !== null}
+    <!-- eslint-disable-next-line no-restricted-syntax -- The page is the provider's, and doesn't lead back here. -->
+    <a class="button" href={signOut} target="_blank" rel="noreferrer">{m.sign_in_campus_out()}</a>
+  {/if}
   {#if refusal !== null}<p class="fault-text breaks" role="alert">{refusalWords(refusal)}</p>{/if}
 {/if}
 
