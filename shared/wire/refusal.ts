@@ -113,6 +113,8 @@ export type WireRefusal =
   | 'account-declined'
   /** Starting a class needs a `proof` on this server. */
   | 'sign-in-required'
+  /** The request has `mustTie`, but no valid `proof`. */
+  | 'cannot-tie'
   /** The operator doesn't let the account `label` start a class. */
   | 'not-a-teacher'
   /** The assignment is only for other students. */

@@ -208,6 +208,8 @@ export function requestSchemas(protocols: BaseProtocols) {
       password: v.exactOptional(secretWords),
       /** From `finishSignIn`. The class is tied to that account. */
       proof: v.exactOptional(sealed),
+      /** Without this, a proof that has expired starts a class that isn't tied. */
+      mustTie: v.exactOptional(v.boolean()),
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),

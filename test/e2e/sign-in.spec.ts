@@ -9,7 +9,7 @@ import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { BUILT_SERVER } from '../../tools/build.ts';
 import { isInstalled } from '../../tools/programs.ts';
-import { startCampus, verified } from '../support/campus.ts';
+import { startCampus, verified, type CampusOptions } from '../support/campus.ts';
 import { LiveInstructor } from '../support/live-class.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
@@ -30,7 +30,7 @@ const test = watched.extend({
   startSite: async ({}, use) => {
     const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-sign-in-'));
     const endings = [() => rmSync(folder, { recursive: true })];
-    await use(async (many: boolean) => {
+    await use(async (many: boolean, options: CampusOptions = {}, instructors = '@staff.example.edu') => {
       const ports: number[] = [];
       let turn = 0;
       // A class stays on the first server, as it would behind a load balancer.
@@ -51,7 +51,7 @@ const test = watched.extend({
       });
       await once(proxy.listen(0, '127.0.0.1'), 'listening');
       const home = `http://127.0.0.1:${proxy.address().port}/paxos`;
-      const campus = await startCampus(`${home}/sign-in`, PEOPLE);
+      const campus = await startCampus(`${home}/sign-in`, PEOPLE, options);
       const cluster = many ? await newCluster(path.join(folder, 'cluster')) : null;
       endings.push(
         campus.close,
@@ -59,7 +59,7 @@ const test = watched.extend({
         () => cluster?.stop(),
       );
       const env = {
-        ...{ ...process.env, ...PATIENT_SERVER, ...campus.env, OIDC_INSTRUCTORS: '@staff.example.edu' },
+        ...{ ...process.env, ...PATIENT_SERVER, ...campus.env, OIDC_INSTRUCTORS: instructors },
         ...{ BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', LOG_LEVEL: 'debug' },
         ...{ DATA: folder, DATABASE_URL: cluster?.address ?? '' },
       };
@@ -191,4 +191,60 @@ test('a server without a provider has no sign-in @ci', async ({ page, request: h
   await page.goto('/desk');
   await expect(page.getByLabel('Class code')).toBeVisible();
   await expect(page.getByText(/sign in/i)).toHaveCount(0);
+});
+
+test('on a shared computer, the last person isn’t let back in by a provider that doesn’t ask', async ({
+  page,
+  startSite,
+}) => {
+  const { home, campus } = await startSite(false, { client: { require_auth_time: true } });
+  campus.intercept = (request) => {
+    request.url = request.url.replace('&prompt=login', '');
+    return false;
+  };
+  await page.goto(`${home}/desk`);
+  await logIn(page, 'prof');
+  await press(page, 'Sign out');
+  const signOut = page.getByRole('link', { name: 'Sign out of the campus account' });
+  await expect(signOut).toBeVisible();
+  await look(page, 'sign-in-signed-out');
+  campus.forged = { claims: { auth_time: Math.floor(Date.now() / 1000) - 600 } };
+  await press(page, SIGN_IN);
+  await expect(page.getByText('this may be the last person’s account')).toBeVisible();
+  await look(page, 'sign-in-old-login');
+
+  campus.forged = null;
+  const [provider] = await Promise.all([page.context().waitForEvent('page'), signOut.click()]);
+  await press(provider, 'Log out');
+  await expect(provider.getByText('Logged out')).toBeVisible();
+  await logIn(page, 'ada');
+  await expect(page.getByText('Signed in as ada@example.edu')).toBeVisible();
+});
+
+test('a sign-in that has expired is renewed before a class starts, so signing out closes the class', async ({
+  page,
+  startSite,
+}) => {
+  const { home } = await startSite(false, {}, '');
+  await page.goto(`${home}/desk`);
+  await logIn(page, 'prof');
+  await expect(page.getByText('Signed in as prof@staff.example.edu')).toBeVisible();
+  // The server treats a proof that it can't read as one that has expired.
+  await page.evaluate((key) => {
+    localStorage.setItem(key, JSON.stringify({ ...JSON.parse(localStorage.getItem(key)), proof: 'old' }));
+  }, '/paxosaccount');
+  await page.goto(`${home}/`);
+  await press(page, 'Start a class');
+  await expect(page.getByText('Your sign-in is too old')).toBeVisible();
+  await look(page, 'sign-in-too-old');
+  await press(page, 'Sign in again');
+  await expect(page.getByRole('button', { name: 'Sign in again' })).toBeHidden();
+  await press(page, 'Start a class');
+  await expect(page).toHaveURL(/\/desk\/\w{6}/);
+  const desk = page.url();
+  await page.goto(`${home}/desk`);
+  await press(page, 'Sign out');
+  await expect(page.getByRole('button', { name: SIGN_IN })).toBeVisible();
+  await page.goto(desk);
+  await expect(page.getByRole('heading', { name: 'You need the instructor link' })).toBeVisible();
 });

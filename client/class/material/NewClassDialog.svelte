@@ -179,13 +179,13 @@
     {#if refusal !== null}<p class="fault-text" role="alert">
         {m.material_failed({ reason: refusalWords(refusal) })}
       </p>{/if}
-    <SignInToTeach {refusal} />
     <p class="line-3">
       <button class="button primary" aria-disabled={progress !== null}>
         {isWarned && passphrase === '' ? m.material_create_unsecured() : m.material_create()}
       </button>
       {#if progress !== null}<progress value={progress} aria-label={m.desk_opening()}></progress>{/if}
     </p>
+    <SignInToTeach {refusal} />
     {#if isDay(day) && calendar.length > 0}
       <ul class="small" aria-label={m.material_dates()}>
         {#each calendar as entry, i (i)}

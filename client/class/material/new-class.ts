@@ -1,7 +1,7 @@
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { Pictures } from '../../../shared/class/plan-file.ts';
 import { askToPersist } from '../../platform/browser/storage.ts';
-import { noteStarted, proofField } from '../../platform/net/campus-account.ts';
+import { noteStarted, proofFields } from '../../platform/net/campus-account.ts';
 import { rememberOwnClass } from '../../platform/net/instructor-credentials.ts';
 import { once } from '../../platform/net/join-requests.ts';
 import { newToken } from '../../platform/net/new-token.ts';
@@ -22,7 +22,7 @@ export async function openClassWith(
 ): Promise<Reply<'openClass'>> {
   const token = newToken();
   const opened = await once((line) =>
-    line.request('openClass', { token, ...proofField(), ...(password !== '' && { password }) }),
+    line.request('openClass', { token, ...proofFields(), ...(password !== '' && { password }) }),
   );
   if (!opened.ok) return opened;
   const place = { code: opened.code, token };
@@ -39,6 +39,6 @@ export async function openClassWith(
   if (refusal !== null) return refusal;
   askToPersist();
   rememberOwnClass(place);
-  if (opened.tied) noteStarted(place);
+  noteStarted(opened);
   return opened;
 }

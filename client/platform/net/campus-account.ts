@@ -52,15 +52,23 @@ export const expectsSomebodyElse = (): boolean => recall('sign-in-afresh') !== n
 /** The provider's page for signing out whoever has left. */
 export const campusSignOut = (): string | null => tabMemory.recall(SIGN_OUT);
 
-/** For `openClass`. */
-export function proofField(): { readonly proof?: string } {
-  const account = HAS_SIGN_IN ? recallAccount() : null;
-  return account === null ? {} : { proof: account.proof };
+let mustTie = true;
+
+/** Lets the next class start although the proof has expired. The provider may be down. */
+export function allowUntied(): void {
+  mustTie = false;
 }
 
-export function noteStarted({ code, token }: Credential): void {
+/** For `openClass`. */
+export function proofFields(): { readonly proof?: string; readonly mustTie?: boolean } {
+  const account = HAS_SIGN_IN ? recallAccount() : null;
+  return account === null ? {} : { proof: account.proof, mustTie };
+}
+
+export function noteStarted({ code, token, tied }: Credential & { readonly tied?: boolean }): void {
+  mustTie = true;
   const account = recallAccount();
-  if (account !== null) rememberAccount({ ...account, started: [...account.started, { code, token }] });
+  if (tied && account !== null) rememberAccount({ ...account, started: [...account.started, { code, token }] });
 }
 
 /** Whether this browser knows that signing in brings the class back. */

@@ -3,7 +3,7 @@ import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
-import { noteStarted, noteUntied, proofField, recallAccount } from './campus-account.ts';
+import { noteStarted, noteUntied, proofFields, recallAccount } from './campus-account.ts';
 import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
@@ -125,13 +125,13 @@ export async function openClass(
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
   const reply = await once((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...proofField() }),
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...proofFields() }),
   );
   if (!reply.ok) return reply;
   unanswered = null;
   askToPersist();
   rememberOwnClass(reply);
-  if (reply.tied) noteStarted(reply);
+  noteStarted(reply);
   return reply;
 }
 

@@ -15,9 +15,9 @@ import { teacherWith } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
 export const CLASS = {
-  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, proof, rehearsal }) => {
+  openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
     const { classes, classPassword } = deps;
-    const founder = await founderOf(proof, deps);
+    const founder = await founderOf(proof, mustTie === true && rehearsal !== true, deps);
     if (founder !== null && 'ok' in founder) return founder;
     if (classPassword !== null) {
       const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));

@@ -61,12 +61,17 @@ function tie(classroom: Classroom, id: TeacherId, who: SignedIn, seen: ClassStat
   return classroom.teamAccounts.tie(id, { person, label, salt, link: hashOf(tokenOf(who, salt)) }, seen);
 }
 
-/** Who starts a class, if they have signed in, or why they may not. Without a limit, a stale proof is no obstacle. */
-export async function founderOf(proof: string | undefined, deps: SocketDeps): Promise<SignedIn | Refused | null> {
+/** Who starts a class, if they have signed in, or why they may not. Without a limit, only `mustTie` needs a valid proof. */
+export async function founderOf(
+  proof: string | undefined,
+  mustTie: boolean,
+  deps: SocketDeps,
+): Promise<SignedIn | Refused | null> {
   const who = proof === undefined ? null : await read(proof, deps);
   const signedIn = who === null || 'ok' in who ? null : who;
-  if (!deps.limitsClasses || signedIn?.mayStartClass === true) return signedIn;
-  if (signedIn === null) return refused('sign-in-required');
+  if (signedIn === null && deps.limitsClasses) return refused('sign-in-required');
+  if (signedIn === null) return mustTie ? refused('cannot-tie') : null;
+  if (!deps.limitsClasses || signedIn.mayStartClass) return signedIn;
   deps.log.warn(
     { claims: signedIn.claims },
     'sign-in: an account may not start a class, because it fits no entry of OIDC_INSTRUCTORS',

@@ -128,3 +128,24 @@ test('only a listed account starts a class or a rehearsal, with the password too
   expect(await open({ password: 'sesame' })).toMatchObject({ code: 'sign-in-required' });
   accepted(await open({ proof, password: 'sesame' }));
 });
+
+test('an expired proof starts an untied class, unless the request insists on a tie', async () => {
+  const { term, ask, proofOf } = await scene();
+  const proof = await proofOf('prof');
+  const open = (fields) => ask('openClass', { token: newToken(), ...fields });
+  term.now += 59 * 60_000;
+  expect(await open({ proof, mustTie: true })).toMatchObject({ tied: true });
+  term.now += 2 * 60_000;
+  expect(await open({ proof, mustTie: true })).toMatchObject({ code: 'cannot-tie' });
+  accepted(await open({ proof, mustTie: true, rehearsal: true }));
+  expect(accepted(await open({ proof }))).not.toHaveProperty('tied');
+  expect(await open({ proof: await proofOf('prof'), mustTie: true })).toMatchObject({ tied: true });
+});
+
+test('where only listed accounts start a class, an expired proof needs a new sign-in', async () => {
+  const { term, ask, proofOf } = await scene({ OIDC_INSTRUCTORS: '@staff.example.edu' });
+  const proof = await proofOf('prof');
+  term.now += 61 * 60_000;
+  for (const fields of [{ mustTie: true }, {}, { rehearsal: true }])
+    expect(await ask('openClass', { token: newToken(), proof, ...fields })).toMatchObject({ code: 'sign-in-required' });
+});
