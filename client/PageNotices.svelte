@@ -12,6 +12,10 @@
     game: m.unsaved_game,
   };
 
+  /** A sandboxed frame passes its limits on to the tabs that it opens. */
+  const isSandboxed = window.origin === 'null';
+  if (isSandboxed) unsaved.isShown = true;
+
   function confirmLeaving(event: BeforeUnloadEvent): void {
     event.preventDefault();
   }
@@ -24,7 +28,7 @@
     <div {@attach followsSeat}>
       {#if unsaved.isShown}
         <div class="wrap-2" role="alert">
-          <p data-notice="bad">{m.unsaved_words()}</p>
+          <p data-notice="bad">{isSandboxed ? m.unsaved_sandbox() : m.unsaved_words()}</p>
           {#each unsaved.kinds as kind (kind)}
             <button class="button" onclick={() => void unsaved.download(kind)}>{DOWNLOADS[kind]()}</button>
           {/each}

@@ -9,12 +9,13 @@
   import EmbeddedGame from './board/EmbeddedGame.svelte';
   import { openSelected, refusalText } from './board/open-link.ts';
 
-  /** A lasting link's game, read-only. It is all that a frame ever shows, whatever its address. */
+  /** A lasting link's game, read-only. It is all that a server ever shows in a frame, whatever the address. */
   const protocols = playableProtocols();
   const path = location.pathname.slice(BASE.length);
 
   let opening = $state.raw(openSelected(protocols, location));
   let fort = $state<number | null>(null);
+  let isBlocked = $state(false);
 
   function reopen(): void {
     [opening, fort] = [openSelected(protocols, location), null];
@@ -23,18 +24,25 @@
   function boardAt(search: string): string {
     return path.replace(/^\/embed/i, '/board') + search + location.hash;
   }
+
+  /** A sandbox would block the link without a word. */
+  function openTab(event: MouseEvent & { currentTarget: HTMLAnchorElement }): void {
+    event.preventDefault();
+    isBlocked = window.open(event.currentTarget.href) === null;
+  }
 </script>
 
 <svelte:head><title>{m.embed_title()}</title></svelte:head>
 <svelte:window onhashchange={reopen} />
 
 {#snippet refusal(text: string)}<p class="waiting-note" role="alert">{text}</p>{/snippet}
-{#snippet exit(search: string)}<a class="button" href={withBase(boardAt(search))} target="_blank">
+{#snippet exit(search: string)}<a class="button" href={withBase(boardAt(search))} target="_blank" onclick={openTab}>
     {m.embed_open()}
   </a>{/snippet}
 
 <main>
   <h1 class="hidden">{m.embed_title()}</h1>
+  {#if isBlocked}<p class="small pad-4" role="alert">{m.embed_blocked()}</p>{/if}
   {#if /^\/embed\b/i.test(path)}
     {#await opening}
       <p class="waiting-note" role="status">{m.replay_opening()}</p>

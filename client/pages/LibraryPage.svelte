@@ -159,6 +159,7 @@
       <div class="spread wrap-2">
         <p class="small quiet">{m.library_count({ count, size: sizeWords(size) })}</p>
         <SureButton
+          deletes
           sure={m.library_delete_all_sure({ count })}
           onsure={() => void remove(games, m.library_deleted_all)}
         >

@@ -3,9 +3,17 @@
   const page = document.documentElement;
   const address = location.pathname.slice((page.dataset.base ?? '').length);
 
-  // An embedded page takes its settings from the query. A static host can't forbid framing, so any frame counts as one.
-  const isEmbedded = window.top !== window || /^\/embed\b/i.test(address);
+  // An embedded page takes its settings from the query. A server's pages refuse frames even if a proxy drops its headers.
+  const isEmbedded = /^\/embed\b/i.test(address) || (window.top !== window && page.dataset.server !== 'none');
   if (isEmbedded) page.dataset.embedded = '';
+
+  // Options that were added to the end of a game's link belong in its query.
+  const added = /^\/(board|embed)\b/i.test(address) ? [...location.hash.matchAll(/[?&;](\w+)=([\w-]+)/g)] : [];
+  if (added.length > 0) {
+    const query = new URLSearchParams(location.search);
+    for (const [, name, value] of added) query.set(name, value);
+    history.replaceState(history.state, '', `?${query}${location.hash.replace(/[?&].*/, '')}`);
+  }
 
   // Storage may be forbidden. The names are those of client/platform/browser/storage.ts.
   const recall = (key) => {
@@ -71,11 +79,17 @@
     failed.replaceWith(again);
   };
 
+  // A sandbox makes the page a stranger to its own host, which then has to allow other origins. Trying again won't help.
+  const isSandboxed = window.origin === 'null' && location.protocol !== 'file:';
+
   // client/platform/browser/assets.ts looks after all other files.
   const onFailure = ({ target }) => {
     if (!target.matches?.('link, script[type=module]')) return;
     target.dataset.failed = '';
-    if (target.matches('script, [rel=stylesheet]')) setTimeout(retry, 300, target);
+    if (isSandboxed && target.matches('script')) {
+      for (const line of document.querySelectorAll('#not-started p')) line.hidden = !line.matches('.sandboxed');
+    }
+    if (!isSandboxed && target.matches('script, [rel=stylesheet]')) setTimeout(retry, 300, target);
   };
   addEventListener('error', onFailure, { capture: true });
 

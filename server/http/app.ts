@@ -55,6 +55,9 @@ const POLICY = {
 /** Any page may frame /embed. Leaving the directive out also admits notes opened from disk, which `*` would not. */
 const EMBED_POLICY = { ...POLICY, workerSrc: ["'none'"], formAction: ["'none'"], frameAncestors: null };
 
+/** A frame's sandbox gives the page an origin of its own. Only the built page's scripts, styles, texts and fonts allow that. */
+const FOR_ANY_ORIGIN = { 'Access-Control-Allow-Origin': '*', 'Cross-Origin-Resource-Policy': 'cross-origin' };
+
 export function createApp(options: AppOptions): Express {
   const { page, base, hasSignIn, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
   const app = express();
@@ -125,6 +128,11 @@ export function createApp(options: AppOptions): Express {
     response.removeHeader('X-Frame-Options');
     next();
   });
+  // A tab inherits the sandbox of the frame that opens it, and browsers refuse a sandboxed page that has this header.
+  app.get('/board', (_request, response, next) => {
+    response.removeHeader('Cross-Origin-Opener-Policy');
+    next();
+  });
   app.get([...PAGE_ADDRESSES], async (request, response) => {
     response.set('Cache-Control', 'no-cache').type('html');
     // The home page has its own HTML, so it shows before its script loads.
@@ -187,6 +195,7 @@ function assetsIn(folder: string): RequestHandler<{ name: string }> {
       return next();
     }
     if (encoding !== 'identity') response.set('Content-Encoding', encoding);
+    response.set(FOR_ANY_ORIGIN);
     response.set({ 'Cache-Control': FOR_A_YEAR, Vary: 'Accept-Encoding' }).type(path.extname(name)).end(content);
   };
 }

@@ -1,9 +1,9 @@
 /** A game's permanent link, and the same game framed in course notes on another origin. */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
-import { expect, test } from './fixtures.ts';
+import type { Page, TestInfo } from '@playwright/test';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { violations } from './table/axe.ts';
-import { serveFolder, serveSite, untilCached } from './table/site.ts';
+import { serveFolder, serveSite, untilCached, type StaticHost } from './table/site.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 1280, height: 800 } });
 
@@ -25,6 +25,12 @@ async function share(page: Page): Promise<{ link: string; code: string }> {
   return { link, code: await page.getByRole('textbox', { name: 'HTML code' }).inputValue() };
 }
 
+function serveNotes(info: TestInfo, html: string): Promise<StaticHost> {
+  mkdirSync(info.outputPath('notes'), { recursive: true });
+  writeFileSync(info.outputPath('notes/index.html'), `<!doctype html><h1>Week 5</h1>${html}`);
+  return serveFolder(info.outputPath('notes'));
+}
+
 const CAPTION = '.caption .words';
 
 for (const host of ['a server', 'a static site']) {
@@ -41,16 +47,12 @@ for (const host of ['a server', 'a static site']) {
     const caption = await page.locator(CAPTION).innerText();
     const { link, code } = await share(page);
 
-    mkdirSync(info.outputPath('notes'), { recursive: true });
-    const other = site ? `<iframe id="other" src="${site.home}"></iframe>` : '';
-    writeFileSync(info.outputPath('notes/index.html'), `<!doctype html><h1>Week 5</h1>${code}${other}`);
-    const notes = await serveFolder(info.outputPath('notes'));
+    const notes = await serveNotes(info, code);
     const reader = await (await browser.newContext()).newPage();
     await reader.addInitScript(forbidStorageInFrames);
     await reader.goto(notes.home);
     const frame = reader.frameLocator('iframe[title]');
     await expect(frame.locator(CAPTION)).toHaveText(caption);
-    if (site) await expect(reader.frameLocator('#other').getByRole('alert')).toContainText('can’t be shown inside');
 
     await frame.getByRole('slider').press('ArrowLeft');
     await expect(frame.locator(CAPTION)).not.toHaveText(caption);
@@ -64,12 +66,102 @@ for (const host of ['a server', 'a static site']) {
     await board.goto(link);
     await expect(board.locator(CAPTION)).toHaveText(caption);
     await board.locator('.skip').press('Enter');
-    expect(board.url()).toBe(link);
+    expect(board.url()).toBe(decodeURI(link));
 
-    await board.goto(link.replace('/board', '/embed').replace('?', '?language=zh&theme=dark&'));
+    await board.goto(
+      `${link.replace('/board', '/embed').replace('?', '?language=zh&').replace('~', '%7E')}&theme=dark`,
+    );
     await expect(board.getByRole('link')).toHaveText('打开完整推演盘');
     await expect(board.locator('html')).toHaveAttribute('data-theme', 'dark');
     expect(await violations(board)).toEqual([]);
     for (const one of [site, notes]) one?.server.close();
   });
 }
+
+const SANDBOXES = ['allow-scripts', 'allow-scripts allow-popups', 'allow-scripts allow-popups allow-same-origin'];
+
+for (const host of ['a server', 'a static site that allows any origin']) {
+  test(`an embed from ${host} works in a sandbox, and opens the board or says why it can’t`, async ({
+    page,
+    tolerate,
+  }, info) => {
+    tolerate(/Blocked opening .* in a new window/, /can escape its sandboxing/, /could not be origin-keyed/);
+    const site = host === 'a server' ? null : await serveSite(info.outputPath('site'));
+    site?.server.prependListener('request', (_, response) => response.setHeader('Access-Control-Allow-Origin', '*'));
+    if (site) await page.goto(site.home).then(() => untilCached(page));
+    await page.goto(`${site?.home ?? '/'}replay/story-crossing?at=20`);
+    const caption = await page.locator(CAPTION).innerText();
+    const { code } = await share(page);
+    const notes = await serveNotes(
+      info,
+      SANDBOXES.map((flags) => code.replace('<iframe', `<iframe sandbox="${flags}"`)).join(''),
+    );
+    await page.goto(notes.home);
+
+    for (const flags of SANDBOXES) {
+      const frame = page.frameLocator(`[sandbox="${flags}"]`);
+      await expect(frame.locator(CAPTION)).toHaveText(caption);
+      if (!flags.includes('popups')) {
+        await frame.getByRole('link').click();
+        await expect(frame.getByRole('alert')).toContainText('isn’t allowed to open tabs');
+        continue;
+      }
+      const [board] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link').click()]);
+      await expect(board.locator(CAPTION)).toHaveText(caption);
+      await board.getByRole('button', { name: 'What if?' }).click();
+      await board.getByRole('button', { name: /^Lose/ }).first().click();
+      await expect(board).toHaveURL(/line=1/);
+      await expect(board.getByRole('alert')).toHaveText(flags.includes('origin') ? [] : [/sandbox/]);
+      await board.close();
+    }
+    for (const one of [site, notes]) one?.server.close();
+  });
+}
+
+test('a sandboxed embed from a static site that allows no other origin names the cause', async ({
+  page,
+  tolerate,
+}, info) => {
+  tolerate(/blocked by CORS policy/, NO_NETWORK, /Blocked script execution/);
+  const site = await serveSite(info.outputPath('site'));
+  const frames = ['allow-scripts', ''].map((flags) => `<iframe sandbox="${flags}" src="${site.home}embed/"></iframe>`);
+  const notes = await serveNotes(info, frames.join(''));
+  await page.goto(notes.home);
+  const text = (nth: number) => page.frameLocator(`iframe >> nth=${nth}`).locator('body');
+  await expect(text(0)).toHaveText(/^Three Armies can’t load in this frame.*allow-same-origin。$/s, {
+    useInnerText: true,
+  });
+  await expect(text(1)).toHaveText(/^Three Armies needs JavaScript.*allow-scripts/, { useInnerText: true });
+  for (const one of [site, notes]) one.server.close();
+});
+
+test('a static site works in a frame and saves there, but offers to delete nothing', async ({
+  page,
+  baseURL,
+  tolerate,
+}, info) => {
+  tolerate(/frame-ancestors 'none'/);
+  const site = await serveSite(info.outputPath('site'));
+  const notes = await serveNotes(
+    info,
+    `<iframe name="site" width="1200" height="700" src="${site.home}"></iframe><iframe name="server" src="${baseURL}"></iframe>`,
+  );
+  await page.goto(notes.home);
+  const frame = page.frame('site');
+  await frame.getByRole('link', { name: 'Past games' }).click();
+  await frame.locator('input[type=file]').first().setInputFiles('examples/duel.jsonl');
+  await expect(frame.getByRole('heading', { name: 'Games and lessons' })).toBeVisible();
+  await expect(page.frameLocator('[name=server]').locator('#app')).toHaveCount(0);
+  await frame.goto(`${site.home}lessons/edit/`);
+  await frame.getByRole('button', { name: 'Start from scratch' }).click();
+  await frame.waitForURL(/edit\/\w/);
+
+  const tab = await page.context().newPage();
+  for (const address of ['replay/', 'lessons/', 'lessons/edit/']) {
+    for (const one of [tab, frame]) await one.goto(site.home + address);
+    await expect(tab.getByRole('button', { name: /^Delete/ }).first()).toBeVisible();
+    await expect(frame.getByRole('heading')).toHaveCount(await tab.getByRole('heading').count());
+    await expect(frame.getByRole('button', { name: /^Delete/ })).toHaveCount(0);
+  }
+  for (const one of [site, notes]) one.server.close();
+});

@@ -39,6 +39,7 @@
       <Icon name="slip" />{m.progress_bring()}
     </label>
     <SureButton
+      deletes
       sure={m.progress_delete_sure()}
       onsure={() => {
         progress.clear();

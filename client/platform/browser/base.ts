@@ -10,5 +10,8 @@ export const HAS_SERVER = document.documentElement.dataset['server'] !== 'none';
 /** True if the server has campus sign-in. */
 export const HAS_SIGN_IN = 'signIn' in document.documentElement.dataset;
 
-/** True at /embed, and in any frame. Such a page has no router and uses no storage. public/early.js decides it. */
+/** True at /embed, and in any frame of a server's page. Such a page has no router and uses no storage. public/early.js decides it. */
 export const IS_EMBEDDED = 'embedded' in document.documentElement.dataset;
+
+/** True inside another page, which could trick the reader into any press. Nothing that is stored can be deleted there. */
+export const isFramed = (): boolean => window.top !== window.self;

@@ -49,7 +49,7 @@
       document.addEventListener('visibilitychange', check);
     });
   };
-  // As in early.js, which runs after this script.
-  const isEmbedded = window.top !== window || /^\/embed\b/i.test(location.pathname.slice(dataset.base.length));
-  if (!isEmbedded && 'serviceWorker' in navigator) keepUpToDate(navigator.serviceWorker);
+  // An embedded page stores nothing, and a sandbox forbids service workers.
+  const isEmbedded = /^\/embed\b/i.test(location.pathname.slice(dataset.base.length));
+  if (!isEmbedded && window.origin !== 'null' && 'serviceWorker' in navigator) keepUpToDate(navigator.serviceWorker);
 }

@@ -60,6 +60,7 @@
   {/if}
   <div class="acts wrap-2">
     <SureButton
+      deletes
       icon
       sure={m.keep_delete_sure()}
       label={m.keep_named({ what: m.keep_delete(), game: title })}

@@ -78,6 +78,7 @@
   {/if}
   <div class="delete">
     <SureButton
+      deletes
       icon
       sure={m.keep_delete_sure()}
       label={m.keep_named({ what: m.keep_delete(), game: title })}

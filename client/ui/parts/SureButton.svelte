@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isFramed } from '../../platform/browser/base.ts';
   import { keepFocusNear } from '../../platform/browser/keep-focus.ts';
 
   /** A button for irreversible actions. The first press asks for confirmation. The second press runs the action. */
@@ -12,36 +13,40 @@
     sureLabel?: string;
     /** The button shows only an icon before the first press. */
     icon?: boolean;
+    /** It deletes something that this browser has stored, so a page in a frame doesn't offer it. */
+    deletes?: boolean;
     disabled?: boolean;
     describedby?: string;
     onsure: () => void;
     children: Snippet;
   }
-  let { label, sure, sureLabel, icon, disabled = false, describedby, onsure, children }: Props = $props();
+  let { label, sure, sureLabel, icon, deletes, disabled = false, describedby, onsure, children }: Props = $props();
 
   let asked = $state(false);
 </script>
 
-<button
-  type="button"
-  class="button"
-  class:plain={icon && !asked}
-  class:square={icon && !asked}
-  class:asked
-  aria-label={asked ? sureLabel : label}
-  aria-describedby={describedby}
-  aria-disabled={disabled}
-  onclick={({ detail, currentTarget }) => {
-    // A double click counts as one press.
-    if (detail > 1 || disabled) return;
-    keepFocusNear(currentTarget);
-    if (asked) onsure();
-    asked = !asked;
-  }}
-  onblur={() => (asked = false)}
->
-  {#if asked}{sure}{:else}{@render children()}{/if}
-</button>
+{#if !(deletes && isFramed())}
+  <button
+    type="button"
+    class="button"
+    class:plain={icon && !asked}
+    class:square={icon && !asked}
+    class:asked
+    aria-label={asked ? sureLabel : label}
+    aria-describedby={describedby}
+    aria-disabled={disabled}
+    onclick={({ detail, currentTarget }) => {
+      // A double click counts as one press.
+      if (detail > 1 || disabled) return;
+      keepFocusNear(currentTarget);
+      if (asked) onsure();
+      asked = !asked;
+    }}
+    onblur={() => (asked = false)}
+  >
+    {#if asked}{sure}{:else}{@render children()}{/if}
+  </button>
+{/if}
 
 <style>
   .asked {

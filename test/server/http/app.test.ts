@@ -82,6 +82,26 @@ describe('the server', () => {
     },
   );
 
+  test('lets a sandboxed frame read the page’s own files, and nothing else', async () => {
+    const openness = async (address: string) => {
+      const { headers } = await fetch(origin + address, { headers: { origin: 'null' } });
+      return [headers.get('access-control-allow-origin'), headers.get('cross-origin-resource-policy')];
+    };
+    expect(await openness('/assets/index-abc.js')).toEqual(['*', 'cross-origin']);
+    for (const address of ['/', '/embed', '/board', '/page.html', '/assets/none.js', '/healthz', '/metrics'])
+      expect(await openness(address)).toEqual([null, 'same-origin']);
+  });
+
+  test('lets a sandboxed frame open the board in a tab, and no other page', async () => {
+    const policyOf = async (address: string) =>
+      (await fetch(origin + address)).headers.get('cross-origin-opener-policy');
+    expect(await Promise.all(['/board?at=3', '/', '/desk'].map(policyOf))).toEqual([
+      null,
+      'same-origin',
+      'same-origin',
+    ]);
+  });
+
   test('reports that it is healthy', async () => {
     const response = await fetch(`${origin}/healthz`);
     expect(response.headers.get('cache-control')).toBe('no-store');

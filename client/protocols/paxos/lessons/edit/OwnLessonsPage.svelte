@@ -128,6 +128,7 @@
                 <Icon name="save" />{m.own_lesson_export()}
               </button>
               <SureButton
+                deletes
                 sure={m.keep_delete_sure()}
                 label={about(m.keep_delete(), lesson)}
                 onsure={() => void remove(lesson)}
