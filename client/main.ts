@@ -8,7 +8,7 @@ import './ui/styles/print.css';
 import App from './App.svelte';
 import { HAS_SERVER, IS_EMBEDDED } from './platform/browser/base.ts';
 import { nextTask } from './platform/browser/frame-queue.ts';
-import { startRouter } from './platform/browser/navigation.ts';
+import { repairLocation, startRouter } from './platform/browser/navigation.ts';
 import { noteHowOpened } from './platform/browser/opened-by-user.ts';
 import { followTranslation } from './platform/browser/translated-texts.ts';
 import { loadCatalogue } from './platform/i18n/catalogues.ts';
@@ -55,6 +55,7 @@ async function begin(): Promise<void> {
 
 // Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
 if (!('tooOld' in document.documentElement.dataset)) {
+  repairLocation();
   if (!IS_EMBEDDED) {
     noteHowOpened();
     startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);

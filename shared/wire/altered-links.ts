@@ -37,6 +37,15 @@ const SECRET_IN_QUERY = /%(?:25)*23(?=(?:[\w-]|%[\da-f]{2}){30})/i;
 /** A secret or a packed game, and after a tilde a replay's side lines. Either may be missing. */
 const FRAGMENT = /^#(?=[\w~-])[\w-]*(?:\.[\w-]+)?(?:~[\w-]+)?/;
 
+/**
+ * The same parts of a fragment that may hold a game. It is long enough to suffer in the middle too: Markdown escapes its
+ * underscores, editors set its double hyphens as dashes, and mail wraps and quotes it. A checksum guards the result.
+ */
+export function repairGameFragment(fragment: string): string {
+  const plain = decodeLink(fragment).replaceAll('\\', '').replaceAll(/[–—]/g, '--');
+  return FRAGMENT.exec(plain.replaceAll(/(^#[\w~-]*|[\w~-]{20})[\s>]+/g, '$1'))?.[0] ?? fragment;
+}
+
 /** Splits at the first occurrence of the sign, which stays with the second part. */
 function splitAt(text: string, sign: RegExp): readonly [string, string] {
   const at = text.search(sign);
@@ -64,7 +73,8 @@ export function repairAddress(address: string, base = ''): string | null {
   const fields = query.includes('=') ? query : encodeURI(decodeLink(query)).replaceAll('#', '%23');
   const search = queryInPath === '' ? fields : encodeURI(queryInPath) + fields.replace('?', '&');
   const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
-  return encodeURI(page) + withoutPunctuation(search.replaceAll('&amp;', '&')) + (FRAGMENT.exec(hash)?.[0] ?? fragment);
+  const meant = FRAGMENT.exec(/^\/(board|embed)/i.test(page) ? repairGameFragment(hash) : hash)?.[0] ?? fragment;
+  return encodeURI(page) + withoutPunctuation(search.replaceAll(/&amp;|(?!^)\?/g, '&')) + meant;
 }
 
 /** The greedy start picks the last match, because the site's base path may look like a link too. */

@@ -31,7 +31,7 @@
     const played = first.side?.played ?? first;
     const analysis = new Analysis(played, new Playhead(stampsOf(played.session)));
     const { seq, as } = placeIn(search, first.session);
-    analysis.restore(lines, lines.indexOf(first) + 1);
+    analysis.restore(lines, first);
     analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
     analysis.hidesFuture = new URLSearchParams(search).has('hide');
     return { analysis, as };

@@ -3,10 +3,9 @@ import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { unpack } from '../../replay/library/packing.ts';
-import { areTooLong, DAMAGED, recordIn, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
+import { areTooLong, unpack } from '../../replay/library/packing.ts';
+import { DAMAGED, recordIn, type LinkRefusal } from '../../replay/library/share/lasting-link.ts';
 import { hashWith, linesIn } from '../../replay/viewer/address.ts';
-import { MOST_LINES } from '../../replay/viewer/analysis.svelte.ts';
 import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import { fortSession } from '../../replay/viewer/forts.ts';
 import { openRecord, type FullSession, type ReplayProtocols, type Session } from '../../replay/viewer/open-session.ts';
@@ -40,6 +39,10 @@ export async function openGame(protocols: ReplayProtocols, { search, hash }: Add
   if (areTooLong(sideLinesIn(hash))) return { ok: false, reason: 'too-large' };
   const packed = hashWith(hash, '').slice(1);
   if (packed === '') {
+    // Without lines, an empty board has only its start, so this address has lost its fragment.
+    const query = new URLSearchParams(search);
+    const namesMoment = Number(query.get('at')) > 0 || query.has('line') || query.has('fort');
+    if (!lines.ok && (namesMoment || linesIn(hash) !== '')) return DAMAGED;
     const header = { format: RECORD_FORMAT, id: 'board', armies: armiesIn(search) } as const;
     return open(protocols, writeRecord({ header, events: [] }));
   }
@@ -62,15 +65,15 @@ export async function openSelected(
   const whole = await openGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
+  // Unlike the board's own address, an embed's never names the start of an empty board.
+  if (hash === '' && query.has('at')) return DAMAGED;
   const session = query.has('fort')
     ? await fortSession(protocols, whole.session, Number(query.get('fort')))
     : whole.session;
   if (session === null) return DAMAGED;
   if (session.protocol.road !== undefined) return { ok: true, session, game: null, lines: [] };
   const played = new ReplayedGame(session);
-  const lines = sideLinesIn(hash)
-    .slice(0, MOST_LINES)
-    .map((line) => played.along(line));
+  const lines = sideLinesIn(hash).map((line) => played.along(line));
   const game = query.has('line') ? lines[Number(query.get('line')) - 1] : played;
   return game && lines.every((line) => line !== null) ? { ok: true, session: game.session, game, lines } : DAMAGED;
 }

@@ -20,7 +20,6 @@ let shown: string | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
-  repairLocation();
   const beforeLoad = async (to: HooksContext): Promise<void> => {
     latePage.want(() => loadWhole(to));
     // The first page is made in a task of its own, after the frame around it.
@@ -35,7 +34,7 @@ export function startRouter(pages: Pages, onshown: (pathname: string) => void = 
 }
 
 /** A server redirects most altered links, but it never sees a fragment, and a static site has no server. */
-function repairLocation(): void {
+export function repairLocation(): void {
   const address = location.pathname + location.search + location.hash;
   const repaired = repairAddress(address, BASE);
   if (repaired !== null && BASE + repaired !== address) history.replaceState(history.state, '', BASE + repaired);

@@ -4,6 +4,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
+import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
 
 const VERSION = '1';
 const CHECKSUM_BYTES = 4;
@@ -11,6 +12,14 @@ const CHECKSUM_BYTES = 4;
 const MOST_BYTES = 160 * 1024;
 /** Deflate expands about a thousandfold at most, so unpacking stops soon after it has passed the limit. */
 const BYTES_AT_A_TIME = 512;
+/** Each side line is judged as a whole game, although the events that it shares take no room in an address. */
+const MOST_JUDGED = 6000;
+export const MOST_LINES = 100;
+
+/** What Markdown and chat programs take for punctuation at the end of a link: up to three of `_` and `-`. */
+const LOST_ENDS = ['', '_', '-', '__', '_-', '-_', '--'].flatMap((end) => [`${end}_`, `${end}-`]);
+/** How many characters of the following text a link may have taken in. */
+const MOST_ADDED = 40;
 
 export type Unpacked =
   | { readonly ok: true; readonly value: unknown }
@@ -18,26 +27,38 @@ export type Unpacked =
 
 const checksumOf = (bytes: Uint8Array): Uint8Array => sha256(bytes).subarray(0, CHECKSUM_BYTES);
 
-/** Null if `unpack` would refuse it as too large. */
+/** Null if `unpack` would refuse it as too large. Spaces follow the JSON until the text ends in a letter or a digit. */
 export function pack(value: unknown): string | null {
-  const json = strToU8(JSON.stringify(value));
-  if (json.length > MOST_BYTES) return null;
-  const deflated = deflateSync(json, { level: 9 });
-  const base64 = btoa(strFromU8(checksumOf(deflated), true) + strFromU8(deflated, true));
-  return VERSION + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  for (let text = JSON.stringify(value); ; text += ' ') {
+    const json = strToU8(text);
+    if (json.length > MOST_BYTES) return null;
+    const deflated = deflateSync(json, { level: 9 });
+    const base64 = btoa(strFromU8(checksumOf(deflated), true) + strFromU8(deflated, true));
+    if (!/[+/]$/.test(base64)) return VERSION + base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  }
 }
 
+export const areTooLong = (lines: readonly SideLine[]): boolean =>
+  lines.length > MOST_LINES || lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
+
+/** Null if an address can't hold them. */
+export const packLines = (lines: readonly SideLine[]): string | null => (areTooLong(lines) ? null : pack(lines));
+
+/** If the end of the text was altered, the checksum tells what it was. */
 export function unpack(text: string): Unpacked {
-  const damaged = { ok: false, reason: 'damaged' } as const;
-  try {
-    const bytes = strToU8(atob(text.slice(1).replaceAll('-', '+').replaceAll('_', '/')), true);
-    const deflated = bytes.subarray(CHECKSUM_BYTES);
-    if (!text.startsWith(VERSION) || checksumOf(deflated).some((byte, i) => byte !== bytes[i])) return damaged;
-    const json = inflate(deflated);
-    return json === null ? { ok: false, reason: 'too-large' } : { ok: true, value: JSON.parse(json) as unknown };
-  } catch {
-    return damaged;
+  const shorter = Array.from({ length: MOST_ADDED }, (_, i) => text.slice(0, -1 - i));
+  for (const guess of text.startsWith(VERSION) ? [text, ...LOST_ENDS.map((end) => text + end), ...shorter] : []) {
+    try {
+      const bytes = strToU8(atob(guess.slice(1).replaceAll('-', '+').replaceAll('_', '/')), true);
+      const deflated = bytes.subarray(CHECKSUM_BYTES);
+      if (checksumOf(deflated).some((byte, i) => byte !== bytes[i])) continue;
+      const json = inflate(deflated);
+      return json === null ? { ok: false, reason: 'too-large' } : { ok: true, value: JSON.parse(json) as unknown };
+    } catch {
+      // This guess isn't base64, or doesn't hold JSON.
+    }
   }
+  return { ok: false, reason: 'damaged' };
 }
 
 /** Null if the text is too large. */

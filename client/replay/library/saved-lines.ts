@@ -1,8 +1,7 @@
-/** The side lines of the games that this browser analysed last, packed as in an address. They are kept apart from the games. */
+/** The side lines that this browser has saved for each game, packed as in an address. They are kept apart from the games. */
 import { recall, remember } from '../../platform/browser/storage.ts';
 
 const KEY = 'side-lines';
-const MOST_GAMES = 20;
 
 const saved = (): URLSearchParams => new URLSearchParams(recall(KEY) ?? '');
 
@@ -11,5 +10,5 @@ export const savedLines = (game: string): string => saved().get(game) ?? '';
 export function saveLines(game: string, packed: string): void {
   const games = [...saved()].filter(([one]) => one !== game);
   if (packed !== '') games.push([game, packed]);
-  remember(KEY, new URLSearchParams(games.slice(-MOST_GAMES)).toString());
+  remember(KEY, new URLSearchParams(games).toString());
 }

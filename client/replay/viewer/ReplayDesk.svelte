@@ -21,6 +21,7 @@
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
+  import { keepOwnLines, sideLinesOf } from './own-lines.ts';
   import PaneTabs, { type Pane } from './PaneTabs.svelte';
   import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
@@ -74,6 +75,7 @@
   const { replay } = viewerProtocol();
   const analysis = untrack(() => new Analysis(played, playedHead, replay?.analyser?.(played.setting)));
   const { game, head } = $derived(analysis);
+  untrack(() => keepOwnLines(analysis, !addressed));
   // svelte-ignore state_referenced_locally
   const address = addressed
     ? keepAddress(analysis, {
@@ -93,10 +95,9 @@
   provideOnScreen(() => {
     const [original, { session, side }] = [played.session, game];
     if (original.kind !== 'record' || session.kind !== 'record') return null;
-    const lines = analysis.lines.flatMap((one) => one.side?.line ?? []);
     return {
       played: original.record,
-      lines,
+      lines: sideLinesOf(analysis.lines),
       line: side?.line ?? null,
       record: session.record,
       seq: head.seq,

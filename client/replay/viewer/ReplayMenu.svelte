@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isFramed } from '../../platform/browser/base.ts';
   import { keyOf } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import SureButton from '../../ui/parts/SureButton.svelte';
   import type { Analysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
   import { seatsIn } from './open-session.ts';
@@ -24,7 +26,7 @@
 
   const id = $props.id();
   const cast = castHere();
-  const { game, head } = $derived(analysis);
+  const { game, head, lines, isEmptyBoard } = $derived(analysis);
   const absent = $derived(game.followsPlan ? cast.offstage(game.setting) : []);
 
   let open = $state(false);
@@ -82,15 +84,19 @@
   </button>
   <div class="items floating" class:open {id}>
     {@render actions?.()}
-    {#if game.side !== null && (!analysis.isEmptyBoard || analysis.lines.length > 1)}
+    {#if game.side !== null && !isFramed()}
       <button class="button" onclick={closing(() => analysis.remove([game]))}>
-        <Icon name="bin" />{m.line_delete()}
+        <Icon name="bin" />{isEmptyBoard && lines.length === 1 ? m.line_clear() : m.line_delete()}
       </button>
     {/if}
-    {#if analysis.isEmptyBoard && analysis.lines.length > 0}
-      <button class="button" onclick={closing(() => analysis.remove(analysis.lines))}>
+    {#if isEmptyBoard && lines.length > 1}
+      <SureButton
+        deletes
+        sure={m.line_clear_sure({ count: lines.length })}
+        onsure={closing(() => analysis.remove(lines))}
+      >
         <Icon name="bin" />{m.line_clear()}
-      </button>
+      </SureButton>
     {/if}
     {#if !wide}{@render viewpoint()}{/if}
     <label class="spread">

@@ -1,5 +1,6 @@
 /** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1&line=2#~PACKED-LINES`. */
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
+import { repairGameFragment } from '../../../shared/wire/altered-links.ts';
 import { seatsIn, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
 
@@ -35,12 +36,20 @@ export function searchWith(search: string, { seq, as, line = 0, hidesFuture = fa
   return text === '' ? '' : `?${text}`;
 }
 
-export const linesIn = (hash: string): string => /~([\w-]*)/.exec(hash)?.[1] ?? '';
+const partsOf = (hash: string): readonly string[] => repairGameFragment(hash).slice(1).split('~');
+
+export const linesIn = (hash: string): string => partsOf(hash)[1] ?? '';
 
 /** Keeps what the fragment has before its side lines, such as a link's game. */
 export function hashWith(hash: string, lines: string): string {
-  const text = hash.slice(1).replace(/~.*/, '') + (lines && `~${lines}`);
+  const text = (partsOf(hash)[0] ?? '') + (lines && `~${lines}`);
   return text && `#${text}`;
+}
+
+/** The parts of an address that say which game it shows. */
+export function gameAt({ pathname, search, hash }: Location): string {
+  const query = new URLSearchParams(search);
+  return [pathname, query.get('armies'), query.get('fort'), hashWith(hash, '')].join(' ');
 }
 
 /** The address of the same page once the replay is closed, or shows another game. */

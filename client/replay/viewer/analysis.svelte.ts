@@ -21,9 +21,6 @@ export interface Analyser {
   readonly WhatIf: Component<{ analysis: Analysis; position: Position }>;
 }
 
-/** Beyond this, the oldest line gives way, so that the address can hold them all. */
-export const MOST_LINES = 12;
-
 interface Shown {
   readonly game: ReplayedGame;
   readonly head: Playhead;
@@ -64,6 +61,8 @@ export class Analysis {
   /** The seat whose move is being written out. */
   seat = $state<Seat | null>(null);
   error = $state.raw<(() => string) | null>(null);
+  /** Is told of each change that the reader makes to the lines. */
+  onchange?: (before: readonly ReplayedGame[], after: readonly ReplayedGame[]) => void;
   readonly #playedHead: Playhead;
   #shown: Shown;
   #history = $state.raw<readonly Snapshot[]>([]);
@@ -137,10 +136,14 @@ export class Analysis {
     this.show(first ?? this.played, first ? Infinity : this.#playedHead.seq);
   }
 
-  /** Takes the lines of an address. `shown` counts them from 1. */
-  restore(lines: readonly ReplayedGame[], shown: number): void {
-    const game = lines[shown - 1];
-    this.lines = lines;
+  /** Takes lines that were made earlier, so they can't be undone in one step. */
+  adopt(lines: readonly ReplayedGame[]): void {
+    [this.lines, this.#history] = [lines, []];
+  }
+
+  /** Adopts the lines, and shows `game` if it is one of them. */
+  restore(lines: readonly ReplayedGame[], game?: ReplayedGame): void {
+    this.adopt(lines);
     if (!game?.side) return this.leave();
     this.show(game, Infinity);
     this.#playedHead.go(this.branches.find((one) => one.game === this.played)?.move.first ?? 0);
@@ -171,7 +174,7 @@ export class Analysis {
 
   remove(unwanted: readonly ReplayedGame[]): void {
     this.#remember();
-    this.lines = this.lines.filter((one) => !unwanted.includes(one));
+    this.#change(this.lines.filter((one) => !unwanted.includes(one)));
     this.leave();
   }
 
@@ -179,7 +182,8 @@ export class Analysis {
     if (!this.canUndo) return;
     const before = this.#history.at(-1) ?? this.#withoutLastMove();
     if (before === null) return;
-    [this.#history, this.lines] = [this.#history.slice(0, -1), before.lines];
+    this.#history = this.#history.slice(0, -1);
+    this.#change(before.lines);
     this.show(before.game, before.seq);
   }
 
@@ -201,17 +205,20 @@ export class Analysis {
     this.#history = [...this.#history, { lines: this.lines, game: this.game, seq: this.head.seq }];
   }
 
-  /** A line replaces the one that it continues. If another has made the same moves already, the reader follows that one. */
+  #change(lines: readonly ReplayedGame[]): void {
+    this.onchange?.(this.lines, lines);
+    this.lines = lines;
+  }
+
+  /** A line replaces the one on screen if it continues it. If another has made the same moves already, the reader follows that one. */
   #add(line: SideLine, at: 'start' | 'end'): void {
     const made = this.played.along(line);
     if (made === null) return void (this.error = m.line_failed);
     this.#remember();
-    const known = [this.game, ...this.lines].find((one) => one.side !== null && beginsWith(one, made));
-    const continued = this.lines.find((one) => beginsWith(made, one));
-    if (known === undefined)
-      this.lines = continued
-        ? this.lines.map((one) => (one === continued ? made : one))
-        : [...this.lines, made].slice(-MOST_LINES);
+    const { game, lines } = this;
+    const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
+    const goesOn = game.side !== null && beginsWith(made, game);
+    if (known === undefined) this.#change(goesOn ? lines.map((one) => (one === game ? made : one)) : [...lines, made]);
     const move = at === 'start' ? made.firstChange : made.lines('all').at(-1);
     this.show(known ?? made, move ? seqOfLine(move) : 0);
   }

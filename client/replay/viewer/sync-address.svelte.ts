@@ -1,14 +1,14 @@
 /**
- * Keeps a replay's side lines and position in the address, so that a reload or a link returns to them. An address without
- * lines gets those that this browser saved for the game.
+ * Keeps a replay's side lines and position in the address, so that a reload or a link returns to them. The lines that this
+ * browser has saved for the game follow those of the address.
  */
 import { untrack } from 'svelte';
 import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { savedLines, saveLines } from '../library/saved-lines.ts';
-import { hashWith, linesIn, placeIn, searchWith } from './address.ts';
-import { MOST_LINES, type Analysis } from './analysis.svelte.ts';
+import { gameAt, hashWith, linesIn, placeIn, searchWith } from './address.ts';
+import type { Analysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
+import { hasOwnLines, ownLines, packing, sideLinesOf } from './own-lines.ts';
 import { linesToOpen } from './prepared-lines.ts';
 import type { Viewpoint } from './track.ts';
 
@@ -16,45 +16,39 @@ import type { Viewpoint } from './track.ts';
 const STANDS_MS = 300;
 const MOVES_MS = 2000;
 
-const packing = () => import('../library/packing.ts');
-
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
 export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { readonly isReading: boolean } {
   const status = $state({ isReading: false });
-  /** The lines as the address has them. */
-  let kept = { lines: analysis.lines, packed: '' };
+  /** An address whose lines can't be read stays as it is, for as long as these are the lines on screen. */
+  let standIns: readonly ReplayedGame[] | null = null;
   let timer: ReturnType<typeof setTimeout> | null = null;
   /** The time at which the URL became out of date, if it is. */
   let behind = 0;
   let isMounted = true;
-  const gameIn = ({ pathname, hash }: Location): string => pathname + hashWith(hash, '');
-  const { session, setting } = analysis.played;
-  const id = session.kind === 'record' ? session.record.header.id : '';
-  /** Every empty board has the same id. */
-  const key = `${id} ${setting.armies}`;
-  const own = gameIn(location);
-  const isHere = (): boolean => isMounted && gameIn(location) === own;
+  const { played } = analysis;
+  const id = played.session.kind === 'record' ? played.session.record.header.id : '';
+  const own = gameAt(location);
+  const isHere = (): boolean => isMounted && gameAt(location) === own;
 
   async function read(): Promise<void> {
     if (!isHere()) return;
     const { search, hash } = location;
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- It is only read.
     const query = new URLSearchParams(search);
-    const packed = linesIn(hash) || (query.has('line') ? '' : savedLines(key));
-    let lines: readonly ReplayedGame[] | null = packed === '' ? [] : kept.lines;
-    if (packed !== '' && packed !== kept.packed) {
+    if (packing.value === undefined && (linesIn(hash) !== '' || hasOwnLines(played))) {
       status.isReading = true;
-      lines = await unpackLines(analysis.played, packed).catch(() => null);
+      await packing.load().catch(() => undefined);
       status.isReading = false;
     }
-    kept = lines === null ? { lines: [], packed: linesIn(hash) } : { lines, packed };
-    analysis.restore(kept.lines, Number(query.get('line')));
+    const linked = linesIn(hash) === '' ? [] : unpackLines(played, linesIn(hash));
+    const shown = linked?.[Number(query.get('line')) - 1];
+    analysis.restore([...(linked ?? []), ...ownLines(played, linked ?? [])], shown);
+    standIns = linked === null ? analysis.lines : null;
     const { seq, as } = placeIn(search, analysis.game.session);
     view.as = as;
     analysis.hidesFuture = query.has('hide');
     if (analysis.hidesFuture) analysis.isAsking = false;
-    if ((lines === null && linesIn(hash) !== '') || (query.has('line') && analysis.game.side === null))
-      analysis.error = m.line_damaged;
+    if (linked === null || (query.has('line') && shown === undefined)) analysis.error = m.line_damaged;
     else if (query.has('at')) analysis.head.go(seq);
     const prepared = linesToOpen.get(id);
     if (prepared !== undefined && linesToOpen.delete(id)) await analysis.open(prepared);
@@ -62,20 +56,19 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
 
   async function write(): Promise<void> {
     timer = null;
-    if (status.isReading) return;
-    const pack = analysis.lines === kept.lines ? null : (await packing()).pack;
-    if (!isHere()) return;
+    if (analysis.lines.length > 0 && packing.value === undefined) await packing.load();
     const { lines, game, head, hidesFuture } = analysis;
-    if (pack !== null) {
-      const packed = lines.length === 0 ? '' : pack(lines.map(({ side }) => side?.line));
-      if (packed === null) analysis.error = m.line_too_long;
-      else saveLines(key, packed);
-      kept = { lines, packed: packed ?? '' };
+    if (status.isReading || lines === standIns || !isHere()) return;
+    // If they don't all fit, a reload finds the others in the browser's storage.
+    for (const some of [lines, lines.filter((one) => one === game)]) {
+      const packed = some.length === 0 ? '' : packing.value?.packLines(sideLinesOf(some));
+      if (typeof packed !== 'string') continue;
+      const { pathname, search, hash } = location;
+      const place = { seq: head.seq, as: view.as, line: some.indexOf(game) + 1, hidesFuture };
+      const wanted = searchWith(search, place) + hashWith(hash, packed);
+      if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
+      return;
     }
-    const { pathname, search, hash } = location;
-    const place = { seq: head.seq, as: view.as, line: lines.indexOf(game) + 1, hidesFuture };
-    const wanted = searchWith(search, place) + hashWith(hash, kept.packed);
-    if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
   }
 
   /** Without the network, the packer may not load. The next change tries again. */
@@ -92,7 +85,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   });
   // A reload straight after a move mustn't lose it.
   $effect(() => {
-    if (analysis.game.side !== null || analysis.lines.length > 0 || kept.lines.length > 0) untrack(save);
+    if (analysis.game.side !== null || analysis.lines.length > 0 || linesIn(location.hash) !== '') untrack(save);
   });
   $effect(() => {
     const obey = (): void => void read();
@@ -106,9 +99,10 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
 }
 
 /** Null unless each of them is a line of this game. */
-async function unpackLines(played: ReplayedGame, packed: string): Promise<readonly ReplayedGame[] | null> {
-  const unpacked = (await packing()).unpack(packed);
-  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > MOST_LINES) return null;
+function unpackLines(played: ReplayedGame, packed: string): readonly ReplayedGame[] | null {
+  if (packing.value === undefined) return null;
+  const unpacked = packing.value.unpack(packed);
+  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > packing.value.MOST_LINES) return null;
   const lines = unpacked.value.map((line) => (isSideLine(line) ? played.along(line) : null));
   return lines.every((line) => line !== null) ? lines : null;
 }

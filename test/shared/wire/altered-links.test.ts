@@ -49,6 +49,8 @@ test.each([
   ['/class/K7Q%204MX', '/class/K7Q%204MX'],
   ['/lessons/one-general&utm_source=mail', '/lessons/one-general'],
   ['/replay/abc?at%3D4%26as%3DP1', '/replay/abc?at=4&as=P1'],
+  ['/board?at=4&line=1?utm_source=chat#1ab', '/board?at=4&line=1&utm_source=chat#1ab'],
+  [`/class/K7Q4MX#${SECRET}%20is%20yours`, `/class/K7Q4MX#${SECRET}`],
   ['/replay/abc?at=4&amp;as=P1', '/replay/abc?at=4&as=P1'],
 ])('%s becomes %s, and then stays', (altered, repaired) => {
   expect([repairAddress(altered), repairAddress(repaired)]).toEqual([repaired, repaired]);

@@ -59,7 +59,7 @@
 
   function show(events: readonly RecordEvent[]): void {
     const line = analysis.played.along({ from: 0, events });
-    if (line !== null) analysis.restore([line], 1);
+    if (line !== null) analysis.restore([line], line);
     marks = marks.filter((mark) => mark < events.length);
   }
   show(OPENING);

@@ -12,7 +12,7 @@
   import { library } from '../library.ts';
   import type { OnScreen } from '../on-screen.ts';
   import CopyField from './CopyField.svelte';
-  import { linkTo } from './lasting-link.ts';
+  import { linkTo, withoutMarkup } from './lasting-link.ts';
 
   /** `whole`: the game on screen, or its id in the library. `embeds`: shows the code of an iframe instead of the link. */
   let { whole, embeds }: { whole: OnScreen | string; embeds: boolean } = $props();
@@ -63,7 +63,7 @@
     <CopyField text={frameOf(link)} note={m.share_for_good()} isCode />
   {:else}
     <p>{count > 0 && !isPartial ? m.share_lasting_line({ count }) : m.share_lasting_words()}</p>
-    <CopyField text={addressOf('/board', link)} note={m.share_for_good()} />
+    <CopyField text={addressOf('/board', withoutMarkup(link))} note={m.share_for_good()} />
   {/if}
 {:catch}
   <p class="fault-text" role="alert">{m.replay_failed()}</p>

@@ -156,16 +156,18 @@ export function anonymise(protocol: Protocol, { played, lines }: GameWithLines):
   const { header } = played;
   const events = played.events.map(copy);
   const settings = pick({ ...header, ...readinessIn(protocol, header) }, headerFields(header, value));
-  const hash = chanceOf('link', JSON.stringify([settings, events]), sha256).id;
+  const copies = lines.map(({ from, events: own, corrects }) => ({
+    from,
+    events: own.map(copy),
+    ...(corrects && { corrects }),
+  }));
+  // A reader's own lines are saved by the id, and only its lines tell one empty board from another.
+  const hash = chanceOf('link', JSON.stringify([settings, events.length > 0 ? events : copies]), sha256).id;
   return {
     played: {
       header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as Header,
       events,
     },
-    lines: lines.map(({ from, events: own, corrects }) => ({
-      from,
-      events: own.map(copy),
-      ...(corrects && { corrects }),
-    })),
+    lines: copies,
   };
 }

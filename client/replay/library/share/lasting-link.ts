@@ -2,17 +2,11 @@
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { isObject } from '../../../../shared/engine/game/record-validation.ts';
 import type { OnScreen } from '../on-screen.ts';
-import { pack, unpack, type Unpacked } from '../packing.ts';
+import { pack, packLines, unpack, type Unpacked } from '../packing.ts';
 import { anonymise } from './anonymise.ts';
 
 /** In characters. Browsers take far more, but mail and chat programs may not. */
 const LONGEST_FRAGMENT = 16_000;
-
-/** Each side line is judged as a whole game, although the events that it shares take no room in the link. */
-const MOST_JUDGED = 6000;
-
-export const areTooLong = (lines: OnScreen['lines']): boolean =>
-  lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
 
 /** Without a moment, the link opens where any replay does. Without `lines`, it has only the one on screen. */
 export type Linked = Pick<OnScreen, 'played' | 'line'> &
@@ -24,9 +18,9 @@ export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: L
   const { played, lines } = anonymise(protocol, { played: game.played, lines: all });
   // Seqs compress badly, and follow from the order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
-  const parts = lines.length === 0 ? [pack(rows)] : [pack(rows), pack(lines)];
+  const parts = lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
   const fragment = parts.join('~');
-  if (parts.includes(null) || fragment.length > LONGEST_FRAGMENT || areTooLong(lines)) return null;
+  if (parts.includes(null) || fragment.length > LONGEST_FRAGMENT) return null;
   const query = new URLSearchParams({
     ...(seq !== undefined && { at: String(seq) }),
     ...(as !== 'all' && { as }),
@@ -35,6 +29,10 @@ export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: L
   }).toString();
   return `${query === '' ? '' : '?'}${query}#${fragment}`;
 }
+
+/** For a link that is pasted into text, where `-_so_-` may become italics and `--` a dash. A lone `_` or `-` is safe. */
+export const withoutMarkup = (link: string): string =>
+  link.replaceAll(/[_-]{2,}/g, (run) => run.replaceAll('_', '%5F').replaceAll('-', '%2D'));
 
 export type LinkRefusal = Extract<Unpacked, { ok: false }>;
 export const DAMAGED: LinkRefusal = { ok: false, reason: 'damaged' };

@@ -1,6 +1,8 @@
 import '../../support/render.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { deflateSync } from 'fflate';
+import { Marked } from 'marked';
+import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { openGame, openSelected } from '../../../../client/pages/board/open-link.ts';
@@ -8,7 +10,7 @@ import { hasTable } from '../../../../client/protocol.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { pack, unpack } from '../../../../client/replay/library/packing.ts';
 import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
-import { linkTo } from '../../../../client/replay/library/share/lasting-link.ts';
+import { linkTo, withoutMarkup } from '../../../../client/replay/library/share/lasting-link.ts';
 import { placeIn } from '../../../../client/replay/viewer/address.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord } from '../../../../client/replay/viewer/open-session.ts';
@@ -16,6 +18,7 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { recordOfLine } from '../../../../shared/engine/replay/side-line.ts';
+import { repairAddress } from '../../../../shared/wire/altered-links.ts';
 import { LADDER } from '../../../support/built-in-lessons.ts';
 import { playedNight } from '../../../support/played-night.ts';
 import { prngOf } from '../../../support/prng.ts';
@@ -152,6 +155,86 @@ test('a published link stays readable', async () => {
   expect(session.record.events).toEqual(played.events.slice(0, 1));
 });
 
+describe('a link that passes through text', () => {
+  const games = Array.from({ length: 300 }, (_, at) => ({
+    ...played,
+    events: played.events.map((event) => ({ ...event, at: event.at + at })),
+  }));
+  const line = { from: 1, events: played.events.slice(1, 3) };
+  const links = games.map((game, i) => linkTo(protocol, { played: game, line: i % 2 ? line : null, seq: 2 }));
+
+  test('comes out of Markdown whole, whether or not that makes it a link', () => {
+    for (const link of links) {
+      const address = `https://example.org/board${withoutMarkup(link)}`;
+      const html = address.replace('&', '&amp;');
+      expect(new Marked().parseInline(`See ${address}.`)).toContain(`>${html}</a>.`);
+      expect(new Marked({ gfm: false }).parseInline(address)).toBe(html);
+      expect(address).not.toMatch(/--|[_-]$/);
+      expect(repairAddress(`/board${withoutMarkup(link)}`)).toBe(`/board${link}`);
+    }
+  });
+
+  test('keeps to format 1 when it is padded to end in a letter or a digit', () => {
+    const texts = links.flatMap((link) => link.split('#')[1].split('~'));
+    const jsons = texts.map((text) => String(inflateRawSync(Buffer.from(text.slice(1), 'base64url').subarray(4))));
+    expect(jsons.filter((json) => json.endsWith(' ')).length).toBeGreaterThan(0);
+    expect(jsons.map((json) => JSON.parse(json))).toEqual(texts.map((text) => unpack(text).value));
+  });
+
+  test('of release 0.7.0 is repaired if it has lost its final underscores', () => {
+    const cut = games.flatMap(({ events }) => {
+      const deflated = deflateSync(Buffer.from(JSON.stringify(events)), { level: 9 });
+      const packed = `1${Buffer.concat([sha256(deflated).subarray(0, 4), deflated]).toString('base64url')}`;
+      return packed.endsWith('_') ? [[packed.replace(/[_-]+$/, ''), events]] : [];
+    });
+    expect(cut.length).toBeGreaterThan(0);
+    for (const [text, value] of cut) expect(unpack(text)).toEqual({ ok: true, value });
+  });
+
+  const link = links.find((one) => one.includes('--') && one.includes('~'));
+  const inFragment = (alter) => link.replace(/#(.*)/, (_, fragment) => `#${alter(fragment)}`);
+  const ENDS = [
+    '.',
+    ').',
+    '_',
+    '__',
+    '-',
+    '~',
+    '~~',
+    '*',
+    '.Next',
+    '—and so on',
+    '。请看',
+    ' and some words that say what there is to see in it',
+  ];
+  const ADDED = ['&theme=dark', '&amp;theme=dark', '?utm_source=chat', '#top', ':~:text=move'];
+
+  test.each([
+    ...[...ENDS, ...ADDED].map((end) => [`${end} after it`, link + end]),
+    ['%7E', link.replace('~', '%7E')],
+    [
+      'all signs encoded twice',
+      inFragment((text) => text.replaceAll(/[~_-]/g, (sign) => `%25${sign.charCodeAt(0).toString(16)}`)),
+    ],
+    ['escaped signs', inFragment((text) => text.replaceAll(/[~_]/g, String.raw`\$&`))],
+    ['dashes', link.replaceAll('--', '–')],
+    ['wrapped and quoted lines', inFragment((text) => text.replaceAll(/^.{9}|.{70}/g, '$&%0D%0A> '))],
+  ])('opens with %s', async (_, altered) => {
+    const { pathname, search, hash } = addressOf(altered);
+    // A page that is open already sees a new fragment before any repair.
+    for (const address of [addressOf(altered), new URL(repairAddress(pathname + search + hash), 'http://localhost')])
+      expect((await openSelected(PROTOCOLS, address)).game?.side.line.from).toBe(1);
+  });
+});
+
+test('each shared board has an id of its own, under which a reader’s lines are saved', () => {
+  const empty = { header: played.header, events: [] };
+  const idOf = (count) =>
+    anonymise(protocol, { played: empty, lines: [{ from: 0, events: played.events.slice(0, count) }] }).played.header
+      .id;
+  expect(idOf(1)).not.toBe(idOf(2));
+});
+
 describe('a link is refused', () => {
   const reasonOf = async (link) => (await openSelected(PROTOCOLS, addressOf(link))).reason;
 
@@ -170,6 +253,14 @@ describe('a link is refused', () => {
       expect(await reasonOf(`?line=1#~${pack(value)}`)).toBe('damaged');
     },
   );
+
+  test.each(['?at=46', '?at=0', '?line=1'])('if only %s is left of it', async (query) => {
+    expect(await reasonOf(query)).toBe('damaged');
+  });
+
+  test('if it has more lines than anybody could choose from', async () => {
+    expect(await reasonOf(`#~${pack(Array(101).fill({ from: 0, events: [] }))}`)).toBe('too-large');
+  });
 
   test('if its side lines would keep the judge busy', async () => {
     const lines = Array.from({ length: 20 }, () => ({ from: 1000, events: [] }));

@@ -1,0 +1,80 @@
+/**
+ * The side lines that this browser keeps for a game. Several tabs and addresses may show different lines of one game, so
+ * a page never replaces what is saved. It applies its own change to it.
+ */
+import { isSideLine, sharedBy, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import { isFramed } from '../../platform/browser/base.ts';
+import { Lazy } from '../../platform/browser/lazy.svelte.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { savedLines, saveLines } from '../library/saved-lines.ts';
+import type { Analysis } from './analysis.svelte.ts';
+import type { ReplayedGame } from './game.svelte.ts';
+
+export const packing = new Lazy(async () => ({ default: await import('../library/packing.ts') }));
+
+export const sideLinesOf = (games: readonly ReplayedGame[]): readonly SideLine[] =>
+  games.flatMap(({ side }) => side?.line ?? []);
+
+/** Every empty board has the same id. */
+const keyOf = ({ session, setting }: ReplayedGame): string =>
+  `${session.kind === 'record' ? session.record.header.id : ''} ${setting.armies}`;
+
+const continues = (line: SideLine, start: SideLine): boolean =>
+  line.from === start.from && sharedBy(start.events, line.events) === start.events.length;
+
+const isSame = (one: SideLine, other: SideLine): boolean =>
+  one.events.length === other.events.length && continues(one, other);
+
+/** Each line is packed on its own, so any number of them fit. Release 0.7.0 saved one pack with all of them. */
+function saved(played: ReplayedGame): readonly SideLine[] {
+  return savedLines(keyOf(played))
+    .split('~')
+    .flatMap((packed) => {
+      const lines = packing.value?.unpack(packed);
+      return lines?.ok && Array.isArray(lines.value) ? lines.value.filter(isSideLine) : [];
+    });
+}
+
+export const hasOwnLines = (played: ReplayedGame): boolean => savedLines(keyOf(played)) !== '';
+
+/** Those that aren't `shown` already, once `packing` has loaded. Another game with the same id may have left lines that don't fit. */
+export function ownLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
+  const known = sideLinesOf(shown);
+  return saved(played).flatMap((line) => (known.some((one) => isSame(one, line)) ? [] : (played.along(line) ?? [])));
+}
+
+/** A changed line keeps its place. A page in a frame only ever adds moves. */
+function withChange(lines: readonly SideLine[], before: readonly SideLine[], after: readonly SideLine[]): SideLine[] {
+  const kept = lines.flatMap((line) => {
+    const was = before.find((one) => isSame(one, line));
+    if (was === undefined || after.includes(was)) return line;
+    const now = after.length === before.length ? after[before.indexOf(was)] : undefined;
+    return isFramed() && !(now && continues(now, line)) ? line : (now ?? []);
+  });
+  // Another tab may have taken a line further than this one shows it.
+  const isKept = (line: SideLine): boolean =>
+    kept.some((one) => (before.includes(line) ? continues : isSame)(one, line));
+  return [...kept, ...after.filter((line) => !isKept(line))];
+}
+
+/** Rejects if a line is too long, or the packer is gone from the server. */
+async function saveChange(
+  played: ReplayedGame,
+  before: readonly ReplayedGame[],
+  after: readonly ReplayedGame[],
+): Promise<void> {
+  const { pack } = packing.value ?? (await packing.load());
+  const packs = withChange(saved(played), sideLinesOf(before), sideLinesOf(after)).map((line) => pack([line]));
+  if (packs.includes(null)) throw new Error('A side line is too long.');
+  saveLines(keyOf(played), [...new Set(packs)].join('~'));
+}
+
+/** Saves the reader's changes. `loads` also brings back the saved lines, on a page whose address doesn't do that. */
+export function keepOwnLines(analysis: Analysis, loads: boolean): void {
+  const { played } = analysis;
+  const load = (): void => analysis.adopt([...analysis.lines, ...ownLines(played, analysis.lines)]);
+  if (loads && hasOwnLines(played)) packing.load().then(load, () => undefined);
+  analysis.onchange = (before, after) => {
+    saveChange(played, before, after).catch(() => (analysis.error = m.line_unsaved));
+  };
+}
