@@ -209,6 +209,10 @@ describe('a link that passes through text', () => {
   ];
   const ADDED = ['&theme=dark', '&amp;theme=dark', '?utm_source=chat', '#top', ':~:text=move'];
 
+  test.each([...ENDS, ...ADDED])('opens with %s after its game', async (end) => {
+    expect((await openGame(PROTOCOLS, addressOf(links[0] + end))).ok).toBe(true);
+  });
+
   test.each([
     ...[...ENDS, ...ADDED].map((end) => [`${end} after it`, link + end]),
     ['%7E', link.replace('~', '%7E')],
