@@ -37,16 +37,17 @@ const NUMBERS = 'no, nr, number, 编号, 編號, 番号, 번호';
 
 /** Where several columns could have a role, the earlier line wins. */
 const HEADINGS: readonly (readonly [Role, string])[] = [
-  ['last', 'last name, last, lname, surname, family name, name last, student last name, nachname, familienname'],
+  ['last', 'last name, last, lname, surname, family name, name last, nachname, familienname'],
   [
     'last',
     'apellido, apellidos, nom de famille, cognome, sobrenome, achternaam, nazwisko, příjmení, soyadı, efternamn',
   ],
   ['last', 'фамилия, 姓, 姓氏, 苗字, 성'],
-  ['first', 'first name, first, fname, given name, given names, forename, forenames, name first, student first name'],
-  ['first', 'vorname, prénom, voornaam, imię, förnamn, 名'],
+  ['first', 'first name, first, fname, given name, given names, forename, forenames, name first'],
+  ['first', 'first middle, first middle name, first and middle name, vorname, prénom, voornaam, imię, förnamn, 名'],
   ['name', 'full name, student name, students name, name of student, nombre completo, nome completo, nom complet, фио'],
   ['name', '姓名, 学生姓名, 學生姓名, 中文姓名, 全名, 氏名, 学生氏名, 성명, họ và tên'],
+  ['name', 'last first, last first name, last name first name, first and last name, first name last name'],
   ['name', 'name, names, nom, nombre, nombres, nome, naam, jméno, adı, имя, 名字, 名前, 이름'],
   ['name', 'student, students, participant, learner, display name, sortable name, 学生, 學生'],
   ['name', 'preferred name, nickname, 昵称, 暱稱'],
@@ -56,23 +57,46 @@ const HEADINGS: readonly (readonly [Role, string])[] = [
     'correo, correo electrónico, dirección de correo, 电子邮件, 电子邮件地址, 电子邮箱, 邮箱, 邮箱地址, 電子郵件',
   ],
   ['email', '電子郵件信箱, 電郵, 信箱, メール, メールアドレス, 이메일, 이메일 주소'],
-  ['id', 'sis user id, sis id, org defined id'],
+  ['id', 'sis user id, sis id, sis student id, org defined id'],
   ['id', 'id number, student id, student id number, student no, student number, sid, matriculation number, matric no'],
   ['id', 'roll no, roll number, registration number, matrikelnummer, matrikelnr, id-nummer, matrícula, matricola'],
   [
     'id',
     'numéro étudiant, numéro d’identification, número de id, 学号, 學號, 学生编号, 学籍号, 学籍番号, 学生番号, 학번',
   ],
+  ['id', '学工号, 工号/学号'],
+  ['id', 'uid, uin, perm, perm number, university id, banner id, empl id'],
   ['id', 'id, user id, 工号, 证件号'],
   ['id', NUMBERS],
   ['username', 'username, sis login id, login, login id, net id, anmeldename, benutzername, nom d’utilisateur'],
   ['username', 'nombre de usuario, 用户名, 账号, 帳號, 使用者名稱, ユーザ名, ユーザー名, 아이디'],
+  ['canvasId', 'canvas user id, canvas id'],
 ];
 const KNOWN = new Map(
   HEADINGS.flatMap(([role, all], rank) => all.split(', ').map((one) => [keyOf(one), { role, rank }] as const)),
 );
 
-/** A heading may have more to it, as in "Legal name", "Name (required)" and "姓名/Name". Such a heading ranks lower. */
+/** "StudentLast" and "STUDENT_LAST" are two words, too. */
+const spaced = (heading: string): string => heading.replaceAll(/(\p{Ll})(\p{Lu})|_/gu, '$1 $2');
+
+/** Headings of columns that can look like a student's name, id or address, but are about something or somebody else. */
+const NOT_PERSONAL = [
+  /phone|mobil|\btel|handy|birth|\bdate|dob|year|zip|postal|ssn|passport|电话|手机|電話|日期|生日|身份证|전화/i,
+  /pronoun|gender|\brole|major|program|level|department|\bdept|性别|专业|院系|年级|民族/i,
+  /class|course|section|group|team|room|seat|\b(term|crn|enrl)\b|enrol+ment code|quarter|semester|班|课|学期|座/i,
+  /\blast (?!name)|score|total|points|grade|submission|assignment|\bnotes?\b|comment|feedback|成绩|备注|评语/i,
+  /advis[eo]r|instructor|teacher|\b(tutor|ta)\b|parent|guardian|emergency|[教导老]师|辅导员|家长/i,
+];
+/** The end of a heading says most, as in "Team member". */
+const isPersonal = (heading: string): boolean =>
+  /\b(student|participant|member|roster)( name| id)?$/i.test(spaced(heading)) ||
+  !NOT_PERSONAL.some((pattern) => pattern.test(spaced(heading)));
+
+/** What may precede a known heading. Any word may precede a part of a name. */
+const QUALIFIER =
+  /^((student['’]?s?|stu|learner|participant|user|legal|preferred|official|primary|your) |学[生员]|真实|\S+ (?=(first|last) name))/i;
+
+/** A heading may have more to it, as in "Student Last", "Name (required)" and "姓名/Name". Such a heading ranks lower. */
 function meaningOf(heading: string): { readonly role: Role; readonly rank: number } | null {
   if (heading.length > 60 || /\S@|[:：]$/.test(heading)) return null;
   // "Student #" is a number, although "Student" is a name.
@@ -80,19 +104,21 @@ function meaningOf(heading: string): { readonly role: Role; readonly rank: numbe
   if (exact !== undefined) return exact;
   const [part = ''] = heading.split(/[/(（[]/);
   const [han = ''] = /^\p{Script=Han}+(?= ?[a-z])/iu.exec(heading) ?? [];
-  const [, ending = ''] = /^(?:learner|legal|preferred|official|participant|primary|your) (.+)/i.exec(part) ?? [];
-  const loose = KNOWN.get(keyOf(part)) ?? KNOWN.get(keyOf(ending)) ?? (han.length > 1 ? KNOWN.get(han) : undefined);
-  return loose === undefined ? null : { ...loose, rank: loose.rank + HEADINGS.length };
+  const ending = isPersonal(part) ? spaced(part).replace(QUALIFIER, '') : '';
+  const readings = [part, ending, ending.replace(QUALIFIER, ''), han.length > 1 ? han : ''];
+  const [loose] = readings.flatMap((one) => KNOWN.get(keyOf(one)) ?? []);
+  // "Student SIS ID" still outranks "Student ID", whereas "Full name (pinyin)" yields to any plain name.
+  return loose === undefined ? null : { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
 }
 
 export const isMail = (cell: string): boolean => /^[^\s@]+@\S+$/.test(cell.normalize('NFKC'));
 export const isWords = (cell: string): boolean => /\p{L}/u.test(cell) && !/[\p{Nd}@]/u.test(cell);
 /** A number that a spreadsheet has shortened, such as 2.02401E+11. */
 export const isScientific = (cell: string): boolean => /^\d([.,]\d+)?E\+\d+$/i.test(cell);
-/** Grades and row numbers are shorter, or have a decimal point. */
+/** Grades and row numbers are shorter, or have a decimal point. Dates and phone numbers are grouped unlike 123-456-789. */
 export const isId = (cell: string): boolean =>
   isScientific(cell) ||
-  (/^#?(?=.*\d{3})[\w/-]+$/.test(cell.normalize('NFKC')) && !/^\d+[/-]\w+[/-]\d{1,4}$/.test(cell));
+  (/^#?(?=.*\d{3})[\w/-]+$/.test(cell.normalize('NFKC')) && !/^\d+[/-]\w+[/-](\d\d?|\d{4})$/.test(cell));
 
 /** How many cells of this row are known headings. A row with an id or an address has none. */
 export function headingsIn(cells: Cells): number {
@@ -134,9 +160,10 @@ export function findHeadings(rows: readonly Cells[]): number {
   return head.some(isAbove) && !head.some((cell) => isId(cell) || isMail(cell)) ? first : -1;
 }
 
-/** Headings of columns that can look like ids or names. */
-const NOT_PERSONAL =
-  /phone|mobil|\btel|handy|birth|date|dob|year|last |score|total|points|grade|class|course|section|group|team|room|zip|电话|手机|電話|日期|生日|班|成绩|身份证|전화/i;
+/** A gender, pronouns or a role. */
+const NO_NAME = /^([mfx男女]|(fe)?male|student)$|\b(she|he|they) ?\//i;
+/** These may head a student's id or address, but not their name. */
+const INSTITUTION = /school|college|campus|universit|institution|faculty|学[校院]/i;
 const CJK = /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}ー々]+$/u;
 export const isCjk = (text: string): boolean => CJK.test(text);
 
@@ -156,8 +183,11 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     return { heading, meaning: meaningOf(heading), cells: columnOf(body, i), role: 'none' };
   });
   const withRole = (wanted: Role): Column | undefined => columns.find(({ role }) => role === wanted);
-  const free = (is: (cell: string) => boolean): readonly Column[] =>
-    columns.filter(({ role, cells }) => role === 'none' && mostly(cells, is));
+  // Cells decide only among the columns whose headings don't rule them out, and those that `hint` at the role come first.
+  const free = (is: (cell: string) => boolean, hint: RegExp): readonly Column[] =>
+    columns
+      .filter(({ role, heading, cells }) => role === 'none' && isPersonal(heading) && mostly(cells, is))
+      .sort((a, b) => Number(hint.test(spaced(b.heading))) - Number(hint.test(spaced(a.heading))));
   const give = (role: Role, column: Column | undefined): void => {
     if (column !== undefined && withRole(role) === undefined) column.role = role;
   };
@@ -169,12 +199,13 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     (keys.includes('id') && keys.includes('sisuserid')) ||
     (keys.join().includes('student,id,') && keys.includes('section'));
   if (ofCanvas) give('canvasId', columns[keys.indexOf('id')]);
+  if (keys.includes('studentsisid')) give('canvasId', columns[keys.indexOf('studentid')]);
   for (const heading of SECTION_HEADINGS) give('section', columns[keys.indexOf(keyOf(heading))]);
   const rank = ({ meaning, cells }: Column): number => (cells.length === 0 ? 1000 : (meaning?.rank ?? 0));
   for (const column of columns.toSorted((a, b) => rank(a) - rank(b))) {
     const { heading, meaning, cells } = column;
     if (meaning === null || column.role !== 'none') continue;
-    if (HEADINGS[meaning.rank % HEADINGS.length]?.[1] === NUMBERS && isRowNumbers(cells)) continue;
+    if (HEADINGS[Math.floor(meaning.rank)]?.[1] === NUMBERS && isRowNumbers(cells)) continue;
     if (meaning.role === 'name' && mostly(cells, (cell) => /^\d+$/.test(cell))) continue;
     // In Japanese, 名字 beside 名前 is the family name.
     give(heading === '名字' && keys.includes('名前') ? 'last' : meaning.role, column);
@@ -191,11 +222,11 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
       name.role = parts.length === 2 ? 'none' : first === undefined ? 'first' : 'last';
   }
 
-  give('email', free(isMail)[0]);
+  give('email', free(isMail, /mail|邮/i)[0]);
   const login = withRole('username');
   if (ofCanvas && login !== undefined && mostly(login.cells, isMail)) give('email', login);
   if (!ofCanvas) {
-    const ids = free(isId).filter(({ heading, cells }) => !NOT_PERSONAL.test(heading) && !isRowNumbers(cells));
+    const ids = free(isId, /id\b|\b(no|nr)\b|num|matric|[#号號]/i).filter(({ cells }) => !isRowNumbers(cells));
     give(
       'id',
       ids.find(
@@ -205,9 +236,10 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   }
 
   if (name === undefined && parts.length === 0) {
-    const words = free((cell) => isWords(cell) && !/^([mfx男女]|(fe)?male|student)$/i.test(cell)).filter(
-      ({ heading, meaning }) => meaning === null && !NOT_PERSONAL.test(heading),
+    const texts = free((cell) => /\p{L}/u.test(cell) && !NO_NAME.test(cell), /name|名/i).filter(
+      ({ heading, meaning }) => meaning === null && !INSTITUTION.test(heading),
     );
+    const words = texts.filter(({ cells }) => mostly(cells, isWords));
     const [one, other] = words;
     // A name with two words is a full name. The column beside it is then a group or similar.
     const whole = words.find(({ cells }) => mostly(cells, (cell) => /[ ,]/.test(cell)) && isVaried(cells));
@@ -222,11 +254,7 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
       const isLastFirst = mostly(one.cells, isCjk) || (head === null && !isSheet);
       give(isLastFirst ? 'last' : 'first', one);
       give(isLastFirst ? 'first' : 'last', other);
-    } else
-      give(
-        'name',
-        whole ?? words.find(({ cells }) => isVaried(cells)) ?? one ?? free((cell) => /\p{L}/u.test(cell))[0],
-      );
+    } else give('name', whole ?? words.find(({ cells }) => isVaried(cells)) ?? one ?? texts[0]);
     if (columns.every(({ role }) => role === 'none'))
       give(
         'name',

@@ -11,74 +11,89 @@ export interface Flag {
 }
 
 const STATUS_HEADING =
-  /^(?!state)(student|user|course|class|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(note|code|reason|descr(iption)?)?$|^status|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
+  /^(?!state)(student|user|account|course|class|roster|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(notes?|code|reason|descr(iption)?|(asof|on)\w*\d|\d*)$|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
 /** Headings above yes and no. */
 const ENROLLED_HEADING =
-  /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|注册|选课)$/;
+  /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|选课)$/;
 const LEFT_HEADING =
   /^(is|date)?(drop(ped)?|withdraw(n|al)?|suspended|inactive|waitlist(ed)?)(date|dt|on|position)?$|^(是否)?(退课|退选|休学|退学)(时间|日期|标记)?$/;
+/** A gradebook's column, in which "dropped" is about a mark. Canvas adds its number in brackets, and Blackboard after a bar. */
+const WORK_HEADING =
+  /\(\d+\)$|\|\d+$|\b(quiz|assignment|homework|hw|exam|test|lab|report|score|points|pts)(\b|\d)|作业|测验/i;
 
 const YES = /^(y|yes|true|1|是)$/;
 const NO = /^(n|no|false|0|否)$/;
 
 const ENROLLED =
-  /\b((re)?enrol+(ed)?|register(ed)?|active|current|available|enabled|added|confirmed|reinstated|aktiv|angemeldet|actif|inscrite?|activo)\b|正常|在读|在讀|在学|在學|在校|在籍|在册|已选|已選|选中|注册|註冊|复学|復學|[正初重]修|有效|活[动跃]/;
+  /\b((re)?enrol+(ed)?|register(ed)?|active|current|available|enabled|added|confirmed|reinstated|aktiv|angemeldet|actif|inscrite?|activo)\b|正常|在读|在讀|在学|在學|在校|在籍|在册|有学籍|已选|已選|选中|注册|註冊|复学|復學|非?[正初重]修|有效|活[动跃]/;
+/** Words for leaving a course. */
 const LEFT =
-  /\b(drop(ped)?|withdr[ae]w(n|al|l)?|wait ?list(ed)?|waiting|inactive|suspended|(de|un)(enrol+ed|registered|available|activated)|disabled|deleted|removed|cancell?ed|rejected|expired|dismissed|leave of absence|on leave|inaktiv|gesperrt|abgemeldet|warteliste|suspendu|suspendido)\b|退[课課选選学學修]|休[学學]|停[学學修用课]|[转轉][出学學]|保留[学學]籍|开除|已退|候[补補]|已?暂停|[注撤]销|取消|删除|落选|无效/;
-const NEGATED = /\b(not|no longer|never|non|nicht)\b|[未不非]/;
+  /\b(drop(ped)?|withdr[ae]w(n|al|l)?|wait(ing)? ?list(ed)?|(de|un) ?(enrol+ed|registered)|leave of absence|on leave|abgemeldet|warteliste)\b|退[课課选選学學修]|休[学學]|停[学學修]|[转轉]出|保留[学學]籍|开除|候[补補]|落选/;
+/** These could be about a payment or a password too, so they count only as a whole status. */
+const ENDED =
+  /\b(waiting|inactive|suspended|unavailable|deactivated|disabled|deleted|removed|cancell?ed|rejected|expired|dismissed|inaktiv|gesperrt|suspendu|suspendido|(not|no longer|never|non|nicht)( currently)? (enrol+ed|registered|active|current|available|enabled|aktiv|angemeldet|actif|inscrite?))\b|停[用课]|[转轉][学學]|已退出?|暂停|[注撤]销|取消|删除|无效|[未不非](在[读讀学學校籍册]|选[中课]|活[动跃])/;
+/** What may stand beside a status without changing it. */
+const FILLER =
+  /\b(enrol+ment|registration|course|student|user|account|(by|at|since|until|on)\b.*)\b|选课|学籍|[已了中]/g;
+/** The leaving is only asked for, or was refused or undone. */
+const HEDGE =
+  /\b(not|never|nicht|non? (drop|with|wait)|pending|request|petition|appl[iy]|intend|will|risk|eligib|deadline|warning|denied|reject|cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|申请|审核|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
+/** As in "not confirmed" and 未注册, which a student may be for the first weeks of a term. */
+const NOT_YET = new RegExp(`(\\b(not( yet)?|non|nicht) |[未不]|非(?!.修))(${ENROLLED.source})`);
 /** Banner's and PeopleSoft's codes. Each school adds its own, which stay unknown. */
 const ENROLLED_CODE = /^(e|re|rw|enrl|ok)$/;
 const LEFT_CODE = /^(d|w|d[cdw]|w[cdflpw])$/;
 
 const wordsOf = (cell: string): string => cell.normalize('NFKC').toLowerCase().replaceAll(/[_-]/g, ' ').trim();
 
-function standingInWords(cell: string): Standing {
-  const words = wordsOf(cell);
-  const [isEnrolled, hasLeft] = [ENROLLED.test(words), LEFT.test(words)];
-  if (isEnrolled === hasLeft) return 'unknown';
-  // "Not current" has left, but "withdrawal not approved" could mean anything.
-  if (NEGATED.test(words)) return isEnrolled ? 'left' : 'unknown';
-  return isEnrolled ? 'enrolled' : 'left';
+/** A cell with other words too, such as "lowest quiz dropped", may be about something else. */
+function saysMore(words: string, status: RegExp): boolean {
+  return !status.test(words) || /\p{L}{2}|\p{Script=Han}/u.test(words.replace(status, '').replaceAll(FILLER, ''));
 }
 
-function standingOf(heading: string, cell: string): Standing {
+/** `isStatus`: the heading or the instructor says that this cell is about enrolment. */
+function standingOf(heading: string, cell: string, isStatus: boolean): Standing {
   const [key, words] = [keyOf(heading), wordsOf(cell)];
   if (LEFT_HEADING.test(key) && (words === '' || NO.test(words))) return 'enrolled';
-  if (LEFT_HEADING.test(key) && (YES.test(words) || /\d/.test(words))) return 'left';
+  if (LEFT_HEADING.test(key) && (YES.test(words) || /[1-9]/.test(words))) return 'left';
   if (ENROLLED_CODE.test(words) || (ENROLLED_HEADING.test(key) && YES.test(words))) return 'enrolled';
-  if (LEFT_CODE.test(words) || (ENROLLED_HEADING.test(key) && NO.test(words))) return 'left';
-  return standingInWords(cell);
+  if (isStatus && (LEFT_CODE.test(words) || !saysMore(words, ENDED))) return 'left';
+  if (ENROLLED_HEADING.test(key) && NO.test(words)) return 'left';
+  if (LEFT.test(words)) {
+    const isDoubtful = HEDGE.test(words.replaceAll(FILLER, '')) || ENROLLED.test(words.replace(LEFT, ''));
+    return isDoubtful || (!isStatus && WORK_HEADING.test(heading)) ? 'unknown' : 'left';
+  }
+  return ENROLLED.test(words) && !ENDED.test(words) && !NOT_YET.test(words) ? 'enrolled' : 'unknown';
 }
 
 export function isStatusHeading(heading: string): boolean {
-  const key = keyOf(heading);
-  return [STATUS_HEADING, ENROLLED_HEADING, LEFT_HEADING].some((pattern) => pattern.test(key));
+  const [part = ''] = heading.split(/[/(（]/);
+  const isNamed = [heading, part].some((one) => STATUS_HEADING.test(keyOf(one))) && !WORK_HEADING.test(heading);
+  return isNamed || [ENROLLED_HEADING, LEFT_HEADING].some((pattern) => pattern.test(keyOf(heading)));
 }
 
 /** Whether a remark, such as a note beside a name, may say that the student has left. */
-export const mentionsLeaving = (cell: string): boolean => LEFT.test(wordsOf(cell));
+export const mentionsLeaving = (cell: string): boolean => [LEFT, ENDED].some((status) => status.test(wordsOf(cell)));
 
-/** A cell with other words too, such as "lowest quiz dropped", may be about something else. */
-function saysMore(cell: string): boolean {
-  return /\p{L}{2}/u.test(wordsOf(cell).replace(LEFT, '').replace(ENROLLED, '').replace(NEGATED, ''));
-}
+const isBareStatus = (cell: string): boolean => [ENROLLED, LEFT, ENDED].some((one) => !saysMore(wordsOf(cell), one));
 
 /** `cells` are those that aren't empty. */
 export function isStatusColumn(heading: string, cells: Cells): boolean {
-  const isStatus = (cell: string): boolean => standingInWords(cell) !== 'unknown' && !saysMore(cell);
   // "Enrolled" can also head the dates of enrolment.
   if (ENROLLED_HEADING.test(keyOf(heading)) && mostly(cells, (cell) => /\d\d/.test(cell))) return false;
-  return isStatusHeading(heading) || mostly(cells, isStatus);
+  return isStatusHeading(heading) || mostly(cells, isBareStatus);
 }
 
 /**
- * Returns a function that flags the cells of one column. `isRemarks`: the column holds other things too, so only a mention
- * of leaving counts. `all` includes the empty cells, which stand out only where most rows have a status.
+ * Returns a function that flags the cells of one column. `all` includes the empty cells, which stand out only where most rows
+ * have a status. In a column of remarks, only a mention of leaving counts.
  */
-export function flagsIn(heading: string, all: Cells, isRemarks: boolean): (cell: string) => Flag | null {
-  const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell) === 'enrolled');
+export function flagsIn(heading: string, all: Cells, isChosen: boolean): (cell: string) => Flag | null {
+  const isRemarks = !isChosen && !isStatusColumn(heading, all.filter(Boolean));
+  const isStatus = isChosen || heading === '' || isStatusHeading(heading);
+  const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell, isStatus) === 'enrolled');
   return (cell) => {
-    const standing = isRemarks && saysMore(cell) ? 'unknown' : standingOf(heading, cell);
+    const standing = isRemarks && !isBareStatus(cell) ? 'unknown' : standingOf(heading, cell, isStatus);
     if (standing === 'enrolled' || (isRemarks ? !mentionsLeaving(cell) : cell === '' && !isExpected)) return null;
     // Dates and places on a waiting list would give each student a label of their own.
     const value = cell === '' ? '—' : standing === 'left' ? cell.replace(/[\s(（#:：-]*\d[\d\s/.:)）-]*$/, '') : cell;

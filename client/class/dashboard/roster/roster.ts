@@ -111,7 +111,7 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
   const readers = roles.map((role, i) => {
     if (role !== 'status') return null;
     const [heading, cells] = [head?.[i] ?? '', typical.map((row) => row[i] ?? '')];
-    return flagsIn(heading, cells, !chosen.has(i) && !isStatusColumn(heading, columnOf(typical, i)));
+    return flagsIn(heading, cells, chosen.has(i));
   });
   const { listed, skipped } = screened(
     body.map((row) => flaggedLine(row, layout, readers)),
@@ -242,7 +242,7 @@ function flaggedLine(row: Row, layout: Layout, readers: readonly (ReturnType<typ
   const cells = row.cells.map((cell, i) => {
     if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '')) return cell;
     const [, name = '', note = ''] = /^(.+?) ?[(（[]([^()（）]+)[)）\]]$/.exec(cell) ?? [];
-    const flag = flagsIn('', [], true)(note);
+    const flag = flagsIn('', [], false)(note);
     if (flag !== null) flags.push(flag);
     return flag === null ? cell : name;
   });
@@ -258,7 +258,7 @@ function plainNumber(id: string): string {
     .replace(/^\d{1,3}([,. '’]\d{3})+$/, (digits) => digits.replaceAll(/\D/g, ''));
 }
 
-/** "Lee, Bo" is Bo Lee. A list's number or bullet is not part of the name. */
+/** "Lee, Bo" is Bo Lee, and "Lee, Bo, III" is Bo Lee III. A list's number or bullet is not part of the name. */
 function partsOf(written: string): readonly string[] {
   const name = written
     .replace(/^(\d{1,3} ?[.)、．]|[-•*] ) ?(?=\p{L})/u, '')
@@ -266,7 +266,9 @@ function partsOf(written: string): readonly string[] {
     // Chinese lists pad a name of two characters to the width of three.
     .replace(/^(\p{Script=Han}) (\p{Script=Han})$/u, '$1$2');
   const parts = name.split(/[,，]/).map((part) => part.trim());
-  return parts.length === 2 && !/, ?([JS]r\.?|I{2,3}|IV)$/.test(name) ? parts.toReversed() : [name];
+  const suffixes = parts.slice(1).filter((part) => /^([JS][rR]\.?|I{2,3}|IV)$/.test(part));
+  const [last, first, ...more] = parts.filter((part) => !suffixes.includes(part));
+  return first === undefined || more.length > 0 ? [name] : [first, [last, ...suffixes].join(' ')];
 }
 
 /** Puts the first name first. Chinese, Japanese and Korean names have the family name first, without a space. */

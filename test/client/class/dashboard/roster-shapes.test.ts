@@ -141,6 +141,65 @@ describe('exports', () => {
   ]);
 });
 
+describe('headings outweigh guesses from cells', () => {
+  reads([
+    [
+      'UCSB eGrades',
+      'Enrl Cd,Perm #,Student Last,Student First Middle,Email,Pronoun / 04128,A510232,LIND,NORA MAE,n@example.edu,She (She/Her/Hers)',
+      'NORA MAE LIND A510232 n@example.edu',
+    ],
+    [
+      'UCLA',
+      'Term: 26F / Students: 2 / UID,Name,E-mail,Major,Classification,Grade Type,Status,Section / 123-456-701,"MOSS, IDA",ida@x.edu,Physics,Junior,LG,E,1A / 123-456-702,"RAO, RAJ, JR",raj@x.edu,History,Senior,LG,E,1B',
+      'IDA MOSS 123-456-701 ida@x.edu §1A; RAJ RAO JR 123-456-702 raj@x.edu §1B',
+      '1 no-student; 2 no-student',
+    ],
+    ['ids in groups of three, without headings', '123-456-701,Ida Moss', 'Ida Moss 123-456-701'],
+    ['a UID without digits', 'Name,UID / Ida Moss,imoss', 'Ida Moss imoss'],
+    [
+      'Canvas’s class roster',
+      'Student Name,Student ID,Student SIS ID,Email,Section Name / Ida Moss,5001,7001,ida@x.edu,A',
+      'Ida Moss 7001 ida@x.edu #5001 §A',
+    ],
+    [
+      'Canvas’s analytics',
+      'Full name,Sortable name,Canvas user id,Overall course grade,Email,SIS Id / Ida Moss,"Moss, Ida",5001,90%,ida@x.edu,7001',
+      'Ida Moss 7001 ida@x.edu #5001',
+    ],
+    ['Canvas’s groups', 'name,canvas_user_id,login_id / Ida Moss,5001,imoss', 'Ida Moss ~imoss #5001'],
+    [
+      'PeopleSoft',
+      'CLASS_NBR,STRM,EMPLID,STUDENT_LAST,STUDENT_FIRST,Program and Plan / 4128,2268,7001,Moss,Ida,Arts - History',
+      'Ida Moss 7001',
+    ],
+    [
+      'Banner',
+      'CRN,Student Name,Banner ID,Registration Status,Level / 41280,"Moss, Ida",B007001,**Web Registered**,Graduate',
+      'Ida Moss B007001',
+    ],
+    [
+      'Gradescope',
+      'Name,Email,Status,Submission ID / Ida Moss,ida@x.edu,Graded,90011 / Raj Rao,raj@x.edu,Graded,90012',
+      MAILS,
+    ],
+    ['学习通', 'UID,学生姓名,学号/工号,院系 / 90011,陈静,7001,数学学院 / 90012,刘子轩,7002,物理学院', CHINESE],
+    ['教务系统', '课程代码,专业,学生学号,学员姓名 / 4128,数学,7001,陈静 / 4129,物理,7002,刘子轩', CHINESE],
+    ['a school’s own name for its ids', 'Ref,Name,BUID / 4128,Ida Moss,7001 / 4129,Raj Rao,7002', TWO],
+    ['a team member is no team', 'Team Member,Code / Ida Moss,7001 / Raj Rao,7002', TWO],
+    ['a legal name beside a preferred one', 'Student Preferred Name,Student Legal Name / Idy,Ida Moss', 'Ida Moss'],
+    ['a candidate is no date', 'Candidate,Candidate No / Ida Moss,7001 / Raj Rao,7002', TWO],
+    ['any word before a part of a name', 'Scholar Last Name,Scholar First Name / Moss,Ida / Rao,Raj', NAMES],
+    ['both parts in one heading', '"Last/First Name",ID / "Moss, Ida",7001 / "Rao, Raj",7002', TWO],
+    [
+      'an advisor’s name and address',
+      'Advisor Last Name,Advisor Email,Who,Campus Email / Wu,wu@x.edu,Ida Moss,ida@x.edu / Li,li@x.edu,Raj Rao,raj@x.edu',
+      MAILS,
+    ],
+    ['no names at all', 'Email,Pronouns,Major,College / ida@x.edu,Any,Art History,Kings', 'ida@x.edu ida@x.edu'],
+    ['pronouns without headings', 'Moss,Ida,She (She/Her) / Rao,Raj,He (He/Him)', NAMES],
+  ]);
+});
+
 describe('names', () => {
   reads([
     ['Japanese', '名字,名前 / 田中,さくら / 佐々木,健', '田中さくら; 佐々木健'],

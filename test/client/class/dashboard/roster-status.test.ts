@@ -32,27 +32,45 @@ test.each([
   ['是否退课', '否', '是'],
   ['备注', '班长', '休学'],
   ['Comments', 'Sits in front', 'dropped 9/12'],
+  ['Status', 'Enrolled - Non-Degree', 'Dropped - Non-Payment'],
+  ['Status', 'Registered Not for Credit', 'Not Registered'],
+  ['Status', 'Active, no photo', 'No longer enrolled'],
+  ['Status', 'Re-enrolled', 'Un-enrolled'],
+  ['Status (as of 12 Sep)', 'Enrolled', 'Registration cancelled'],
+  ['Status as of 9/12', 'Enrolled', 'Removed by instructor'],
+  ['Status', 'Enrolled', 'Withdrawn at student request'],
+  ['Standing', 'Enrolled', 'Withdrawn - Medical'],
+  ['修读状态', '非重修', '已退选'],
+  ['学籍状态', '非全日制在读', '不在籍'],
+  ['选课状态', '不及格重修', '未选中'],
 ])('under %s, %j stays and %j is left out', (heading, ann, bo) => {
   const { students, flagged } = read(table(heading, ann, bo));
   expect(students).toEqual(['Ann Wu', 'Cy Ray']);
   expect(flagged).toEqual([[expect.stringContaining(heading), 'Bo Lee', true]]);
 });
 
-test.each(['Audit', 'invited', 'XQ', '旁听', '休学后复学', 'Withdrawal not approved', ''])(
-  'the status %j is named, and the student stays',
-  (status) => {
-    expect(read(table('Status', 'Enrolled', status))).toEqual({
-      students: ['Ann Wu', 'Bo Lee', 'Cy Ray'],
-      flagged: [[`Status: ${status || '—'}`, 'Bo Lee', false]],
-    });
-  },
-);
+test.each([
+  ...['Audit', 'invited', 'XQ', '旁听', '休学后复学', 'Withdrawal not approved', ''],
+  ...['Drop pending', 'Withdrawal requested', 'Withdrawal cancelled', 'Drop-in', 'Moved from waitlist'],
+  ...['Waiting for payment', 'Hold removed', 'Not confirmed', 'Not yet registered', 'Not enrolled in lab'],
+  ...['退课申请中', '退学警告', '取消退课', '取消考试资格', '转学生', '未注册'],
+])('the status %j is named, and the student stays', (status) => {
+  expect(read(table('Status', 'Enrolled', status))).toEqual({
+    students: ['Ann Wu', 'Bo Lee', 'Cy Ray'],
+    flagged: [[`Status: ${status || '—'}`, 'Bo Lee', false]],
+  });
+});
 
 test.each([
   ['State', 'Ohio', 'Iowa'],
   ['Grade', 'E', 'D'],
   ['Enrolled', '2026-09-01', '2026-09-02'],
   ['Marital status', 'Single', 'Married'],
+  ['Status Report (1234)', 'A', 'D'],
+  ['Status (1234)', 'A', 'D'],
+  ['Status Update [Total Pts: 10 Letter] |61', 'B', 'W'],
+  ['Status Report Points Grade <Numeric MaxPoints:10>', '10', ''],
+  ['是否重修', '是', '否'],
 ])('%s is no status', (heading, ann, bo) => {
   expect(read(table(heading, ann, bo)).flagged).toEqual([]);
 });
@@ -67,10 +85,14 @@ test.each([
   expect(read(text)).toEqual({ students: ['Ann Wu', 'Cy Ray'], flagged: [[expect.any(String), 'Bo Lee', true]] });
 });
 
-test('a remark that only mentions dropping is named, and the student stays', () => {
-  expect(read(table('Notes', '', 'lowest quiz dropped')).flagged).toEqual([
-    ['Notes: lowest quiz dropped', 'Bo Lee', false],
-  ]);
+test.each([
+  ['Notes', '', 'lowest quiz dropped'],
+  ['Quiz 2', '8', 'Dropped'],
+  ['Status Report (1234)', '', 'Withdrawn'],
+  ['Financial Aid Status', 'Active', 'Cancelled'],
+  ['Two-factor', 'Enabled', 'Disabled'],
+])('under %s, beside %j, %j may be about something else, so the student is named and stays', (heading, ann, bo) => {
+  expect(read(table(heading, ann, bo)).flagged).toEqual([[`${heading}: ${bo}`, 'Bo Lee', false]]);
 });
 
 test('the instructor can keep those who left, and leave out hidden rows', () => {
