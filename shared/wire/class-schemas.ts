@@ -1,5 +1,6 @@
 /** Schemas for the commands of a class's instructor and students. */
 import * as v from 'valibot';
+import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
 import { homeworkSchemas, homeworkTitle } from '../class/homework-schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
 import { HELD_SCENES } from '../class/model/plan.ts';
@@ -97,8 +98,16 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({
       type: v.literal('set-dates'),
       dates: v.pipe(
-        v.array(v.strictObject({ meeting: meetingKey, section: v.nullable(section), at: v.nullable(moment) })),
+        v.array(
+          v.strictObject({
+            meeting: meetingKey,
+            section: v.nullable(section),
+            at: v.nullable(moment),
+            day: v.exactOptional(calendarDay),
+          }),
+        ),
         v.maxLength(MOST_DATES),
+        v.everyItem((one) => isOnItsDay(one)),
       ),
     }),
     v.strictObject({

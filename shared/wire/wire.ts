@@ -82,6 +82,8 @@ export const NEXT_PUZZLES_SINCE = 9;
 export const EXCUSES_SINCE = 9;
 /** Meetings have dates, and homework follows a meeting. */
 export const DATES_SINCE = 9;
+/** A meeting's date can have a calendar day. */
+export const DAYS_SINCE = 10;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

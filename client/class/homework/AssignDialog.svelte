@@ -29,7 +29,7 @@
   import { byName } from '../model/by-name.ts';
   import DeadlineField from '../meetings/DeadlineField.svelte';
   import { watchRecords } from '../model/records.svelte.ts';
-  import { weekAfter } from '../meetings/dates.ts';
+  import { timeOf, weekAfter } from '../meetings/dates.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import MeetingSelect from './MeetingSelect.svelte';
   import ChapterChoice from './ChapterChoice.svelte';
@@ -114,7 +114,7 @@
   let due = $state(left?.due ?? null);
   let deadline = $state<DeadlineField>();
   /** Every section gets at least a week. */
-  const suggestedDeadline = $derived(weekAfter(Math.max(Date.now(), ...(followed?.dates?.map(({ at }) => at) ?? []))));
+  const suggestedDeadline = $derived(weekAfter(Math.max(Date.now(), ...(followed?.dates?.map(timeOf) ?? []))));
   /** Homework for a meeting that is still to come is saved, unless the instructor asks for more. */
   const leadsWithAssign = $derived(draft ? isDue : followed?.number !== null);
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');

@@ -1,5 +1,6 @@
 /** Moves a class's dates, within a term or to another. They move as local times, so daylight saving doesn't change a deadline's hour. */
 import type { LocalTime, Material } from '../../../shared/class/model/material.ts';
+import type { MeetingDate } from '../../../shared/class/model/meetings.ts';
 import { localTime } from '../../platform/browser/local-time.ts';
 
 const DAY_MS = 86_400_000;
@@ -9,6 +10,17 @@ export const dayOf = (time: LocalTime): string => time.slice(0, 10);
 export const isDay = (text: string): boolean => /^\d{4}-/.test(text) && text >= '1970';
 export const noonOn = (day: string): number => new Date(`${day}T12:00`).getTime();
 const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / DAY_MS;
+
+/** A time that is on a meeting's day in this browser's zone, wherever the day was chosen. */
+export function timeOf({ at, day }: MeetingDate): number {
+  return day === undefined || day === dayOf(localTime(at)) ? at : noonOn(day);
+}
+
+/** A meeting that began on its day, which is within 12 hours of its noon, was held on that day in every zone. */
+export function heldTime(began: number, dates: readonly MeetingDate[] = []): number {
+  const planned = dates.find(({ at, day }) => day !== undefined && Math.abs(began - at) < DAY_MS / 2);
+  return planned === undefined ? began : timeOf(planned);
+}
 
 function later(time: LocalTime, days: number): LocalTime {
   const day = Math.min(Date.parse(dayOf(time)) + days * DAY_MS, Date.parse('9999-12-31'));
@@ -26,28 +38,38 @@ export function withLaterDays(days: readonly string[], index: number, day: strin
 /** A deadline a week after this time, at the end of the day. */
 export const weekAfter = (at: number): LocalTime => `${later(dayOf(localTime(at)), 7)}T23:59`;
 
-function withTimes<From, To>({ start, ...material }: Material<From>, convert: (time: From) => To): Material<To> {
+function withTimes<From, To>(
+  { start, ...material }: Material<From>,
+  convert: (time: From) => To,
+  convertDate: (date: MeetingDate<From>) => Omit<MeetingDate<To>, 'section'>,
+): Material<To> {
   return {
     ...material,
     ...(start !== undefined && { start: convert(start) }),
     meetings: material.meetings.map(({ dates, ...plan }) => ({
       ...plan,
-      ...(dates && { dates: dates.map(({ section, at }) => ({ section, at: convert(at) })) }),
+      ...(dates && { dates: dates.map((date) => ({ section: date.section, ...convertDate(date) })) }),
     })),
     homework: material.homework.map((one) => ({ ...one, until: one.until === null ? null : convert(one.until) })),
   };
 }
 
-export const inLocalTime = (material: Material): Material<LocalTime> => withTimes(material, localTime);
+/** A local time says its day, so `day` is left out, and release 0.7.0 can read the file too. */
+export function inLocalTime(material: Material): Material<LocalTime> {
+  return withTimes(material, localTime, (date) => ({ at: localTime(timeOf(date)) }));
+}
+
+/** If a file gives a `day`, it counts instead of the one in `at`. */
+const localTimeOf = ({ at, day = dayOf(at) }: MeetingDate<LocalTime>): LocalTime => day + at.slice(10);
 
 /** When the first meeting is planned, or else when it was held. */
 export function firstMeeting({ start, meetings }: Material<LocalTime>): LocalTime | undefined {
-  return meetings[0]?.dates?.map(({ at }) => at).toSorted()[0] ?? start;
+  return meetings[0]?.dates?.map(localTimeOf).toSorted()[0] ?? start;
 }
 
 /** The day of the first meeting, or else the earliest date that there is. Null if there is none. */
 export function firstDay(material: Material<LocalTime>): string | null {
-  const planned = material.meetings.flatMap(({ dates = [] }) => dates.map(({ at }) => at));
+  const planned = material.meetings.flatMap(({ dates = [] }) => dates.map(localTimeOf));
   const [earliest] = [...planned, ...material.homework.flatMap(({ until }) => until ?? [])].toSorted();
   const first = firstMeeting(material) ?? earliest;
   return first === undefined ? null : dayOf(first);
@@ -63,7 +85,9 @@ export function startingOn(material: Material<LocalTime>, day: string | null): M
   const first = firstDay(material);
   const days = first === null || day === null ? 0 : daysBetween(first, day);
   const start = firstMeeting(material);
-  return withTimes({ ...material, ...(start !== undefined && { start }) }, (time) =>
-    Math.max(0, new Date(later(time, days)).getTime()),
-  );
+  const moved = (time: LocalTime): number => Math.max(0, new Date(later(time, days)).getTime());
+  return withTimes({ ...material, ...(start !== undefined && { start }) }, moved, (date) => ({
+    at: moved(localTimeOf(date)),
+    day: dayOf(later(localTimeOf(date), days)),
+  }));
 }

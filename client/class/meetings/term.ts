@@ -6,6 +6,7 @@ import { isTaking } from '../../../shared/class/state/assignments.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { traitsAt } from '../../../shared/class/steps/traits.ts';
 import type { AssignmentView, DeskView, DraftView, Keeping, SittingView } from '../../../shared/wire/class-view.ts';
+import { timeOf } from './dates.ts';
 import { isUnbegun } from './meeting-list.ts';
 import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
@@ -48,8 +49,8 @@ export function sectionsToMeet(view: DeskView): readonly Section[] {
 
 /** The day that is planned for a section. For the whole class, it is the earliest of them all. */
 export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, section: Section | null): number | null {
-  const dateOf = (one: Section | null) => dates.find((date) => date.section === one)?.at;
-  const earliest = section === null && dates.length > 0 ? Math.min(...dates.map(({ at }) => at)) : null;
+  const dateOf = (one: Section | null) => dates.filter((date) => date.section === one).map(timeOf)[0];
+  const earliest = section === null && dates.length > 0 ? Math.min(...dates.map(timeOf)) : null;
   return dateOf(section) ?? dateOf(null) ?? earliest;
 }
 

@@ -12,7 +12,7 @@ import { withoutId } from '../plan-file.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { evolveClass } from '../state/evolve.ts';
 import { hasSittingBegun } from '../state/games.ts';
-import { meetingSummaries } from '../state/meeting-list.ts';
+import { meetingSummaries, withKnownDay } from '../state/meeting-list.ts';
 import { decideUpload } from './marks.ts';
 
 type Change = ClassCommand | ((state: ClassState) => ClassDecision);
@@ -53,7 +53,10 @@ function* changesFor(
       yield { type: 'set-topic', meeting: 1, topic };
     } else yield { type: 'add-meeting', id: idOf(i), topic, protocol, steps };
   }
-  const dates = meetings.flatMap((one, i) => one.dates?.map((date) => ({ ...date, meeting: keyOf(i) })) ?? []);
+  const known = state.schedule?.flat();
+  const dates = meetings.flatMap(
+    (one, i) => one.dates?.map((date) => withKnownDay({ ...date, meeting: keyOf(i) }, known)) ?? [],
+  );
   if (dates.length > 0) yield { type: 'set-dates', dates };
   const keys = meetings.length > 0 ? meetings.map((_, i) => keyOf(i)) : meetingSummaries(state).map(({ key }) => key);
   for (const { meeting: position, ...homework } of material.homework) {

@@ -15,7 +15,7 @@ import {
 import { withIds, type StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
-import { evolveMeetingList, findMeeting, meetingsIn, meetingSummaries } from '../state/meeting-list.ts';
+import { evolveMeetingList, findMeeting, meetingsIn, meetingSummaries, withKnownDay } from '../state/meeting-list.ts';
 import { misfitIn, rulesOf } from '../steps/table.ts';
 
 export function decideMeetingList(protocols: Outlined, state: ClassState, command: MeetingListCommand): ClassDecision {
@@ -45,9 +45,10 @@ export function decideMeetingList(protocols: Outlined, state: ClassState, comman
 }
 
 /** A copied class has dates for sections that its roster has yet to bring, so any name is allowed, up to a limit. */
-function setDates(state: ClassState, dates: readonly DateChange[]): ClassDecision {
+function setDates(state: ClassState, sent: readonly DateChange[]): ClassDecision {
   const meetings = meetingSummaries(state);
-  if (dates.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');
+  if (sent.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');
+  const dates = sent.map((one) => withKnownDay(one, findMeeting(meetings, one.meeting)?.dates));
   const event = { type: 'dates-set', dates } as const;
   const { schedule = [] } = evolveMeetingList(state, event);
   if (schedule.flat().length > MOST_DATES) return refuse('too-many-dates');

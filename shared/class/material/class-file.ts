@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { midnightOf } from '../calendar-day.ts';
 import type { LocalTime, Material } from '../model/material.ts';
 import {
   CLASS_FORMAT,
@@ -27,12 +28,8 @@ export interface ClassFile {
 
 type ReadClass = ({ readonly ok: true } & ClassFile) | ReturnType<typeof refuse>;
 
-function isLocalTime(text: string): boolean {
-  const [, year = 0, month = 0, day = 0] =
-    /^(\d{4})-(\d\d)-(\d\d)[T ](?:[01]\d|2[0-3])(?::[0-5]\d){1,2}$/.exec(text)?.map(Number) ?? [];
-  const isLeap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-  return day >= 1 && day <= ([31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0);
-}
+const isLocalTime = (text: string): boolean =>
+  midnightOf(text.slice(0, 10)) !== null && /^[T ]([01]\d|2[0-3])(:[0-5]\d){1,2}$/.test(text.slice(10));
 
 /** People type a space for the T, and tools that rewrite JSON add the seconds. */
 const localTime = v.pipe(

@@ -4,6 +4,7 @@ import { subjectsAmong } from '../../engine/game/outline.ts';
 import { number } from '../../engine/game/schemas.ts';
 import { sameName } from '../../engine/room/names.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
+import { calendarDay, isOnItsDay } from '../calendar-day.ts';
 import { homeworkSchemas } from '../homework-schemas.ts';
 import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../model/homework.ts';
 import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MOST_UPLOADS } from '../model/marks.ts';
@@ -38,13 +39,15 @@ const weights = v.strictObject({
 
 export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSchema<unknown, Time>) {
   const { soundLesson, draft } = homeworkSchemas(protocols, time, number);
+  const date = v.pipe(
+    v.strictObject({ section: v.nullable(tidyLine(LONGEST_SECTION)), at: time, day: v.exactOptional(calendarDay) }),
+    v.check((one) => isOnItsDay(one)),
+  );
   const meeting = v.strictObject({
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),
     protocol: v.picklist(subjectsAmong(protocols).map(({ outline }) => outline.id)),
     steps: planSteps(protocols),
-    dates: v.exactOptional(
-      list(v.strictObject({ section: v.nullable(tidyLine(LONGEST_SECTION)), at: time }), MOST_DATES),
-    ),
+    dates: v.exactOptional(list(date, MOST_DATES)),
   });
   return v.strictObject({
     name: v.exactOptional(tidyLine(LONGEST_TOPIC)),

@@ -16,8 +16,10 @@ export type MeetingKey = number | string;
 export interface MeetingDate<Time = number> {
   /** Null: every section that has no date of its own. */
   readonly section: Section | null;
-  /** A time on that day. Pages send noon, which is the same day in most other time zones. */
+  /** A time on that day. Pages send their own noon. */
   readonly at: Time;
+  /** Such as `2027-09-14`. Without it, the day is the one on which `at` falls for each reader. */
+  readonly day?: string;
 }
 
 /** Dates by position in the list of meetings. They stay in calendar order when meetings change places. */

@@ -3,6 +3,7 @@ import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { grouped, withEntry } from '../collections.ts';
 import type {
   DateChange,
+  MeetingDate,
   MeetingKey,
   MeetingListEvent,
   MeetingPlan,
@@ -57,6 +58,13 @@ export function positionIn(meetings: readonly MeetingSummary[], wanted: MeetingK
 export function isCurrentMeeting(state: ClassState, key: MeetingKey | undefined): boolean {
   const { meeting } = sittingOf(state);
   return key === undefined || key === meeting || key === state.labels?.get(meeting)?.id;
+}
+
+/** A date that is written back without its day keeps it, as long as its time is the same. */
+export function withKnownDay(date: DateChange, known: readonly MeetingDate[] = []): DateChange {
+  const same = known.filter(({ at }) => at === date.at);
+  const day = date.day ?? (same.find(({ section }) => section === date.section) ?? same[0])?.day;
+  return day === undefined ? date : { ...date, day };
 }
 
 /** Gives a prepared meeting its number. */
@@ -117,7 +125,9 @@ export function evolveMeetingList(state: ClassState, event: MeetingListEvent): C
 function rescheduled(meetings: readonly MeetingSummary[], changes: readonly DateChange[]): Schedule {
   const byPosition = grouped(changes, ({ meeting }) => [positionIn(meetings, meeting)]);
   return meetings.map(({ dates = [] }, i) => {
-    const bySection = new Map([...dates, ...(byPosition.get(i + 1) ?? [])].map(({ section, at }) => [section, at]));
-    return [...bySection].flatMap(([section, at]) => (at === null ? [] : { section, at }));
+    const bySection = new Map([...dates, ...(byPosition.get(i + 1) ?? [])].map((one) => [one.section, one]));
+    return [...bySection.values()].flatMap(({ section, at, day }) =>
+      at === null ? [] : { section, at, ...(day !== undefined && { day }) },
+    );
   });
 }

@@ -19,7 +19,7 @@ import type { ClassEvent } from '../../class/model/events.ts';
 import type { ClassReader } from './deps.ts';
 
 /** Raise the number whenever the same log would give another state, other shelves or another digest. */
-const VERSION = `6 ${Object.keys(NO_CLASS).join(' ')}`;
+const VERSION = `7 ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;
 const SURROGATE = /[\ud800-\udfff]/g;

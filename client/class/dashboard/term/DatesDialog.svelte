@@ -40,7 +40,7 @@
       if (groups.every((_, group) => days[group]?.[row] === stored[group]?.[row])) return [];
       const shown = groups.map((section, group) => {
         const day = days[group]?.[row] ?? '';
-        return { meeting, section, at: day === '' ? null : noonOn(day) };
+        return day === '' ? { meeting, section, at: null } : { meeting, section, at: noonOn(day), day };
       });
       const others = dates.filter(({ section }) => !groups.includes(section));
       return [...shown, ...others.map(({ section }) => ({ meeting, section, at: null }))];

@@ -6,6 +6,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
+  import { heldTime, timeOf } from '../../meetings/dates.ts';
   import { isUnbegun } from '../../meetings/meeting-list.ts';
   import { hasHeld } from '../../meetings/sections.ts';
   import { sittingsSoFar, standingOf } from '../../meetings/term.ts';
@@ -29,11 +30,11 @@
   const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
   const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
   /** The row's heading has the whole class's date. */
-  const day = $derived(
-    sitting.section === null
-      ? null
-      : (heldOn ?? meeting.dates?.find(({ section }) => section === sitting.section)?.at ?? null),
-  );
+  const day = $derived.by(() => {
+    if (sitting.section === null) return null;
+    const own = meeting.dates?.find(({ section }) => section === sitting.section);
+    return heldOn === null ? (own ? timeOf(own) : null) : heldTime(heldOn, meeting.dates);
+  });
 </script>
 
 {#if standing === 'live'}

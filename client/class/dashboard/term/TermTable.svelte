@@ -9,6 +9,7 @@
   import { dayWords } from '../../../ui/words/dates.ts';
   import HomeworkForms from '../../homework/HomeworkForms.svelte';
   import { isUnbegun, meetingTitle } from '../../meetings/meeting-list.ts';
+  import { heldTime } from '../../meetings/dates.ts';
   import { groupsOf, homeworkAfter, plannedDay, sittingsSoFar, type HomeworkView } from '../../meetings/term.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
@@ -105,7 +106,7 @@
   {@const subject = protocolIn(protocols, one).cast.title()}
   {@const games = view.played.filter((game) => game.meeting === number && !game.gone).length}
   {@const hasBegun = sittings.some((sitting) => sitting.held && sitting.meeting === number)}
-  {@const day = one.began ?? plannedDay(one, null)}
+  {@const day = one.began === null ? plannedDay(one, null) : heldTime(one.began, one.dates)}
   {@const homework = homeworkAfter(view, key)}
   <tr>
     <td class="number">

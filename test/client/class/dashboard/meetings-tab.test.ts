@@ -261,6 +261,15 @@ test('one date fills the term, and an unfinished year isn’t saved', async () =
   await type('Meeting 1', '2027-01-11');
   await fireEvent.submit((await field('Meeting 1')).form);
   expect(state().schedule.map(([{ at }]) => new Date(at).getDate())).toEqual([11, 18, 25]);
+  expect(state().schedule.map(([{ day }]) => day)).toEqual(['2027-01-11', '2027-01-18', '2027-01-25']);
+});
+
+test('a day that was set in Los Angeles is the same in this zone, in the table and in its field', async () => {
+  const monday = { meeting: 'a', section: null, at: Date.parse('2027-01-11T12:00-08:00'), day: '2027-01-11' };
+  await open(null, [add('a'), { type: 'set-dates', dates: [monday] }]);
+  screen.getByText(/^(Jan 11|11 Jan)$/);
+  await press('Set dates');
+  expect(screen.getByLabelText('Meeting 2 · a', { selector: 'input' }).value).toBe('2027-01-11');
 });
 
 test('a later meeting that is started from its menu becomes the next one', async () => {

@@ -2,11 +2,14 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { classLinksIn } from '../../../../client/class/material/class-links.ts';
 import {
   firstDay,
+  heldTime,
   inLocalTime,
   startingOn,
   suggestedDay,
+  timeOf,
   withLaterDays,
 } from '../../../../client/class/meetings/dates.ts';
+import { localTime } from '../../../../client/platform/browser/local-time.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -45,6 +48,42 @@ test('a copy moves every section’s dates by as much as the first planned meeti
   const moved = inLocalTime(startingOn({ start: '2027-01-02T09:00', meetings, homework: [] }, '2027-09-27'));
   expect(moved.meetings).toEqual([dates('2027-09-30', '2027-09-27'), {}, dates('2027-12-16')]);
   expect(moved.start).toBe('2027-09-27T12:00');
+});
+
+/** Mondays at noon in Los Angeles, before and after its clocks go forward. */
+const MONDAYS = [
+  { section: null, at: Date.parse('2027-03-08T12:00-08:00'), day: '2027-03-08' },
+  { section: null, at: Date.parse('2027-03-15T12:00-07:00'), day: '2027-03-15' },
+];
+const ZONES = ['Asia/Shanghai', 'America/Los_Angeles', 'Pacific/Kiritimati', 'Pacific/Pago_Pago', 'America/Santiago'];
+const shown = (at: number): string => localTime(at).slice(0, 10);
+
+test.each(ZONES)('in %s, a meeting is shown, saved and copied on the day that was chosen for it', (zone) => {
+  vi.stubEnv('TZ', zone);
+  expect(MONDAYS.map(timeOf).map(shown)).toEqual(['2027-03-08', '2027-03-15']);
+  expect(shown(heldTime(Date.parse('2027-03-08T18:30-08:00'), MONDAYS))).toBe('2027-03-08');
+
+  const saved = inLocalTime({ meetings: MONDAYS.map((date) => ({ dates: [date] })), homework: [] });
+  expect(saved.meetings[1].dates).toEqual([{ section: null, at: expect.stringMatching(/^2027-03-15T/) }]);
+  expect(suggestedDay(firstDay(saved), Date.parse('2027-08-26T12:00Z'))).toBe('2027-08-30');
+  const copied = startingOn(saved, '2027-08-30').meetings.flatMap(({ dates }) => dates);
+  expect(copied.map(({ at, day }) => [shown(at), day])).toEqual([
+    ['2027-08-30', '2027-08-30'],
+    ['2027-09-06', '2027-09-06'],
+  ]);
+});
+
+test('a date without a day, and a meeting that was held on another day, are read in the reader’s zone', () => {
+  vi.stubEnv('TZ', 'Asia/Shanghai');
+  const [{ at }] = MONDAYS;
+  expect(timeOf({ section: null, at })).toBe(at);
+  expect(shown(heldTime(Date.parse('2027-03-09T09:00-08:00'), MONDAYS))).toBe('2027-03-10');
+});
+
+test('a file’s day counts instead of the one in its time', () => {
+  const file = { meetings: [{ dates: [{ section: null, at: '2027-03-09T04:00', day: '2027-03-08' }] }], homework: [] };
+  expect(firstDay(file)).toBe('2027-03-08');
+  expect(startingOn(file, null).meetings[0].dates[0].day).toBe('2027-03-08');
 });
 
 test.each([
