@@ -7,6 +7,7 @@ import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
 import { attached, detached, setApart } from '../../shared/compat/class/names.ts';
 import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../shared/compat/poll/question-results.ts';
+import { meetingForVersion } from '../../shared/compat/wire/days.ts';
 import { isStuckAtOwnQuestion, workForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
@@ -64,14 +65,20 @@ export const OLDER_CLIENTS = {
   meeting: async (session, request) => {
     const answer = await INSTRUCTOR_ONLY.meeting(session, request);
     if (!answer.ok) return answer;
-    return { ...answer, meeting: { ...answer.meeting, steps: stepsForVersion(answer.meeting.steps, session.version) } };
+    return {
+      ...answer,
+      meeting: {
+        ...meetingForVersion(answer.meeting, session.version),
+        steps: stepsForVersion(answer.meeting.steps, session.version),
+      },
+    };
   },
 
   material: (session, request) => {
     const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_ONLY.material)(session, request);
     if (!answer.ok) return answer;
     const meetings = answer.material.meetings.map((one) => ({
-      ...one,
+      ...meetingForVersion(one, session.version),
       steps: packed(session.deps.protocols, one.steps, session.version),
     }));
     return { ...answer, material: { ...answer.material, meetings } };

@@ -16,6 +16,7 @@ import { OlderStudents } from '../mixed/older-students.ts';
 import { withOlderClients } from '../mixed/seating.ts';
 import { pauseForPoll, polledGames, RoomsWithPolls } from '../poll/rooms.ts';
 import { needsUpgrade, upgrade } from '../rounds/stored-plans.ts';
+import { withoutDays } from '../wire/days.ts';
 import { viewForVersion } from '../wire/own-questions.ts';
 import { withOldFields, withoutAbsence } from '../wire/views.ts';
 import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from './commands.ts';
@@ -54,7 +55,7 @@ export class MixedClassroom extends Classroom {
   override viewFor(viewer: ClassViewer): ClassView | null {
     const [view, { version }] = [super.viewFor(viewer), viewer];
     const known = view && this.older.withoutMarch(withoutAbsence(withoutBattles(view, version), version), version);
-    return known && viewForVersion(withOldFields(known, this.state), version);
+    return known && viewForVersion(withOldFields(withoutDays(known, version), this.state), version);
   }
 
   protected override decideStudent(student: Student, command: AnyStudentCommand): Decision {

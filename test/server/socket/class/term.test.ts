@@ -34,6 +34,14 @@ async function threeWeeks() {
   return term;
 }
 
+async function olderProgram(term: TermClass, version: number) {
+  const older = new LiveInstructor(term.origin, 'older', { version });
+  onTestFinished(() => older.close());
+  older.code = term.code;
+  accepted(await older.enterClass(term.instructor.token));
+  return older;
+}
+
 /** Each row's topic, week and homework. */
 const rowsOf = (view) =>
   view.meetings.map(({ key, topic, dates = [] }) =>
@@ -88,11 +96,62 @@ test('a file keeps the dates and each meeting’s homework, and a 0.6.0 program 
   accepted(await owner.enterClass(owner.token));
   expect(rowsOf(owner.desk)).toEqual(['one 0 A', 'two 1 B', 'three 2 C']);
 
-  const older = new LiveInstructor(term.origin, 'older', { version: 8 });
-  onTestFinished(() => older.close());
-  older.code = term.code;
-  accepted(await older.enterClass(term.instructor.token));
+  const older = await olderProgram(term, 8);
   expect(JSON.stringify(accepted(await older.request('material', { part: 0 })))).not.toMatch(/"dates"|"meeting"/);
+});
+
+/** Noon in Los Angeles, which is Tuesday in the zone of the tests. */
+const MONDAY = { section: null, at: Date.parse('2027-01-11T12:00-08:00'), day: '2027-01-11' };
+const datesOf = async (term) => (await term.desk()).meetings.map(({ dates }) => dates);
+
+test('a calendar day outlasts a restart, other dates’ changes and a file', async () => {
+  const term = await threeWeeks();
+  await term.teach({ type: 'set-dates', dates: [{ meeting: 'two', ...MONDAY }] });
+  await term.teach({ type: 'set-dates', dates: [{ meeting: 1, section: null, at: null }] });
+  await term.restart();
+  expect(await datesOf(term)).toEqual([undefined, [MONDAY], [{ section: null, at: day(2) }]]);
+
+  const file = await saveClass(term.origin, term.instructor);
+  expect(file).not.toContain('"day"');
+  const { owner } = await loadClass(term.origin, file);
+  accepted(await owner.enterClass(owner.token));
+  expect(owner.desk.meetings[1].dates).toMatchObject([{ day: MONDAY.day }]);
+});
+
+test.each([
+  ['2027-01-12', MONDAY.at, true],
+  ['2028-02-29', Date.parse('2028-02-29T23:59-12:00'), true],
+  ['2100-03-01', Date.parse('2100-03-01T00:00+14:00'), true],
+  ['2100-03-01', Date.parse('2100-02-28T23:59+14:00'), false],
+  ['2027-01-11', MONDAY.at + DAY, false],
+  ['2027-02-29', Date.parse('2027-03-01'), false],
+  ['11 Jan 2027', MONDAY.at, false],
+])('whether the day %s may go with the time %i: %s', async (named, at, isTaken) => {
+  const term = await threeWeeks();
+  const date = { section: null, at, day: named };
+  const meetings = [{ topic: null, protocol: 'paxos', steps, dates: [date] }];
+  for (const command of [
+    { type: 'set-dates', dates: [{ meeting: 1, ...date }] },
+    { type: 'add-material', material: { lessons: [], homework: [], meetings } },
+  ])
+    expect((await term.instructor.teach(command)).code).toBe(isTaken ? undefined : 'bad-request');
+});
+
+test('a 0.7.0 program is sent no day, loses none by writing back, and leaves none stale', async () => {
+  const term = await threeWeeks();
+  await term.teach({ type: 'set-dates', dates: [{ meeting: 1, ...MONDAY }] });
+  const older = await olderProgram(term, 9);
+  const bare = { section: null, at: MONDAY.at };
+  const { material } = accepted(await older.request('material', { part: 0 }));
+  const { meeting } = accepted(await older.request('meeting', { meeting: 1 }));
+  for (const read of [older.desk.meetings[0], material.meetings[0], meeting]) expect(read.dates).toEqual([bare]);
+
+  const write = async (date) => accepted(await older.teach({ type: 'set-dates', dates: [{ meeting: 1, ...date }] }));
+  await write(bare);
+  accepted(await older.teach({ type: 'add-material', material }));
+  expect(await datesOf(term)).toMatchObject({ 0: [MONDAY], 3: [MONDAY] });
+  await write({ ...bare, at: bare.at + 1 });
+  expect((await datesOf(term))[0]).toEqual([{ ...bare, at: bare.at + 1 }]);
 });
 
 test.each([1, 500, 700, 100_000])('homework finds its meeting when material travels in parts of %i', async (size) => {
