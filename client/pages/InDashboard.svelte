@@ -4,6 +4,7 @@
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
+  import { hidden } from '../class/model/hidden.svelte.ts';
   import { provideClassReplays } from '../class/model/replays.ts';
   import { withRosterNames } from '../class/model/roster-names.ts';
   import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
@@ -217,6 +218,7 @@
               {debrief}
               session={presented.session}
               name={nameOf(presented.session)}
+              isNameless={hidden.names}
               onleave={() => address.leadNoMore()}
             />
           {/key}

@@ -16,9 +16,10 @@
     session: string;
     /** The game's display name. */
     name: string;
+    isNameless?: boolean;
     onleave: () => void;
   }
-  let { debrief, session, name, onleave }: Props = $props();
+  let { debrief, session, name, isNameless = false, onleave }: Props = $props();
 
   /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
@@ -66,7 +67,9 @@
     {#if wanted === shown || !debrief.leading}
       {#key shown}
         <OpenDebrief {debrief} onfort={show}>
-          {#snippet children(whole)}<LeadReplay {debrief} session={whole} name={withFortName(name, whole)} />{/snippet}
+          {#snippet children(whole)}
+            <LeadReplay {debrief} session={whole} name={withFortName(name, whole)} {isNameless} />
+          {/snippet}
         </OpenDebrief>
       {/key}
     {/if}

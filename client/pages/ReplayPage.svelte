@@ -44,8 +44,9 @@
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
     const game = { card, body: kept.body, opened };
-    if (team === 'unreachable') return { ...game, team: null, note: m.library_lack_names };
-    return { ...game, team, note: kept.lack && LACK_WORDS[kept.lack] };
+    // The dashboard may be hiding names, so those that a player left in this browser don't stand in for the class's.
+    if (team === 'unreachable') return { ...game, team: null, names: namesOn({}), note: m.library_lack_names };
+    return { ...game, team, names: team?.names ?? namesOn(card), note: kept.lack && LACK_WORDS[kept.lack] };
   }
 
   /** Replaces an own log's address with the record's. There, `at` counts everybody's events instead of one seat's. */
@@ -81,7 +82,7 @@
           id={result.card.id}
           name={result.team?.title ?? titleOf(protocols, result.card)}
           {session}
-          names={result.team?.names ?? namesOn(result.card)}
+          names={result.names}
           blocked={result.team?.blocked}
           back={wayBackFromReplay(result.card)}
           note={result.note?.()}

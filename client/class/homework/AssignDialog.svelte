@@ -28,7 +28,9 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { byName } from '../model/by-name.ts';
   import DeadlineField from '../meetings/DeadlineField.svelte';
+  import { hidden } from '../model/hidden.svelte.ts';
   import { watchRecords } from '../model/records.svelte.ts';
+  import NamesSwitch from '../rooms/NamesSwitch.svelte';
   import { timeOf, weekAfter } from '../meetings/dates.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import MeetingSelect from './MeetingSelect.svelte';
@@ -274,7 +276,9 @@
       value={isForSome}
       onchange={(value: boolean) => (isForSome = value)}
     />
-    {#if isForSome}
+    {#if isForSome && hidden.names}
+      <p><NamesSwitch /></p>
+    {:else if isForSome}
       <div class="tick-columns" role="group" aria-label={m.assign_to_some()}>
         {#each everyone as student (student.record)}
           {@const others = chosen.filter((id) => id !== student.record)}
@@ -291,8 +295,10 @@
           <p class="quiet full-row">{records.all === null ? m.keep_coming() : m.grades_nobody()}</p>
         {/each}
       </div>
-      {#if isChecked && chosen.length === 0}<p class="fault-text" role="alert">{m.assign_to_nobody()}</p>{/if}
     {/if}
+    {#if isForSome && isChecked && chosen.length === 0}<p class="fault-text" role="alert">
+        {m.assign_to_nobody()}
+      </p>{/if}
     <TextField
       id="{uid}-title"
       label={m.assign_title()}

@@ -1,6 +1,6 @@
 /** The dashboard calls a student by the name on their record, whatever they typed. Games and the projector keep the typed one. */
 import type { ClassView, DeskView } from '../../../shared/wire/class-view.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { allStudents, rosterLabels } from '../../ui/words/identities.ts';
 
 /** By typed name, which no two students of a class share. It has only the names that differ. */
@@ -18,7 +18,9 @@ export function rosterNames(view: ClassView | null): RosterNames {
   );
 }
 
-function renamed<One extends { readonly name: string | null }>(one: One, names: RosterNames): One {
+type Named = Pick<RoomView['you'], 'name'>;
+
+function renamed<One extends Named>(one: One, names: RosterNames): One {
   const name = names.get(one.name);
   return name === undefined ? one : { ...one, name };
 }
@@ -33,13 +35,17 @@ export function withRosterNames(view: DeskView): DeskView {
   };
 }
 
-export function roomWithNames(room: RoomView, names: RosterNames): RoomView {
-  if (names.size === 0) return room;
-  const all = (people: RoomView['watchers']): RoomView['watchers'] => people.map((one) => renamed(one, names));
+/** Without `names`, nobody has one, so everything that shows the room calls its players by their seats. */
+export function roomWithNames(room: RoomView, names: RosterNames | null): RoomView {
+  if (names?.size === 0) return room;
+  const named = <One extends Named>(one: One): One => (names === null ? { ...one, name: null } : renamed(one, names));
+  const inNight = (night: NightView): NightView => ({ ...night, players: night.players.map(named) });
+  const { campaign } = room;
   return {
     ...room,
-    seats: room.seats.map((seat) => ({ ...renamed(seat, names), partners: all(seat.partners) })),
-    red: room.red && renamed(room.red, names),
-    watchers: all(room.watchers),
+    seats: room.seats.map((seat) => ({ ...named(seat), partners: seat.partners.map(named) })),
+    red: room.red && named(room.red),
+    watchers: room.watchers.map(named),
+    campaign: campaign && { ...campaign, nights: campaign.nights.map(inNight) },
   };
 }

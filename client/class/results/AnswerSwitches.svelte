@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { hidden, hide } from '../model/hidden.svelte.ts';
+  import NamesSwitch from '../rooms/NamesSwitch.svelte';
 
   /** Answers start hidden, because the class may be looking at a mirror of this screen. */
   let { showsAnswers = $bindable() }: { showsAnswers: boolean } = $props();
@@ -9,6 +9,4 @@
 <button class="button" title={m.answers_private()} onclick={() => (showsAnswers = !showsAnswers)}>
   {showsAnswers ? m.answers_hide() : m.answers_show()}
 </button>
-<button class="button" onclick={() => hide('names', !hidden.names)}>
-  {hidden.names ? m.board_show_names() : m.board_hide_names()}
-</button>
+<NamesSwitch />

@@ -52,8 +52,7 @@
   });
 
   function nameAt(other: Seat): string {
-    const player = hidden.names ? null : card?.view?.seats.find((at) => at.seat === other)?.name;
-    return player ?? card?.protocol.cast.label(other) ?? '';
+    return card?.view?.seats.find((at) => at.seat === other)?.name ?? card?.protocol.cast.label(other) ?? '';
   }
   const sights = $derived(card && seat !== null && !hidden.outcomes ? card.sights(seat, nameAt) : []);
   const question = $derived.by(() => {

@@ -2,6 +2,7 @@
   import { grouped } from '../../../shared/class/collections.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { listed } from '../../ui/words/text.ts';
   import type { Slip } from './room-summary.ts';
@@ -10,9 +11,12 @@
   let { view, slips }: { view: RoomView; slips: readonly Slip[] } = $props();
 
   const uid = $props.id();
+  const cast = castHere();
 
   const namesIn = (some: readonly Slip[]): string =>
-    listed(view.seats.flatMap(({ seat, name }) => (some.some((one) => one.seat === seat) ? (name ?? []) : [])));
+    listed(
+      view.seats.filter(({ seat }) => some.some((one) => one.seat === seat)).map((at) => at.name ?? cast.seat(at.seat)),
+    );
 </script>
 
 <div class="card pad-4 small stack-1">

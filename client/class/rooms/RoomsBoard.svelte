@@ -10,6 +10,7 @@
   import { playedProtocols } from '../model/class-protocols.ts';
   import { hidden, hide } from '../model/hidden.svelte.ts';
   import type { RoomProgress } from './mission-progress.ts';
+  import NamesSwitch from './NamesSwitch.svelte';
   import { peopleOf, withoutOutcomes } from './people.ts';
   import { shownName } from './people-words.ts';
   import { watchRooms, type CardSize, type RoomCardModel } from './room-card-model.svelte.ts';
@@ -117,9 +118,7 @@
           <button class="button" onclick={() => hide('outcomes', !hidden.outcomes)}>
             {hidden.outcomes ? m.now_show_outcomes() : m.now_hide_outcomes()}
           </button>
-          <button class="button" onclick={() => hide('names', !hidden.names)}>
-            {hidden.names ? m.board_show_names() : m.board_hide_names()}
-          </button>
+          <NamesSwitch />
         {/snippet}
       </RunControls>
     {/if}

@@ -2,10 +2,10 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { playedProtocols } from '../model/class-protocols.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { provideCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
+  import { shownName } from './people-words.ts';
   import { seatWords } from './seat-options.ts';
 
   /** Who sits where, army by army. */
@@ -19,6 +19,7 @@
 
 <ul>
   {#each byArmy as one (one.seat)}
+    {@const name = shownName(one)}
     {@const isAway = one.member !== null && !one.bot && !one.here}
     <li class="small" class:quiet={one.bot} class:soft-away={isAway}>
       <span class="seat" aria-hidden="true">
@@ -26,10 +27,10 @@
         {#if one.bot}<Icon name="bot" />{:else if isAway}<Icon name="away" />{:else if one.program}<Icon
             name="program"
           />{/if}
-        {#if one.member !== null}<bdi class="breaks">{one.name ?? m.room_nameless()}</bdi>{/if}
+        {#if one.member !== null}<bdi class="breaks">{name}</bdi>{/if}
       </span>
       <span class="hidden">
-        {seatWords(cast, one, view.phase === 'playing')}
+        {seatWords(cast, { ...one, name }, view.phase === 'playing')}
       </span>
     </li>
   {/each}

@@ -12,6 +12,7 @@ import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { seatingAt } from '../../../shared/engine/replay/account.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { hidden } from '../model/hidden.svelte.ts';
 import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
@@ -133,9 +134,9 @@ export class RoomCardModel {
     return this.#trace.reader?.sights(seat, who) ?? [];
   }
 
-  /** The room, with its students under their names on the roster. A `$derived` would end with the effect that made the card. */
+  /** The room, with its students' names on the roster, unless names are hidden. A `$derived` would end with the effect that made the card. */
   get view(): RoomView | null {
-    return this.model.view && roomWithNames(this.model.view, this.#names);
+    return this.model.view && roomWithNames(this.model.view, hidden.names ? null : this.#names);
   }
 
   rename(names: RosterNames): void {

@@ -58,7 +58,7 @@
         <li class="spread">
           <p class="line-1-2">
             <Icon name={bot ? 'bot' : here ? 'person' : 'away'} /><b>{cast.seat(seat)}</b>
-            <PersonName {name} />
+            {#if name !== null}<PersonName {name} />{/if}
           </p>
           <button class="button" onclick={() => void model.arrange({ type: 'bot', seat, on: !bot })}>
             {bot ? m.host_bot_off() : m.host_bot_on()}

@@ -16,8 +16,10 @@
     debrief: DebriefFollow;
     session: FullSession;
     name: string;
+    /** Leaves out the players' names, which this browser has if somebody played the game in it. */
+    isNameless: boolean;
   }
-  let { debrief, session, name }: Props = $props();
+  let { debrief, session, name, isNameless }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -51,4 +53,4 @@
   });
 </script>
 
-<ReplayDesk {game} {name} {head} bind:as {names} presents />
+<ReplayDesk {game} {name} {head} bind:as names={isNameless ? new Map() : names} presents />

@@ -3,6 +3,9 @@
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { DamagedRecord } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import NamesSwitch from '../../rooms/NamesSwitch.svelte';
+  import { shownName } from '../../rooms/people-words.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
@@ -15,7 +18,6 @@
   let refusal = $state.raw<Refusal | null>(null);
 
   const shown = $derived(damaged.find(({ record }) => record === opened));
-  const nameOf = ({ name }: DamagedRecord): string => name ?? m.room_nameless();
 
   function show(record: RecordId | null): void {
     [opened, refusal] = [record, null];
@@ -31,16 +33,18 @@
 <div class="screen-only" role="status">
   {#each damaged as one (one.record)}
     <Notice icon="warn" kind="bad">
-      {m.damaged_record_notice({ name: nameOf(one) })}
+      {m.damaged_record_notice({ name: shownName(one) })}
       {#snippet action()}
-        <button class="button" onclick={() => show(one.record)}>{m.damaged_record_how()}</button>
+        {#if hidden.names}<NamesSwitch />{:else}
+          <button class="button" onclick={() => show(one.record)}>{m.damaged_record_how()}</button>
+        {/if}
       {/snippet}
     </Notice>
   {/each}
 </div>
 
 {#if shown !== undefined}
-  <Dialog title={m.damaged_record_title({ name: nameOf(shown) })} onclose={() => show(null)} low>
+  <Dialog title={m.damaged_record_title({ name: shownName(shown) })} onclose={() => show(null)} low>
     <p>{m.damaged_record_lost()}</p>
     <ol>
       <li>{m.damaged_record_roster()}</li>

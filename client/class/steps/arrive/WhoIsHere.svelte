@@ -7,6 +7,8 @@
   import { allStudents, attendanceOf, rollOf } from '../../../ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
 
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -50,6 +52,8 @@
   {#if people.length === 0}
     <p class="muted">{m.now_nobody()}</p>
     <p><a class="button" href={withBase(`/desk/${view.code}/wall`)} target="_blank">{m.now_show_code()}</a></p>
+  {:else if hidden.names}
+    <p><NamesSwitch /></p>
   {:else}
     <ul class="wrap-2 breaks" class:many={people.length > 60}>
       {#each people as { name, here: is, stranger }, i (i)}

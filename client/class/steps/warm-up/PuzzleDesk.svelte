@@ -10,7 +10,7 @@
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
-  import { hidden, hide } from '../../model/hidden.svelte.ts';
+  import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { peopleOf, type Person } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
@@ -100,9 +100,7 @@
     <span class="chip">{m.quiz_solved({ count: solved, all: Math.max(solved, view.students.length) })}</span>
   {/snippet}
   {#snippet actions()}
-    <button class="button" onclick={() => hide('names', !hidden.names)}>
-      {hidden.names ? m.board_show_names() : m.board_hide_names()}
-    </button>
+    <NamesSwitch />
     <button
       class="button"
       aria-busy={search.progress !== null}

@@ -104,7 +104,7 @@
   <SeatStanding standing={statePart?.standing(watch.game.referee, seat) ?? null} />
   {@const one = view.seats.find((place) => place.seat === seat)}
   {#if one !== undefined && one.member !== null && !over}
-    {#if one.program}<p class="presence small" data-cuts>{one.name}</p>{/if}
+    {#if one.program && one.name !== null}<p class="presence small" data-cuts>{one.name}</p>{/if}
     {#if one.bot || !one.here}<p class="presence small soft-away">
         {one.bot ? m.lobby_bot_keeps() : m.lobby_away()}
       </p>{/if}

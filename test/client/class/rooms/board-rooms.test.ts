@@ -267,6 +267,22 @@ describe('one room in full', () => {
     expect(screen.queryByRole('button', { name: /^End raid on/ })).toBeNull();
   });
 
+  test.each([
+    ['playing', { battle: true }],
+    ['lobby', {}],
+    ['over', {}],
+  ])('names nobody while names are hidden, in the phase %s', async (phase, rest) => {
+    const people = { P1: {}, A1: { here: false }, A2: { program: true }, A3: { bot: true } };
+    const one = await deskRoom('ROOM01', { phase, people, events: [accept], rest });
+    await inFull([one], 'ROOM01');
+    expect(document.body.innerHTML).toContain('NP1');
+    hide('names', true);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(document.body.innerHTML).not.toMatch(/N[PA]\d|name deleted/);
+    if (phase === 'lobby') return;
+    expect(screen.getByRole('list', { name: 'Mistakes' }).textContent).toMatch(/^officer 1 The officer sent/);
+  });
+
   test('has its own pause and speed', async () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02')];
     await inFull([one, two], 'ROOM02');

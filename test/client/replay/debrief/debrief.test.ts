@@ -4,9 +4,11 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
 import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
+import * as stored from '../../../../client/replay/library/stored-names.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
 import { exampleText } from '../../../support/example-text.ts';
+import { PATIENCE_MS } from '../../../support/patience.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { exampleSession } from '../../support/replays.ts';
 import Under from '../../support/Under.svelte';
@@ -150,6 +152,19 @@ describe('whoever leads', () => {
     expect(screen.getByText('You aren’t leading this debrief at the moment.')).toBeTruthy();
     await fireEvent.click(screen.getByRole('button', { name: 'Lead the debrief' }));
     expect(led.leading).toBe(true);
+  });
+
+  test('can hide the names that a player left in this browser', async () => {
+    vi.spyOn(stored, 'storedNames').mockResolvedValueOnce(new Map([['P1', 'Zelda']]));
+    led.entered(at(12));
+    const page = render(LeadDebrief, { debrief: led, session: SESSION, name: NAMED, onleave: () => undefined });
+    await settled();
+    line.take('lead');
+    line.take('debrief').answer({ ok: true, session: SESSION, text: exampleText('story-crossing'), asks: [] });
+    await line.flush();
+    await vi.waitFor(() => expect(document.body.innerHTML).toContain('Zelda'), PATIENCE_MS);
+    await page.rerender({ isNameless: true });
+    expect(document.body.innerHTML).not.toContain('Zelda');
   });
 });
 

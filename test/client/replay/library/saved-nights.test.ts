@@ -14,6 +14,8 @@ import { keepRecord, OWN_LIMIT } from '../../../../client/replay/library/store-s
 import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { rememberPlace } from '../../../../client/platform/net/credentials.ts';
+import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
+import * as team from '../../../../client/class/dashboard/games/team-replay.ts';
 import LibraryPage from '../../../../client/pages/LibraryPage.svelte';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
@@ -342,6 +344,15 @@ test('a saved night’s replay has its name, the players and the way back, and i
   expect(screen.getByRole('link', { name: 'Back to room K7Q 4MX' }).getAttribute('href')).toBe('/room/K7Q4MX');
   await fireEvent.click(await screen.findByRole('button', { name: 'Download' }));
   expect(saveFile).toHaveBeenCalledWith('K7Q4MX-1-rivals.jsonl', recordOf('g1'), 'application/jsonl');
+});
+
+test('an instructor who can’t reach the class sees none of the names that a player left in this browser', async () => {
+  await enter(viewOf([night(1)], { class: 'C1ASS2' }));
+  rememberOwnClass({ ...PLACE, code: 'C1ASS2' });
+  vi.spyOn(team, 'fetchTeamReplay').mockResolvedValueOnce('unreachable');
+  render(ReplayPage);
+  await screen.findByRole('option', { name: /general 2/i });
+  expect(document.body.textContent).not.toMatch(/\bBo\b/);
 });
 
 test('a first night that was played again stays in its campaign, and its stars no longer count', async () => {

@@ -1,0 +1,9 @@
+<!-- It also stands in for whatever is of no use without names. -->
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { hidden, hide } from '../model/hidden.svelte.ts';
+</script>
+
+<button class="button" type="button" onclick={() => hide('names', !hidden.names)}>
+  {hidden.names ? m.board_show_names() : m.board_hide_names()}
+</button>

@@ -1,0 +1,53 @@
+/** What the Teach tab opens, apart from its rooms, while names are hidden. */
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import ClaimList from '../../../../client/class/dashboard/students/ClaimList.svelte';
+import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
+import WaitingAccounts from '../../../../client/class/dashboard/students/WaitingAccounts.svelte';
+import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
+import { hide } from '../../../../client/class/model/hidden.svelte.ts';
+import { roomWithNames } from '../../../../client/class/model/roster-names.ts';
+import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
+import { commanderOf, peopleIn } from '../../../../client/replay/library/players-of.ts';
+import { hostedRoom } from '../../support/board.ts';
+import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { settled } from '../../support/fake-socket.ts';
+
+beforeEach(() => hide('names', true));
+afterEach(() => {
+  cleanup();
+  hide('names', false);
+});
+
+const claims = [{ claim: 4, student: 's1', since: 3 }];
+const damaged = [{ record: 'rs1', name: 'Ann', remains: '{"name":"Ann' }];
+const diagnosis = [{ concept: 'promising', students: 5, missedBy: ['rs1'], misconception: null }];
+const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: null, aliases: [] }];
+
+test.each([
+  ['who is here', WhoIsHere, {}, /Ann/],
+  ['who asks to rejoin', ClaimList, {}, /Ann/],
+  ['a damaged record', DamagedRecords, { damaged }, /Ann/],
+  ['the students who need practice', AssignDialog, { diagnosis, onclose: vi.fn() }, /Ann/],
+  ['the way to the accounts that wait', WaitingAccounts, {}, /aria-haspopup/],
+])('“Show names” stands in for %s', async (_, component, props, secret) => {
+  const view = deskView({ claims, waitingAccounts: 1, records: { changes: 0, requests: 0, unlisted: 0 } });
+  const { model, request } = fakeModel(view);
+  request.mockResolvedValue({ ok: true, records });
+  render(component, { model, view, ...props });
+  await settled();
+  expect(document.body.innerHTML).not.toMatch(secret);
+  await fireEvent.click(screen.getByRole('button', { name: 'Show names' }));
+  await waitFor(() => expect(document.body.innerHTML).toMatch(secret));
+});
+
+test('a room’s headline has no names to tell, whoever played its night', () => {
+  const someone = (member: string) => ({ member, name: 'Ann', here: true });
+  const nights = [{ session: 'g-ROOM01', players: [{ ...someone('gone'), place: 'red' }] }];
+  const room = hostedRoom('ROOM01', {
+    people: { P1: { partners: [someone('partner')] } },
+    rest: { red: someone('red'), watchers: [someone('watcher')], campaign: { nights } },
+  });
+  expect(peopleIn(room).size).toBe(5);
+  expect([peopleIn(roomWithNames(room, null)).size, commanderOf(roomWithNames(room, null))]).toEqual([0, null]);
+});
