@@ -7,7 +7,7 @@ import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
 import { attached, detached, setApart } from '../../shared/compat/class/names.ts';
 import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../shared/compat/poll/question-results.ts';
-import { meetingForVersion } from '../../shared/compat/wire/days.ts';
+import { meetingForVersion, withPackedDays } from '../../shared/compat/wire/days.ts';
 import { isStuckAtOwnQuestion, workForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
@@ -77,10 +77,9 @@ export const OLDER_CLIENTS = {
   material: (session, request) => {
     const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_ONLY.material)(session, request);
     if (!answer.ok) return answer;
-    const meetings = answer.material.meetings.map((one) => ({
-      ...meetingForVersion(one, session.version),
-      steps: packed(session.deps.protocols, one.steps, session.version),
-    }));
+    const meetings = answer.material.meetings.map((one) =>
+      withPackedDays({ ...one, steps: packed(session.deps.protocols, one.steps, session.version) }, session.version),
+    );
     return { ...answer, material: { ...answer.material, meetings } };
   },
 

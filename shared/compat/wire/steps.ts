@@ -3,7 +3,7 @@
  * which the rooms play what they are set up for. If it sends a step back, the step gets what the client didn't know again.
  */
 import type { ClassCommand } from '../../class/model/commands.ts';
-import type { Step, StoredStep } from '../../class/model/plan.ts';
+import { PLAN_LIMITS, type Step, type StoredStep } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { canonical, digestOf } from '../../class/plan-edits.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
@@ -15,6 +15,7 @@ import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { CLASS_BATTLES_SINCE } from '../../wire/wire.ts';
+import { packedDay } from './days.ts';
 
 /** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {
@@ -129,9 +130,9 @@ function restored(sent: Step, steps: readonly Step[], version: number): Step {
 /*
  * Material is copied to classes that don't have the original, perhaps by way of a file. Its steps have no ids, so a step
  * that loses something gets one that says what: a digit in base 36 for each of the words below. Files keep these ids, so new
- * words can only be appended.
+ * words can only be appended. An id that carries a day has no digits.
  */
-const PACKED = /^v9-\d+-([a-z\d]+)$/;
+const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
 const wordsOf = (protocols: Outlined): readonly string[] => [
   ...['battles', 'story', 'optional', 'concepts'],
   ...allConcepts(protocols),
@@ -164,9 +165,21 @@ export function unpacked(protocols: Outlined, request: unknown): unknown {
     const [field, ...rest] = path;
     if (field === undefined) return Array.isArray(value) ? unpackedSteps(protocols, value) : value;
     if (Array.isArray(value)) return value.map((one: unknown) => (isRaw(one) ? within(one, path) : one));
-    return isRaw(value) && field in value ? { ...value, [field]: within(value[field], rest) } : value;
+    return isRaw(value) && field in value ? { ...withDays(value), [field]: within(value[field], rest) } : value;
   }
   return PATHS.reduce(within, request);
+}
+
+/** Changes only a meeting, which has both dates and steps. */
+function withDays(value: Raw): Raw {
+  const { dates, steps } = value;
+  if (!Array.isArray(dates) || !Array.isArray(steps)) return value;
+  const ids = steps.slice(0, PLAN_LIMITS.steps).map((step: unknown) => isRaw(step) && step['id']);
+  const restored = (date: unknown): unknown => {
+    const day = isRaw(date) && typeof date['at'] === 'number' ? packedDay(ids, date['at']) : undefined;
+    return day === undefined ? date : { day, ...(date as Raw) };
+  };
+  return { ...value, dates: dates.map(restored) };
 }
 
 function unpackedSteps(protocols: Outlined, steps: readonly unknown[]): readonly unknown[] {

@@ -154,6 +154,27 @@ test('a 0.7.0 program is sent no day, loses none by writing back, and leaves non
   expect((await datesOf(term))[0]).toEqual([{ ...bare, at: bare.at + 1 }]);
 });
 
+test('a 0.7.0 program copies the days to another class, except where it moves a date', async () => {
+  const term = await threeWeeks();
+  const thursday = { section: 'Thu', at: MONDAY.at + 3 * DAY, day: '2027-01-14' };
+  const dates = [1, 'two'].flatMap((meeting) => [MONDAY, thursday].map((date) => ({ meeting, ...date })));
+  await term.teach({ type: 'set-dates', dates });
+  const { material } = accepted(await (await olderProgram(term, 9)).request('material', { part: 0 }));
+  expect(JSON.stringify(material)).not.toContain('"day"');
+  material.meetings[1].dates[0].at += 1;
+  material.meetings[1].steps.unshift(material.meetings[1].steps[0]);
+
+  const copy = await TermClass.open();
+  onTestFinished(() => copy.close());
+  accepted(await (await olderProgram(copy, 9)).teach({ type: 'add-material', material }));
+  expect((await datesOf(copy)).slice(1, 3)).toEqual([
+    [MONDAY, thursday],
+    [{ section: null, at: MONDAY.at + 1 }, thursday],
+  ]);
+  const { key } = (await copy.desk()).meetings[1];
+  expect(JSON.stringify(accepted(await copy.instructor.request('meeting', { meeting: key })))).not.toContain('v10-');
+});
+
 test.each([1, 500, 700, 100_000])('homework finds its meeting when material travels in parts of %i', async (size) => {
   const term = await threeWeeks();
   const { material } = accepted(await term.instructor.request('material', { part: 0 }));
