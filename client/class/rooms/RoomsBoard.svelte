@@ -53,7 +53,8 @@
   const byRoom = $derived(
     grouped(hidden.outcomes ? people.map(withoutOutcomes) : people, ({ room }) => (room === null ? [] : [room.code])),
   );
-  const waiting = $derived(waitingIn(view));
+  /** Battles seat a student as soon as they connect. */
+  const waiting = $derived(waitingIn(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined));
   const { at, games, elapsed, steps } = $derived(view.agenda);
   const nights = $derived(
     goesOn
