@@ -44,6 +44,8 @@ export async function prepare(live: BattleClass, dice: Dice): Promise<void> {
   const { meeting } = live.desk.view;
   await live.teach({ type: 'set-steps', steps: anyPlan(dice) });
   await live.teach({ type: 'add-meeting', id: 'later', topic: 'Later', protocol: 'paxos', steps: anyPlan(dice) });
+  const monday = { section: null, at: Date.parse('2027-01-11T20:00Z'), day: '2027-01-11' };
+  await live.teach({ type: 'set-dates', dates: [{ meeting: 'later', ...monday }] });
   await live.teach({ type: 'save-draft', homework: homework('First', meeting) });
   await live.teach({ type: 'save-draft', homework: homework('Second', 'later') });
 }

@@ -97,6 +97,13 @@ describe('reading and writing back loses nothing', () => {
         await teach({ type: 'save-draft', homework: { title, until, task }, replaces: id });
       },
     ],
+    'set-dates': [
+      9,
+      async ({ view, teach }) => {
+        const [{ section, at }] = (await view()).meetings.at(-1).dates;
+        await teach({ type: 'set-dates', dates: [{ meeting: 'later', section, at }] });
+      },
+    ],
     adjust: [
       4,
       (program) => eachAdjustment(program, (column, adjustment) => ({ type: 'adjust', columns: [column], adjustment })),
@@ -187,6 +194,8 @@ describe('reading and writing back loses nothing', () => {
       await teach({ type: 'add-meeting', id: 'again', ...meetings[1], dates: undefined });
       const copied = await plansOf(await programOf(live, undefined, copy));
       expect(copied, `version ${version}`).toEqual([original[0], ...original, original[1]]);
+      const { meetings: listed } = await (await programOf(live, undefined, copy)).view();
+      if (version >= 9) expect(listed[2].dates).toEqual(live.desk.view.meetings[1].dates);
     }
   });
 });
