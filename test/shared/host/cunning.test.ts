@@ -1,10 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { deedsOf, isParted, lettersIn, longestSilence, secondsOf } from '../../../bench/support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../bench/support/battle-table.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
 import { isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
 import { battleSettings } from '../../../shared/engine/room/battle.ts';
+import { Field } from '../../../shared/protocols/paxos/cunning/field.ts';
 import { hosted } from '../../../shared/protocols/paxos/hosted.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { seedsFrom } from '../../support/seeds.ts';
@@ -151,6 +152,37 @@ describe('a first battle', () => {
     game.act({ type: 'hold', letter, copy }, { role: 'host' }, null);
     await table.finish();
     expect(heldIn(table)).toMatchObject([{ letter }]);
+  });
+});
+
+describe("the red army's work", () => {
+  /** Lists the survey and the state behind each look at the clock, which every plan takes. */
+  function watchPlans() {
+    const { hasCome } = Field.prototype;
+    const looks = [];
+    const spy = vi.spyOn(Field.prototype, 'hasCome').mockImplementation(function (moment) {
+      looks.push({ survey: this.survey, seq: this.state.seq });
+      return hasCome.call(this, moment);
+    });
+    onTestFinished(() => spy.mockRestore());
+    return looks;
+  }
+
+  it('is one survey for each state', async () => {
+    const looks = watchPlans();
+    await playBattle({ seed: 'once', seats: ['P1', 'A2'] });
+    expect(new Set(looks.map(({ survey }) => survey)).size).toBe(new Set(looks.map(({ seq }) => seq)).size);
+  });
+
+  it('stops while a person thinks, although the bots and the host keep asking', async () => {
+    const table = await afterBattles(0, { seed: 'thinking', seats: ['P1'] });
+    while (heldIn(table).length === 0) await table.wait(1);
+    table.friends[0].idle = true;
+    await table.wait(20);
+    const looks = watchPlans();
+    await table.wait(20);
+    table.room.game.untilArrival();
+    expect(looks.length).toBe(0);
   });
 });
 

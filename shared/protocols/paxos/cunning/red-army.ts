@@ -37,8 +37,33 @@ export function withCunning(protocol: Protocol): Protocol {
     },
     dispatch: (state, letter, drawn, acts, at) =>
       protocol.dispatch(state, letter, isCunning(state) ? withCopy(state, letter as Letter, drawn) : drawn, acts, at),
-    nextHappening: (state) => (isCunning(state) ? nextMove(state) : null) ?? protocol.nextHappening(state),
+    nextHappening: (state) => (isCunning(state) ? moveIn(state) : null) ?? protocol.nextHappening(state),
   };
+}
+
+/** What has been worked out for one state. Between two events, the host asks several times and each bot once a second. */
+interface Findings {
+  readonly seq: number;
+  survey?: Survey;
+  move?: Happening | null;
+  cue?: { readonly from: number; readonly until: number; readonly bot: Proposer | undefined };
+}
+
+const FINDINGS = new WeakMap<CunningState, Findings>();
+
+function findingsFor(state: CunningState): Findings {
+  let findings = FINDINGS.get(state);
+  if (findings?.seq !== state.seq) FINDINGS.set(state, (findings = { seq: state.seq }));
+  return findings;
+}
+
+const fieldAt = (state: CunningState, now: number): Field =>
+  new Field(state, (findingsFor(state).survey ??= new Survey(state)), now);
+
+function moveIn(state: CunningState): Happening | null {
+  const findings = findingsFor(state);
+  if (findings.move === undefined) findings.move = nextMove(state);
+  return findings.move;
 }
 
 function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Messenger[]): readonly Messenger[] {
@@ -69,20 +94,24 @@ function planFor(field: Field): Plan {
 /** The bot that should begin a round now, if any. Null once the red army has left. */
 export function cueAt(state: CunningState, now: number): Proposer | undefined | null {
   if (hasLeft(state)) return null;
-  const field = new Field(state, new Survey(state), now);
+  const findings = findingsFor(state);
+  const { cue } = findings;
+  if (cue !== undefined && cue.from <= now && now < cue.until) return cue.bot;
+  const field = fieldAt(state, now);
   const people = [...state.memory.people];
   // Bots don't play an officer's battle for them while everyone is away.
-  return people.some(isProposer) && people.every((seat) => field.isIdle(seat)) ? undefined : planFor(field).cue;
+  const bot = people.some(isProposer) && people.every((seat) => field.isIdle(seat)) ? undefined : planFor(field).cue;
+  findings.cue = { from: now, until: field.alarm, bot };
+  return bot;
 }
 
 /** Looks ahead as far as the next arrival, after which the host asks again. */
 function nextMove(state: CunningState): Happening | null {
   if (hasEnded(state)) return null;
   if (hasLeft(state)) return releaseAll(state, state.at);
-  const survey = new Survey(state);
   const arrival = nextArrival(state) ?? Infinity;
   for (let now = state.at; now < Infinity;) {
-    const field = new Field(state, survey, now);
+    const field = fieldAt(state, now);
     if (field.hasCome(retiresAt(field) + LAST_STAND)) return releaseAll(state, now);
     if (arrival === Infinity && isLull(field)) return endLull(field, now);
     const move = now < arrival ? release(field, now) : intercept(field, now);
