@@ -109,6 +109,14 @@ describe('a first battle', () => {
     expect(letters.find(({ accepted }) => accepted && accepted.value !== '06:00').from).toBe(general);
   });
 
+  it.each(['P2 P3 A3', 'P1 P2 A1', 'P1 P3 A2', 'P1 P2 P3 A1'])(
+    "does not keep a bot's report waiting for a person's that would be a proof, with %s",
+    async (names) => {
+      for (const seed of ['a', 'b', 'c'])
+        expect(secondsOf(await playBattle({ seed, seats: names.split(' ') })), seed).toBeLessThan(170);
+    },
+  );
+
   it.each(['a', 'b', 'c'])('lets both friends propose even if a general errs early, seed %s', async (seed) => {
     const battle = await playBattle({ seed, seats: ['P1', 'P2', 'A1', 'A3'], mistaken: { A3: 'accepts-all' } });
     expect(['P1', 'P2'].map((seat) => deedsOf(battle, seat).proposes)).toEqual([true, true]);

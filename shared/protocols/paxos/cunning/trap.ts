@@ -202,9 +202,12 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   const { few, many } = state.header.ambush;
   const isRight = reportsWinner(letter, winner);
   if (isMisled(field, follower, winner)) return isRight;
-  // If one report is to save the battle, it should be a person's.
+  // If one report is to save the battle, it should be a person's. But one that completes a proof is held itself.
   const isPersonsReport = (one: PromiseLetter): boolean =>
-    field.isPerson(one.from) && reportsWinner(one, winner) && !state.memory.arrivedAt.has(one.id);
+    field.isPerson(one.from) &&
+    reportsWinner(one, winner) &&
+    !state.memory.arrivedAt.has(one.id) &&
+    !survey.completesProof(one);
   if (isRight && !field.isPerson(letter.from) && [...follower.promises.values()].some(isPersonsReport)) return true;
   const isAwaited = (general: Acceptor): boolean =>
     survey.canPromise(follower, general) && !follower.promises.has(general);
