@@ -3,11 +3,13 @@ import { deedsOf, isParted, lettersIn, longestSilence, secondsOf } from '../../.
 import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../bench/support/battle-table.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
-import { isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
+import { acceptorsOf, isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
 import { battleSettings } from '../../../shared/engine/room/battle.ts';
 import { Field } from '../../../shared/protocols/paxos/cunning/field.ts';
+import { Survey } from '../../../shared/protocols/paxos/cunning/rounds.ts';
 import { hosted } from '../../../shared/protocols/paxos/hosted.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { nextNumber } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 
 const { valley } = battleSettings(hosted.outline);
@@ -163,10 +165,76 @@ describe('a first battle', () => {
   });
 });
 
+const officersAt = ({ friends }) => friends.filter(({ play }) => !isAcceptor(play.seat));
+const askAgain = (officer) =>
+  officer.act({ type: 'prepare', to: acceptorsOf(officer.play.header.armies), n: nextNumber(officer.play) });
+
+/** These officers ask again every five seconds and never propose, until they hear the time. */
+async function duel(table, officers, seconds) {
+  for (let second = 0; second < seconds && table.room.state.phase !== 'over'; second += 1) {
+    officers.forEach((officer, i) => {
+      officer.idle = officer.play.knowledge.told.size === 0;
+      if (officer.idle && (second + 2 * i) % 5 === 0) askAgain(officer);
+    });
+    await table.wait(1);
+  }
+}
+
+describe('a duel of hasty officers', () => {
+  it.each([
+    ['P1 P2 P3 A1 A2 A3', 3, 900],
+    ['P3 P1 P2 A1 A2 A3', 3, 240],
+    ['P2 P1 A3', 3, 400],
+    ['P5 P1 P2 P3 P4 A1 A2 A3 A4 A5', 5, 240],
+  ])('among %s ends once the first sees a round through, with %i armies after %i s', async (names, armies, seconds) => {
+    const table = await afterBattles(0, { seed: names, seats: names.split(' '), settings: { armies } });
+    const [patient, ...others] = officersAt(table);
+    await duel(table, [patient, ...others], seconds);
+    expect(table.room.state.phase).toBe('playing');
+    patient.idle = false;
+    await duel(table, others, 120);
+    expect(table.room.state.phase).toBe('over');
+    expect(judgeRecord(await table.finish())).toMatchObject({ violations: [], battle: { outcome: 'victory' } });
+  });
+
+  it('does not starve a patient officer while the trap waits for slow people', async () => {
+    const table = await afterBattles(0, { seed: 'slow duel', seats: ['P1', 'P2', 'P3'], slowness: 3 });
+    const [patient, ...others] = officersAt(table);
+    while (table.room.game.state.memory.thinking.length === 0) await table.wait(1);
+    await duel(table, [patient, ...others], 100);
+    patient.idle = false;
+    await duel(table, others, 240);
+    expect(table.room.state.phase).toBe('over');
+  });
+
+  it('waits for a patient officer who has to be refused first', async () => {
+    const table = await afterBattles(0, { seed: 'latecomer', seats: seatsOf(3) });
+    const [late, ...others] = officersAt(table);
+    late.idle = true;
+    await duel(table, others, 240);
+    late.idle = false;
+    await duel(table, others, 120);
+    expect(table.room.state.phase).toBe('over');
+  });
+
+  it("swamps neither the generals nor the red army's survey, and is the same after a restart", async () => {
+    const table = await afterBattles(0, { seed: 'long duel', seats: seatsOf(3) });
+    await duel(table, officersAt(table), 400);
+    const before = table.room.game.state;
+    expect(before.referee.messages.letters.size).toBeGreaterThan(700);
+    expect(new Survey(before).rounds.length).toBeLessThan(20);
+    expect(new Survey(before).open.length).toBeLessThanOrEqual(3);
+
+    await table.world.restart();
+    const { state } = (await table.world.host.rooms.find(table.room.code)).game;
+    expect([state.memory, hosted.nextHappening(state)]).toEqual([before.memory, hosted.nextHappening(before)]);
+  });
+});
+
 describe("the red army's work", () => {
   /** Lists the survey and the state behind each look at the clock, which every plan takes. */
   function watchPlans() {
-    const { hasCome } = Field.prototype;
+    const hasCome = Reflect.get(Field.prototype, 'hasCome');
     const looks = [];
     const spy = vi.spyOn(Field.prototype, 'hasCome').mockImplementation(function (moment) {
       looks.push({ survey: this.survey, seq: this.state.seq });
@@ -191,6 +259,19 @@ describe("the red army's work", () => {
     await table.wait(20);
     table.room.game.untilArrival();
     expect(looks.length).toBe(0);
+  });
+
+  it('ends for good in a flood of letters, which it lets go', async () => {
+    const table = await afterBattles(0, { seed: 'flood', seats: ['P1', 'P2', 'A1', 'A2', 'A3'] });
+    const officers = officersAt(table);
+    await duel(table, officers, 60);
+    for (let i = 0; i < 120; i += 1) {
+      askAgain(officers[0]);
+      await table.wait(0.25);
+    }
+    const looks = watchPlans();
+    await duel(table, officers, 30);
+    expect([looks.length, heldIn(table)]).toEqual([0, []]);
   });
 });
 

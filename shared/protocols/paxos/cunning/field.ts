@@ -5,7 +5,7 @@ import { firstKnownAt } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { numberAbove } from '../own-numbers.ts';
 import { knowledgeOf, officerIn } from '../referee.ts';
-import { slownessOf, type CunningState } from './memory.ts';
+import { PATIENT, slownessOf, type CunningState } from './memory.ts';
 import type { Round, Survey } from './rounds.ts';
 
 /** What the red army wants at one moment. */
@@ -17,6 +17,10 @@ export interface Plan {
 
 /** How long the plans wait for a person's move. Someone who plays alone keeps nobody waiting. */
 const IDLE = { inCompany: 50_000, alone: 180_000 };
+/** From the first letter: when hasty officers begin to give way. Any sooner, and they would miss the trap. */
+const DUEL = 150_000;
+/** How long they give way to a patient one who neither moves nor gets a letter. */
+const TURN = 60_000;
 
 export class Field {
   readonly state: CunningState;
@@ -56,12 +60,23 @@ export class Field {
     );
   }
 
+  /** When the seat last moved or got a letter. */
+  #lastNewsOf(seat: Seat): number {
+    const { movedAt, heardAt } = this.state.memory;
+    return Math.max(movedAt.get(seat) ?? 0, heardAt.get(seat) ?? 0);
+  }
+
+  /** Whether the officer has lately given up a round in haste. Waiting for a while makes up for that. */
+  isHasty(officer: Proposer): boolean {
+    return !this.hasCome((this.state.memory.hastyAt.get(officer) ?? -Infinity) + PATIENT);
+  }
+
   /** Since when the seat has had a move to make. Null if it has none. */
   dueSince(seat: Seat): number | null {
     const { memory, referee, known } = this.state;
     const { survey } = this;
     const movedAt = memory.movedAt.get(seat) ?? 0;
-    const lastNews = Math.max(movedAt, memory.heardAt.get(seat) ?? 0);
+    const lastNews = this.#lastNewsOf(seat);
     const isDecided = this.stanceOf(armyOf(seat)) !== undefined;
     if (isDecided && !referee.orders.has(armyOf(seat))) return lastNews;
     if (isAcceptor(seat)) {
@@ -88,8 +103,13 @@ export class Field {
     return this.stanceOf(armyOf(officer)) === undefined && !this.isIdle(officer);
   }
 
+  /** The officers who get a part. Hasty ones give way to a patient person, who may first have to be refused and ask again. */
   get activeOfficers(): readonly Proposer[] {
-    return this.state.header.ambush.officers.filter((officer) => this.isActive(officer));
+    const active = this.state.header.ambush.officers.filter((officer) => this.isActive(officer));
+    if (!this.hasCome((this.state.memory.beganAt ?? Infinity) + DUEL)) return active;
+    const patient = active.filter((officer) => !this.isHasty(officer));
+    const isAwaited = (one: Proposer): boolean => this.isPerson(one) && !this.hasCome(this.#lastNewsOf(one) + TURN);
+    return patient.some(isAwaited) ? patient : active;
   }
 
   /** Whether the round's officer is still working on it. */

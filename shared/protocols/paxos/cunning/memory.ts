@@ -5,6 +5,7 @@
 import { letterOf } from '../../../engine/game/message-log.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import { messengerKey } from '../../../engine/game/state.ts';
+import type { Letter, PrepareLetter } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { Ambush } from '../play/header.ts';
 import type { GameState } from '../play/state.ts';
@@ -16,6 +17,13 @@ export interface Memory {
   readonly walking: Map<string, number>;
   /** The messengers that it holds, oldest first. Those that the host holds aren't among them. */
   readonly held: Set<string>;
+  /** The letters that it surveys, which are all but the prepares of long-abandoned rounds and their replies. */
+  readonly letters: Map<string, Letter>;
+  /** The held messengers of the other letters. They wait until it leaves. */
+  readonly shelved: Set<string>;
+  /** Each officer's latest round, and when they last gave one up in haste. */
+  readonly asking: Map<Seat, { readonly n: number; readonly since: number; isRefused: boolean }>;
+  readonly hastyAt: Map<Seat, number>;
   /** When each letter first arrived. */
   readonly arrivedAt: Map<string, number>;
   /** When each seat last moved or changed hands, and when it last got a letter. */
@@ -37,12 +45,20 @@ export interface CunningState extends GameState {
 export const isCunning = (state: object): state is CunningState => 'memory' in state;
 
 export function newMemory(): Memory {
-  const times = { arrivedAt: new Map(), movedAt: new Map(), heardAt: new Map(), thinking: [] };
-  return { people: new Set(), walking: new Map(), held: new Set(), ...times, lastPersonMove: 0, beganAt: null };
+  const post = { walking: new Map(), held: new Set<string>(), letters: new Map(), shelved: new Set<string>() };
+  const times = { arrivedAt: new Map(), movedAt: new Map(), heardAt: new Map(), hastyAt: new Map(), thinking: [] };
+  return { people: new Set(), ...post, ...times, asking: new Map(), lastPersonMove: 0, beganAt: null };
 }
 
-export function remember({ memory, referee }: CunningState, event: GameEvent): void {
-  const { people, walking, held, arrivedAt, movedAt, heardAt } = memory;
+/** Every decision surveys the letters in memory, so the red army leaves once they are more than this many for each army. */
+const MOST_LETTERS = 120;
+
+export const isSwamped = ({ memory, header }: CunningState): boolean =>
+  memory.letters.size > MOST_LETTERS * header.armies;
+
+export function remember(state: CunningState, event: GameEvent): void {
+  const { memory, referee } = state;
+  const { people, walking, held, shelved, arrivedAt, movedAt, heardAt } = memory;
   const { at } = event;
   switch (event.type) {
     case 'seated':
@@ -57,24 +73,31 @@ export function remember({ memory, referee }: CunningState, event: GameEvent): v
       const key = messengerKey(event);
       held[event.due === null && (walking.get(key) ?? Infinity) <= at ? 'add' : 'delete'](key);
       walking.delete(key);
+      shelved.delete(key);
       return;
     }
     case 'captured':
     case 'delivered': {
       walking.delete(messengerKey(event));
       held.delete(messengerKey(event));
+      shelved.delete(messengerKey(event));
       const letter = letterOf(referee.messages, event.letter);
       if (event.type === 'captured' || letter === null || arrivedAt.has(letter.id)) return;
       arrivedAt.set(letter.id, at);
       heardAt.set(letter.to, at);
+      const round = memory.asking.get(letter.to);
+      if (letter.kind === 'reject' && letter.n === round?.n) round.isRefused = true;
       return;
     }
     case 'sent': {
       const { from, kind } = event.letter;
       memory.beganAt ??= at;
+      memory.letters.set(event.letter.id, event.letter);
+      if (event.letter.kind === 'prepare') noteRound(state, event.letter, at);
       return noteMove(memory, event, from, kind === 'accept' ? heardAt.get(from) : undefined);
     }
     case 'answered':
+      if (event.reply !== null) memory.letters.set(event.reply.id, event.reply);
       return noteMove(memory, event, event.by, arrivedAt.get(event.re));
     case 'claimed':
     case 'ordered':
@@ -89,6 +112,37 @@ function noteMove(memory: Memory, { at, seq }: GameEvent, seat: Seat, promptedAt
   if (!memory.people.has(seat)) return;
   memory.lastPersonMove = seq;
   if (took > 0) memory.thinking.push(took);
+}
+
+/** It is hasty to give up a round sooner than this without a refusal. No desk advises that. */
+export const PATIENT = 30_000;
+/** Nothing is forgotten for a round that follows the last one sooner than this, so a flood still makes the red army leave. */
+const FLOOD = 1000;
+/** How many of an officer's latest rounds are never forgotten. */
+const KEPT_ROUNDS = 4;
+
+function noteRound(state: CunningState, { from, n }: PrepareLetter, at: number): void {
+  const { asking, hastyAt } = state.memory;
+  const last = asking.get(from);
+  if (last !== undefined && n <= last.n) return;
+  asking.set(from, { n, since: at, isRefused: false });
+  if (last === undefined) return;
+  if (!last.isRefused && at - last.since < PATIENT) hastyAt.set(from, at);
+  if (at - last.since >= FLOOD && !isSwamped(state)) forgetOldRounds(state, from);
+}
+
+/** Forgets up to two rounds' worth of old prepares, so that the survey stays small however long officers duel. */
+function forgetOldRounds({ memory, messengers, answered, header }: CunningState, officer: Seat): void {
+  const { letters, held, shelved, arrivedAt } = memory;
+  const all = [...letters.values()];
+  const prepares = all.filter((one) => one.kind === 'prepare').filter(({ from }) => from === officer);
+  const oldestKept = [...new Set(prepares.map(({ n }) => n))].sort((a, b) => b - a)[KEPT_ROUNDS - 1] ?? 0;
+  const replies = new Map(all.flatMap((one) => ('re' in one ? [[one.re, one.id]] : [])));
+  const isSettled = (id: string): boolean =>
+    !arrivedAt.has(id) || (answered.has(id) && arrivedAt.has(replies.get(id) ?? id));
+  const old = prepares.filter(({ id, n }) => n < oldestKept && isSettled(id)).slice(0, 2 * header.armies);
+  for (const { id } of old) for (const one of [id, replies.get(id) ?? id]) letters.delete(one);
+  for (const key of held) if (!letters.has(messengers.get(key)?.letter ?? '') && held.delete(key)) shelved.add(key);
 }
 
 /** The red army's clocks are set for people who take up to this long over a move. */

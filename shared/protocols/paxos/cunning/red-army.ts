@@ -13,17 +13,15 @@ import type { GameEvent } from '../play/events.ts';
 import { OPENINGS } from './deal.ts';
 import { exploit, finish } from './endgame.ts';
 import { Field, type Plan } from './field.ts';
-import { isCunning, newMemory, remember, type CunningState } from './memory.ts';
+import { isCunning, isSwamped, newMemory, remember, type CunningState } from './memory.ts';
 import { Survey } from './rounds.ts';
 import { trap } from './trap.ts';
 
-/** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it leaves. */
+/** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it only keeps order. */
 const RETIREMENT = 170_000;
 const LAST_STAND = 180_000;
 /** If nothing has happened for this long and nobody has a move, it lets the letters go. */
 const LULL = 13_000;
-/** Every decision surveys all the letters, so it leaves a battle that has more than this many for each army. */
-const MOST_LETTERS = 120;
 
 /** Only a host plays the red army. A replay or a fork sees its holds as ordinary `diverted` events. */
 export function withCunning(protocol: Protocol): Protocol {
@@ -75,14 +73,18 @@ function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Mess
 }
 
 /** Its plans don't allow for raids or last orders. */
-function hasLeft({ header, referee, decidedAt, ends }: CunningState): boolean {
-  const { letters, sinceRaid } = referee.messages;
-  return decidedAt !== undefined || ends !== null || sinceRaid.size > 0 || letters.size > MOST_LETTERS * header.armies;
+function hasLeft(state: CunningState): boolean {
+  const { referee, decidedAt, ends } = state;
+  return decidedAt !== undefined || ends !== null || referee.messages.sinceRaid.size > 0 || isSwamped(state);
 }
 
 const retiresAt = ({ state, slowness }: Field): number => (state.memory.beganAt ?? Infinity) + RETIREMENT * slowness;
 
 function planFor(field: Field): Plan {
+  if (field.hasCome(retiresAt(field) + LAST_STAND)) {
+    const { cue, holds } = finish(field);
+    return { cue, holds: (letter) => isRequest(letter) && holds(letter) };
+  }
   const { header, referee } = field.state;
   const isFoiled =
     armiesOf(header.armies).some((army) => referee.officers[army - 1]?.knowledge.known.size !== 0) ||
@@ -108,11 +110,10 @@ export function cueAt(state: CunningState, now: number): Proposer | undefined | 
 /** Looks ahead as far as the next arrival, after which the host asks again. */
 function nextMove(state: CunningState): Happening | null {
   if (hasEnded(state)) return null;
-  if (hasLeft(state)) return releaseAll(state, state.at);
+  if (hasLeft(state)) return releaseAll(state, state.at, [...state.memory.shelved, ...state.memory.held]);
   const arrival = nextArrival(state) ?? Infinity;
   for (let now = state.at; now < Infinity;) {
     const field = fieldAt(state, now);
-    if (field.hasCome(retiresAt(field) + LAST_STAND)) return releaseAll(state, now);
     if (arrival === Infinity && isLull(field)) return endLull(field, now);
     const move = now < arrival ? release(field, now) : intercept(field, now);
     if (move !== null || now >= arrival) return move;
@@ -145,14 +146,17 @@ function holder(field: Field): (messenger: Messenger) => boolean {
   return (messenger) => {
     const letter = letterOf(state.referee.messages, messenger.letter);
     if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
+    // Otherwise hasty officers would write faster than a general can answer.
+    if (letter.kind === 'prepare' && survey.open.some(({ to }) => to === letter.to) && field.isHasty(letter.from))
+      return true;
     // A general needn't answer a resent request while the first answer is on its way.
     const progress = isRequest(letter) ? survey.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
     return (progress !== undefined && progress !== 'under-way') || plan.holds(letter);
   };
 }
 
-const heldIn = ({ memory, messengers }: CunningState): readonly Messenger[] =>
-  [...memory.held].flatMap((key) => messengers.get(key) ?? []);
+const heldIn = ({ memory, messengers }: CunningState, keys: Iterable<string> = memory.held): readonly Messenger[] =>
+  [...keys].flatMap((key) => messengers.get(key) ?? []);
 
 function diverting(at: number, messengers: readonly Messenger[], due: number | null): Happening | null {
   return messengers.length === 0 ? null : { at, events: messengers.map((one) => ({ type: 'diverted', ...one, due })) };
@@ -177,5 +181,5 @@ function release(field: Field, now: number): Happening | null {
   return freed === undefined ? null : diverting(now, [freed], now);
 }
 
-const releaseAll = (state: CunningState, now: number): Happening | null =>
-  diverting(now, heldIn(state), now + state.header.valley.walk[1]);
+const releaseAll = (state: CunningState, now: number, keys?: Iterable<string>): Happening | null =>
+  diverting(now, heldIn(state, keys), now + state.header.valley.walk[1]);

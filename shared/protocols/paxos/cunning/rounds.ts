@@ -2,9 +2,9 @@
 import { acceptorsOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
 import { hasVoted, hasVotedOther } from '../acceptor-state.ts';
 import { isRequest, voteIn, type Letter, type PromiseLetter, type Reply, type Request } from '../letters.ts';
-import type { GameState } from '../play/state.ts';
 import { generalIn, officerIn } from '../referee.ts';
 import { addTo, type Tally } from '../tally.ts';
+import type { CunningState } from './memory.ts';
 
 /**
  * A request that was sent more than once has the furthest of these. One that is lost, or whose reply is, has none. It is `refused`
@@ -37,12 +37,13 @@ export class Survey {
   readonly doubting = new Set<number>();
   /** The generals who have refused a proposal. */
   readonly refusers = new Set<Acceptor>();
-  readonly #state: GameState;
+  readonly #state: CunningState;
   readonly #roundOf = new Map<string, Round>();
 
-  constructor(state: GameState) {
+  constructor(state: CunningState) {
     this.#state = state;
-    const { letters, undelivered } = state.referee.messages;
+    const { letters } = state.memory;
+    const { undelivered } = state.referee.messages;
     const carried = new Set([...state.messengers.values()].map(({ letter }) => letter));
     const isLost = ({ id }: Letter): boolean => undelivered.has(id) && !carried.has(id);
     const replies = new Map<string, Reply>();

@@ -48,10 +48,13 @@ export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): num
 const CUNNING = { outbid: 10_000, silence: 30_000 };
 /** The cunning red army lets one round through at a time, so nobody backs off for this many rounds. */
 const FREE_ROUNDS = 4;
+/** It keeps a refused officer's turn for less than a minute. */
+const LONGEST_BACK_OFF = 20_000;
 
 function patienceWithCunning(view: PlayerView): number {
   const { proposer, highestSeen, slowestReply, seat } = view;
-  const backOff = Math.max(0, proposer.prepared.size - FREE_ROUNDS) * CUNNING.outbid * armyOf(seat);
+  const extraRounds = Math.max(0, proposer.prepared.size - FREE_ROUNDS);
+  const backOff = Math.min(LONGEST_BACK_OFF, extraRounds * CUNNING.outbid * armyOf(seat));
   if (isRefused(view)) return backOff;
   if (highestSeen > proposer.highest) return backOff + CUNNING.outbid;
   return backOff + Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
