@@ -46,6 +46,32 @@ describe('an officer', () => {
     expect(notes(game.answer('A2'))).toEqual([m.desk_round_rival({ who: 'A2', n: 6, rival: 'P3' })]);
   });
 
+  test.each([[{}], [UNCOACHED]])('who keeps asking again is told that this stalls the battle, with %j', (told) => {
+    const game = battle('P1', told).by('P1', prepare(1)).by('P1', prepare(4));
+    expect(notes(game)).toEqual([m.desk_red_holds()]);
+    expect(notes(game.by('P1', prepare(7)))).toEqual([m.desk_round_hasty()]);
+    expect(notes(game.answer('A1'))).not.toContain(m.desk_round_hasty());
+  });
+
+  test.each([[{}], [UNCOACHED]])('who is refused three times in a row is told of the duel, with %j', (told) => {
+    const game = battle('P1', told);
+    const outbid = (n) =>
+      game
+        .by('P2', prepare(n + 1))
+        .wait()
+        .by('P1', prepare(n))
+        .answer('A2');
+    const rival = (n) => [m.desk_round_rival({ who: 'A2', n, rival: 'P2' })];
+    expect([1, 4, 7].map((n) => notes(outbid(n)))).toEqual([rival(2), rival(5), [m.desk_round_duel()]]);
+    expect(notes(game.by('P1', prepare(10)))).toEqual([m.desk_red_holds()]);
+  });
+
+  test('is not told to back off for long, however many rounds they have begun', () => {
+    const game = battle('P3').by('P1', prepare(100)).wait();
+    for (let n = 3; n < 100; n += 3) game.by('P3', prepare(n));
+    expect(retryCountdown(agenda(game.answer('A1', 'A2'))) - game.now).toBe(20_000);
+  });
+
   test('sees which report came after the proposal', () => {
     const game = chosen(battle('P2')).by('P2', prepare(2)).answer('A1', 'A3');
     game.by('P2', accept(2, '06:00', ['A3'])).answer('A2');
