@@ -1,80 +1,93 @@
 /**
- * npm run --silent bench -- class
+ * npm run --silent bench -- class [--students N] [--seconds N] [--busy] [--beside CHECKOUT]
  *
- * Measures how long a whole class takes to join from one address, under the server's default limits. Prints a table,
- * then one line of JSON.
+ * A class joins from one address, plays battles and goes on to a discussion, under the server's default limits. Prints
+ * tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
  */
-import { randomBytes } from 'node:crypto';
-import { setTimeout as wait } from 'node:timers/promises';
+import path from 'node:path';
+import { parseArgs } from 'node:util';
 import { LIMITS } from '../server/limits/limits.ts';
-import { WIRE_VERSION } from '../shared/wire/wire.ts';
-import { ServerProcess } from './support/server-process.ts';
-import { SocketIoClient } from './support/socket-io-client.ts';
+import { buildIfStale } from '../tools/build.ts';
+import { ROOT } from '../tools/command.ts';
+import { FullHall } from './support/full-hall.ts';
+import { importFrom, keepCoreBusy, ServerProcess } from './support/server-process.ts';
+import { rounded } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
-const STUDENTS = LIMITS.students;
+const { values } = parseArgs({
+  options: {
+    students: { type: 'string' },
+    seconds: { type: 'string', default: '180' },
+    busy: { type: 'boolean', default: false },
+    beside: { type: 'string' },
+  },
+});
+const [STUDENTS, SECONDS] = [Number(values.students ?? LIMITS.students), Number(values.seconds)];
+const SMALL_CLASS = 40;
+const BUSY_PROCESSES = 5;
 
-const newToken = (): string => randomBytes(24).toString('base64url');
-const newFolder = temporaryFolders('bench-class-');
-
-/** Students join at an even pace over `seconds`. */
-async function comeIn(seconds: number) {
-  const server = await ServerProcess.start({
-    name: 'three-armies',
-    command: ['server/main.ts'],
-    env: { DATA: newFolder(), LOG_LEVEL: 'warn' },
-  });
-  const lines: SocketIoClient[] = [];
-  const connect = async (): Promise<SocketIoClient> => {
-    const line = await SocketIoClient.open(server.port, { version: WIRE_VERSION }, () => undefined);
-    lines.push(line);
-    return line;
-  };
-  const ask = async (line: SocketIoClient, name: string, payload: object): Promise<{ readonly code?: string }> => {
-    const text = await line.ask(name, payload);
-    const answer = JSON.parse(text) as { readonly ok: boolean; readonly code?: string };
-    if (!answer.ok) throw new Error(`${name}: ${text}`);
-    return answer;
-  };
-  /** Like the page, uses a new connection for each request before the student has entered. */
-  const once = async (name: string, payload: object): Promise<void> => {
-    const line = await connect();
-    await ask(line, name, payload);
-    line.close();
-  };
-  try {
-    const instructor = await connect();
-    const desk = newToken();
-    const { code } = await ask(instructor, 'openClass', { token: desk });
-    await ask(instructor, 'enterClass', { code, token: desk });
-    const cpu = server.cpu();
-    const begin = performance.now();
-    const took = await Promise.all(
-      Array.from({ length: STUDENTS }, async (_, i) => {
-        await wait((seconds * 1000 * i) / STUDENTS);
-        const from = performance.now();
-        const token = newToken();
-        await once('look', { code });
-        await once('attend', { code, name: `Student ${i + 1}`, token });
-        await ask(await connect(), 'enterClass', { code, token });
-        return performance.now() - from;
-      }),
-    );
-    const all = performance.now() - begin;
-    took.sort((a, b) => a - b);
-    return {
-      students: STUDENTS,
-      allInSeconds: Math.round(all / 10) / 100,
-      medianMs: Math.round(took[Math.floor(STUDENTS / 2)] ?? NaN),
-      slowestMs: Math.round(took.at(-1) ?? NaN),
-      serverCpuMs: Math.round(server.cpu() - cpu),
-    };
-  } finally {
-    for (const line of lines) line.close();
-    await server.stop();
-  }
+if (![STUDENTS, SECONDS].every((number) => Number.isInteger(number) && number >= 1) || STUDENTS > LIMITS.students) {
+  console.error(`--students takes a whole number from 1 to ${LIMITS.students}, and --seconds one from 1.`);
+  process.exit(2);
 }
 
-const figures = { atOnce: await comeIn(0), overHalfAMinute: await comeIn(30) };
-console.table(figures);
-console.log(JSON.stringify(figures));
+const newFolder = temporaryFolders('bench-class-');
+
+/** Returns a function that runs `use` on a new server of this checkout. */
+async function hallsIn(checkout: string) {
+  const { WIRE_VERSION } = await importFrom<{ readonly WIRE_VERSION: number }>(checkout, 'shared/wire/wire.ts');
+  return async <Figures>(use: (hall: FullHall) => Promise<Figures>): Promise<Figures> => {
+    const server = await ServerProcess.start({
+      name: checkout,
+      command: [path.resolve(checkout, 'dist/server/main.js')],
+      env: { DATA: newFolder(), LOG_LEVEL: 'warn' },
+    });
+    const stopBusy = keepCoreBusy(values.busy ? BUSY_PROCESSES : 0);
+    const hall = new FullHall(server, WIRE_VERSION);
+    try {
+      return await use(hall);
+    } finally {
+      stopBusy();
+      hall.close();
+      await server.stop();
+    }
+  };
+}
+
+/** Prints a stage's figures as soon as it is over. */
+async function shown<Figures>(name: string, stage: Promise<Figures>): Promise<Figures> {
+  const figures = await stage;
+  console.table({ [name]: figures });
+  return figures;
+}
+
+const meeting = (title: string, students: number) => async (hall: FullHall) => {
+  console.log(`${title}, ${students} students`);
+  return {
+    atOnce: await shown('atOnce', hall.join(students, 0)),
+    start: await shown('start', hall.start()),
+    play: await shown('play', hall.play(SECONDS)),
+    discuss: await shown('discuss', hall.discuss()),
+    ask: await shown('ask', hall.ask()),
+    vote: await shown('vote', hall.vote()),
+    drops: hall.drops,
+    peakMB: Math.round(hall.server.memory('VmHWM') / 1024),
+  };
+};
+
+const inOther = values.beside === undefined ? null : await hallsIn(values.beside);
+await buildIfStale();
+const inOurs = await hallsIn(ROOT);
+
+const others = values.students === undefined && {
+  overHalfAMinute: await inOurs((hall) => shown('overHalfAMinute', hall.join(STUDENTS, 30))),
+  small: await inOurs(meeting('This checkout', SMALL_CLASS)),
+};
+const ours = await inOurs(meeting('This checkout', STUDENTS));
+const beside = await inOther?.(meeting('Beside it', STUDENTS));
+const ratios = beside && {
+  startPerBeside: rounded(ours.start.serverCpuMs / beside.start.serverCpuMs),
+  discussPerBeside: rounded(ours.discuss.serverCpuMs / beside.discuss.serverCpuMs),
+};
+console.log(JSON.stringify({ busy: values.busy, ...ours, ...ratios, ...others, beside }));
+process.exit(0);

@@ -4,15 +4,12 @@
  * Measures how many letters a second the server judges, stores and delivers, with latency and cost. Compares it with
  * bare relays of the same letters, and with the server of another, built checkout. Prints tables, then one line of JSON.
  */
-import { existsSync } from 'node:fs';
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { buildIfStale } from '../tools/build.ts';
 import { longGames, memoryPerConnection } from './support/measures.ts';
 import { NAME, ours } from './support/our-board.ts';
 import { socketIoRelay, wsRelay } from './support/relay-boards.ts';
-import { serverCore } from './support/server-process.ts';
+import { importFrom, serverCore } from './support/server-process.ts';
 import { mediansOf, ratioOf, rounded, speedsOf, STEADY, steadyP99, type Speed } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
 
@@ -25,12 +22,7 @@ const BESIDE = 'beside';
 
 /** A checkout's own module knows its wire version and its limits. */
 async function serverIn(checkout: string): Promise<typeof ours> {
-  if (!existsSync(path.join(checkout, 'dist/server/main.js'))) {
-    console.error(`${checkout} has no built server. Run "npm run build" there first.`);
-    process.exit(2);
-  }
-  const file = pathToFileURL(path.resolve(checkout, 'bench/support/our-board.ts'));
-  const other = (await import(file.href)) as { readonly ours: typeof ours };
+  const other = await importFrom<{ readonly ours: typeof ours }>(checkout, 'bench/support/our-board.ts');
   return (data) => ({ ...other.ours(data), name: BESIDE });
 }
 

@@ -98,7 +98,7 @@ async function watchMeeting(students: number): ReturnType<typeof bytesOf> {
   const term = new SimulatedTerm(students, 'fine');
   await term.open();
   await term.meet();
-  return bytesOf(term.desk.received);
+  return bytesOf(term.received);
 }
 
 /** The students who have a mark for every meeting and every homework. */

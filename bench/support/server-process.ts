@@ -1,6 +1,8 @@
 /** Runs a benchmarked server as a child process on its own core. Needs Linux, because it reads /proc. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
 import type { Contender } from './contender.ts';
 
@@ -16,6 +18,27 @@ function takeCores(): string | null {
   const moved = server !== load && spawnSync('taskset', ['-a', '-c', '-p', load, String(process.pid)]).status === 0;
   if (!moved) console.error('Not pinned: that takes two cores and taskset. Server and load disturb each other.');
   return moved ? server : null;
+}
+
+function onServerCore(command: readonly string[]): [string, string[]] {
+  const [program = '', ...rest] = serverCore === null ? command : ['taskset', '-c', serverCore, ...command];
+  return [program, rest];
+}
+
+/** Starts this many processes that compete for the server's core, until the result is called or this process ends. */
+export function keepCoreBusy(processes: number): () => void {
+  const loop = onServerCore(['sh', '-c', `while kill -0 ${process.pid}; do :; done`]);
+  const children = Array.from({ length: processes }, () => spawn(...loop, { stdio: 'ignore' }));
+  return () => children.forEach((child) => child.kill());
+}
+
+/** Imports a module of a checkout whose server is to be measured. */
+export async function importFrom<Module>(checkout: string, file: string): Promise<Module> {
+  if (!existsSync(path.join(checkout, 'dist/server/main.js'))) {
+    console.error(`${checkout} has no built server. Run "npm run build" there first.`);
+    process.exit(2);
+  }
+  return (await import(pathToFileURL(path.resolve(checkout, file)).href)) as Module;
 }
 
 export class ServerProcess {
@@ -34,8 +57,7 @@ export class ServerProcess {
     const flags = [...FLAGS, ...(inspect ? ['--inspect=127.0.0.1:0'] : [])];
     const loader = contender.command.some((part) => part.endsWith('.ts')) ? ['tools/run.mjs'] : [];
     const node = [process.execPath, ...flags, ...loader, ...contender.command];
-    const [command = '', ...rest] = serverCore === null ? node : ['taskset', '-c', serverCore, ...node];
-    const child = spawn(command, rest, {
+    const child = spawn(...onServerCore(node), {
       env: { ...process.env, NODE_ENV: 'production', HOST: '127.0.0.1', PORT: '0', ...contender.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -68,9 +90,9 @@ export class ServerProcess {
     return cpuOf(String(this.#child.pid));
   }
 
-  /** Resident memory in KiB. */
-  memory(): number {
-    return Number(/^VmRSS:\s*(\d+)/m.exec(read(`/proc/${this.#child.pid}/status`))?.[1]);
+  /** Resident memory in KiB. `VmHWM` is the most that it has been. */
+  memory(field: 'VmRSS' | 'VmHWM' = 'VmRSS'): number {
+    return Number(new RegExp(`^${field}:\\s*(\\d+)`, 'm').exec(read(`/proc/${this.#child.pid}/status`))?.[1]);
   }
 
   async collectGarbage(): Promise<void> {

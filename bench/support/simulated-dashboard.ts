@@ -4,25 +4,26 @@ import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { LastViews } from '../../shared/wire/view-patches.ts';
-import type { Answer } from '../../shared/wire/wire.ts';
-import type { Line, Message } from './in-process-server.ts';
+import type { Answer, LogFrame } from '../../shared/wire/wire.ts';
+import type { Line } from './in-process-server.ts';
 
 /** As in client/class/steps/discuss/watch-votes.svelte.ts. */
 const NOTES_MS = { busy: 2000, quiet: 10_000 };
 
 export class SimulatedDashboard {
-  readonly received: Message[] = [];
-  readonly #line: Line;
+  readonly #line: Pick<Line, 'on' | 'emit' | 'ask'>;
   readonly #place: { readonly code: string; readonly token: string };
   /** The game whose log is followed in each room that was entered. */
   readonly #sessions = new Map<string, string | null>();
+  /** How many events of each game have come. */
+  readonly #have = new Map<string | null, number>();
   #last: LastViews | null = null;
   readonly #fetched = new Map<string, { readonly text: string; readonly at: number }>();
 
-  constructor(line: Line, place: { readonly code: string; readonly token: string }) {
+  constructor(line: Pick<Line, 'on' | 'emit' | 'ask'>, place: { readonly code: string; readonly token: string }) {
     this.#line = line;
     this.#place = place;
-    line.received = this.received;
+    line.on('log', (frame) => this.#seeLog(frame));
     line.on('room', (room) => {
       this.#last?.keepRoom(room);
       this.#showRoom(room);
@@ -40,10 +41,16 @@ export class SimulatedDashboard {
     return this.#last.desk;
   }
 
-  async enter(): Promise<void> {
-    const answer = await this.ask('enterClass', { ...this.#place, patches: true });
-    this.#last = new LastViews(answer.class as DeskView);
-    this.#enterRooms();
+  /** Call it on every connection. After a drop, it never resolves. */
+  enter(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#line.emit('enterClass', { ...this.#place, patches: true }, (answer) => {
+        if (!answer.ok) return reject(new Error(`The dashboard was refused: ${answer.code}`));
+        this.#last = new LastViews(answer.class as DeskView);
+        for (const code of this.view.rooms) this.#enterRoom(code, this.#sessions.get(code) ?? null);
+        resolve();
+      });
+    });
   }
 
   /** The term cannot go on after the instructor has been refused. */
@@ -93,8 +100,14 @@ export class SimulatedDashboard {
 
   #enterRoom(code: string, session: string | null): void {
     this.#sessions.set(code, session);
-    this.#line.emit('enter', { code, token: this.#place.token, session, have: 0, beside: true }, (answer) => {
+    const have = this.#have.get(session) ?? 0;
+    this.#line.emit('enter', { code, token: this.#place.token, session, have, beside: true }, (answer) => {
       if (answer.ok) this.#showRoom(answer.room);
+      if (answer.ok && answer.log !== null) this.#seeLog(answer.log);
     });
+  }
+
+  #seeLog({ session, from, events }: LogFrame): void {
+    this.#have.set(session, from + events.length);
   }
 }

@@ -18,7 +18,7 @@ import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/st
 import type { Requests } from '../../shared/wire/schemas.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
 import { frozenClass, type FrozenClass } from './frozen-class.ts';
-import { InProcessServer } from './in-process-server.ts';
+import { InProcessServer, type Message } from './in-process-server.ts';
 import { photo } from './photo.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
@@ -58,6 +58,8 @@ interface Page {
 
 export class SimulatedTerm {
   readonly server: InProcessServer;
+  /** What the last dashboard has been sent. */
+  received: Message[] = [];
   readonly #seed: string;
   readonly #names: readonly string[];
   readonly #rhythm: Rhythm;
@@ -101,7 +103,9 @@ export class SimulatedTerm {
   }
 
   async openDashboard(): Promise<void> {
-    this.#desk = new SimulatedDashboard(this.server.connect(), this.#place);
+    const line = this.server.connect();
+    line.received = this.received = [];
+    this.#desk = new SimulatedDashboard(line, this.#place);
     await this.#desk.enter();
   }
 
