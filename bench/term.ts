@@ -4,8 +4,7 @@
  * Takes a simulated class through a term under the default limits, and measures what it costs to open a class and to
  * keep its dashboard up to date. Prints tables, then one line of JSON. docs/contributors/benchmarks.md explains the figures.
  */
-import { constants, createDeflateRaw } from 'node:zlib';
-import { COMPRESSIBLE, COMPRESSION } from '../server/socket/batching-websocket.ts';
+import { MessageCompression } from '../server/socket/message-compression.ts';
 import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
@@ -72,29 +71,20 @@ async function compareOpenings(title: string, large: Week, small: Week): Promise
 }
 
 /** The bytes of these messages by kind, before compression and as the server's WebSocket sends them. */
-async function bytesOf(messages: readonly Message[]) {
-  const deflate = createDeflateRaw({ ...COMPRESSION.zlibDeflateOptions, windowBits: COMPRESSION.serverMaxWindowBits });
-  let deflated = 0;
-  deflate.on('data', ({ length }: Buffer) => (deflated += length));
+function bytesOf(messages: readonly Message[]) {
+  const compression = new MessageCompression({});
   const framed = (bytes: number): number => bytes + (bytes < 126 ? 2 : bytes < 2 ** 16 ? 4 : 10);
   const kinds = new Map<string, { json: number; sent: number }>();
   for (const { name, text } of messages) {
-    const isCompressed = COMPRESSIBLE.test(text);
-    // RFC 7692 leaves out the last four bytes of each flush.
-    deflated = -4;
-    if (isCompressed) {
-      deflate.write(text);
-      await new Promise<void>((resolve) => deflate.flush(constants.Z_SYNC_FLUSH, resolve));
-    }
     const kind = name === 'patch' ? (/^42\["patch",\{"number":\d+,"room"/.test(text) ? 'room' : 'class') : name;
     const { json = 0, sent = 0 } = kinds.get(kind) ?? {};
     const bytes = Buffer.byteLength(text);
-    kinds.set(kind, { json: json + bytes, sent: sent + framed(isCompressed ? deflated : bytes) });
+    kinds.set(kind, { json: json + bytes, sent: sent + framed(compression.deflate(text)?.length ?? bytes) });
   }
   return kinds;
 }
 
-async function watchMeeting(students: number): ReturnType<typeof bytesOf> {
+async function watchMeeting(students: number): Promise<ReturnType<typeof bytesOf>> {
   const term = new SimulatedTerm(students, 'fine');
   await term.open();
   await term.meet();

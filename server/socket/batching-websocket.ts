@@ -5,26 +5,62 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer, type ServerOptions } from 'ws';
+import { MESSAGE_BYTES } from '../../shared/wire/wire.ts';
+import { MessageCompression, type Negotiated } from './message-compression.ts';
 
 type Callback = (error?: Error) => void;
 
 /** In characters. `bufferedAmount` does not include the batch, so this limits the uncounted data. */
 const LONGEST_BATCH = 16 * 1024;
 
-/**
- * Frames, and the response to `enter`, which holds only what frames do. Any other response may hold a secret beside text
- * that others chose, and its compressed size would leak it.
- */
-export const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"room":\{/;
+/** A connection inflates about this many bytes before others get a turn. Each message costs `MESSAGE` more, however short it is. */
+const INFLATED_AT_ONCE = 128 * 1024;
+const MESSAGE = 1024;
 
-/** A small window keeps zlib at about 60 kB for each connection that asks for compression. */
-export const COMPRESSION = { serverMaxWindowBits: 13, clientMaxWindowBits: 10, zlibDeflateOptions: { memLevel: 5 } };
+const TEXT = '\x81';
+const COMPRESSED_TEXT = '\xc1';
+const CLOSE_CODES = { invalid: 1007, tooLong: 1009 };
+
+/** What `ws` has but its types don't: the TCP socket under a WebSocket, and its extensions. */
+interface Internals {
+  readonly _socket: Duplex | null;
+  readonly _extensions: {
+    readonly 'permessage-deflate'?: {
+      readonly params: Negotiated;
+      decompress: (fragment: Buffer, isLast: boolean, done: (error: unknown, bytes?: Buffer) => void) => void;
+    };
+  };
+}
 
 class BatchingWebSocket extends WebSocket {
   /** Frames of this turn, one character a byte. */
   #batch = '';
   /** Callbacks of the frames that are not written yet. */
   #callbacks: Callback[] = [];
+  #compression: MessageCompression | null = null;
+
+  /** Takes the place of the compression in `ws`, if any was negotiated. `longest` is the most bytes that a message may have. */
+  takeOverCompression(longest: number): void {
+    const extension = (this as unknown as Internals)._extensions['permessage-deflate'];
+    if (extension === undefined) return;
+    const compression = (this.#compression = new MessageCompression(extension.params));
+    const fragments: Buffer[] = [];
+    let inflated = 0;
+    extension.decompress = (fragment, isLast, done) => {
+      fragments.push(fragment);
+      try {
+        const bytes = isLast ? compression.inflate(fragments.splice(0), longest) : Buffer.alloc(0);
+        inflated += bytes.length + MESSAGE;
+        if (inflated > INFLATED_AT_ONCE) inflated = 0;
+        // `done` goes on to the next message, so calling it here would deepen the stack with each.
+        if (inflated === 0) setImmediate(done, null, bytes);
+        else process.nextTick(done, null, bytes);
+      } catch (error) {
+        this.close(error instanceof RangeError ? CLOSE_CODES.tooLong : CLOSE_CODES.invalid);
+        done(error);
+      }
+    };
+  }
 
   /**
    * Calls the callback before the write. Pending data shows in `bufferedAmount`, and the socket reports its own errors.
@@ -32,14 +68,15 @@ class BatchingWebSocket extends WebSocket {
    */
   override send(data: unknown, options?: unknown, done?: Callback): void {
     const callback = typeof options === 'function' ? (options as Callback) : done;
-    if (this.readyState === WebSocket.OPEN && this.extensions === '' && isAscii(data)) {
+    const frame = this.readyState === WebSocket.OPEN && typeof data === 'string' ? this.#frameFor(data) : null;
+    if (frame !== null) {
       if (this.#batch === '') process.nextTick(writeBatch, this);
-      this.#batch += frameOf(data);
+      this.#batch += frame;
       if (callback !== undefined) this.#callbacks.push(callback);
       if (this.#batch.length > LONGEST_BATCH) this.writeBatch();
     } else {
       this.writeBatch();
-      super.send(data as string, { compress: typeof data === 'string' && COMPRESSIBLE.test(data) });
+      super.send(data as string, { compress: false });
       callback?.();
     }
   }
@@ -56,10 +93,15 @@ class BatchingWebSocket extends WebSocket {
       for (const callback of callbacks) callback();
     }
     if (this.#batch === '') return;
-    // Not in the types: the TCP socket under it.
-    const { _socket: socket } = this as unknown as { readonly _socket: Duplex | null };
-    socket?.write(this.#batch, 'latin1');
+    (this as unknown as Internals)._socket?.write(this.#batch, 'latin1');
     this.#batch = '';
+  }
+
+  /** Null for uncompressed text that isn't ASCII, which is left to `ws`. */
+  #frameFor(text: string): string | null {
+    const deflated = this.#compression?.deflate(text);
+    if (deflated) return frameOf(COMPRESSED_TEXT, deflated.toString('latin1'));
+    return Buffer.byteLength(text) === text.length ? frameOf(TEXT, text) : null;
   }
 }
 
@@ -68,29 +110,30 @@ function writeBatch(socket: BatchingWebSocket): void {
   socket.writeBatch();
 }
 
-function isAscii(data: unknown): data is string {
-  return typeof data === 'string' && Buffer.byteLength(data) === data.length;
-}
-
-/** A whole text message as a server frames it (RFC 6455, 5.2), each character a byte. Anything else is left to `ws`. */
-function frameOf(ascii: string): string {
-  const { length } = ascii;
-  if (length < 126) return `\x81${String.fromCharCode(length)}${ascii}`;
-  if (length < 2 ** 16) return `\x81\x7e${String.fromCharCode(length >> 8, length & 255)}${ascii}`;
-  return `\x81\x7f\0\0\0\0${String.fromCharCode(length >>> 24, (length >> 16) & 255, (length >> 8) & 255, length & 255)}${ascii}`;
+/** A whole message as a server frames it (RFC 6455, 5.2), each character a byte. */
+function frameOf(kind: string, bytes: string): string {
+  const { length } = bytes;
+  if (length < 126) return `${kind}${String.fromCharCode(length)}${bytes}`;
+  if (length < 2 ** 16) return `${kind}\x7e${String.fromCharCode(length >> 8, length & 255)}${bytes}`;
+  return `${kind}\x7f\0\0\0\0${String.fromCharCode(length >>> 24, (length >> 16) & 255, (length >> 8) & 255, length & 255)}${bytes}`;
 }
 
 export class BatchingServer extends WebSocketServer {
   constructor(options: ServerOptions) {
-    super({ ...options, perMessageDeflate: COMPRESSION, WebSocket: BatchingWebSocket });
+    super({ ...options, perMessageDeflate: true, WebSocket: BatchingWebSocket });
   }
 
-  /** Every browser offers compression, but only a dashboard, which follows all the games of a class, is worth its memory. */
+  /** Every browser offers compression, but only a dashboard, which follows all the games of a class, is worth its cost. */
   override handleUpgrade(
     request: IncomingMessage,
-    ...rest: [Duplex, Buffer, (socket: WebSocket, request: IncomingMessage) => void]
+    tcp: Duplex,
+    head: Buffer,
+    opened: (socket: WebSocket, request: IncomingMessage) => void,
   ): void {
     if (!/[?&]compress=1(&|$)/.test(request.url ?? '')) delete request.headers['sec-websocket-extensions'];
-    super.handleUpgrade(request, ...rest);
+    super.handleUpgrade(request, tcp, head, (socket) => {
+      (socket as BatchingWebSocket).takeOverCompression(this.options.maxPayload ?? MESSAGE_BYTES);
+      opened(socket, request);
+    });
   }
 }
