@@ -35,17 +35,19 @@ interface Deps {
 
 export class RequestQueue {
   readonly #deps: Deps;
+  readonly #address: string;
   readonly #lane: Lane;
   readonly #pace: TokenBucket;
   #bytes = 0;
 
   constructor(address: string, deps: Deps) {
     this.#deps = deps;
-    this.#lane = { address, jobs: [] };
+    this.#address = address;
+    this.#lane = { group: address, jobs: [] };
     this.#pace = { tokens: Infinity, at: deps.clock.now(), refusedInARow: 0 };
   }
 
-  /** `factor` multiplies the pace that is allowed. Returns false if the queue is full. */
+  /** `factor` multiplies the pace that is allowed, and is above 1 for an instructor. Returns false if the queue is full. */
   add(name: RequestName, args: readonly unknown[], factor: number, serve: () => void): boolean {
     const { clock, limits, rateLimits } = this.#deps;
     // Most requests find the queue empty, and aren't worth measuring.
@@ -56,7 +58,9 @@ export class RequestQueue {
     const weight = (WEIGHTS[name] ?? 1) / factor;
     const isPerson = takeTokens(this.#pace, weight, clock.now(), perSecond, limits.requestsAtOnce * PERSON.atOnce);
     const priority = priorityOf(name, isPerson);
-    if (!isPerson && priority === 'background') void rateLimits.floods.count(this.#lane.address);
+    if (!isPerson && priority === 'background') void rateLimits.floods.count(this.#address);
+    // Otherwise an instructor would wait behind all the students who share the address.
+    if (this.#lane.jobs.length === 0) this.#lane.group = factor > 1 ? `instructors at ${this.#address}` : this.#address;
     rateLimits.scheduler.add(this.#lane, priority, () => {
       // Being held back doesn't count as slowing down.
       if (priority === 'background') this.#pace.at = clock.now();

@@ -17,11 +17,16 @@ interface Job {
 
 /** One connection. Its jobs start in the order of their arrival, whatever their priority. */
 export interface Lane {
-  readonly address: string;
+  /** Whom the lane shares its turns with, which is usually its address. It may change only while the lane is empty. */
+  group: string;
   readonly jobs: Job[];
 }
 
 const SLICE_MS = 2;
+/** When other work makes the turns long, a slice grows with them. Otherwise a busy server would start one job in each. */
+const LONG_SLICE = { share: 1 / 4, mostMs: 100 };
+/** The most waiting jobs that start in one turn. */
+const MOST_PER_TURN = 32;
 /** The most spare time that can be saved up, and the most that can be owed. */
 const CREDIT_MS = 10;
 const DEBT_MS = 30;
@@ -35,6 +40,10 @@ export class Scheduler {
   readonly #background = new RoundRobin();
   /** The busy time at which this turn's slice ends. Null until the slice has begun. */
   #sliceEnd: number | null = null;
+  #sliceMs = SLICE_MS;
+  /** How many tries to start a job are scheduled, and the busy time after the last one. */
+  #tries = 0;
+  #triedAt = 0;
   #isPaused = false;
   #spare = { ms: CREDIT_MS, at: 0, busy: 0 };
 
@@ -49,12 +58,12 @@ export class Scheduler {
     if (priority === 'urgent' && lane.jobs.length === 0) return start();
     lane.jobs.push({ priority, start });
     this.#enqueue(lane);
-    this.#drain();
+    this.#startNext();
   }
 
   /** Adds a job that has no lane, such as an HTTP request. Returns a function that cancels it. */
   addOne(address: string, priority: Priority, start: () => void): () => void {
-    const lane: Lane = { address, jobs: [] };
+    const lane: Lane = { group: address, jobs: [] };
     this.add(lane, priority, start);
     return () => this.#remove(lane);
   }
@@ -79,8 +88,12 @@ export class Scheduler {
       (next.priority === 'background' ? this.#background : this.#normal).add(lane, this.#clock.now());
   }
 
-  #drain(): void {
-    while (this.#sliceEnd === null || this.#busy() < this.#sliceEnd) {
+  /**
+   * Starts one job. A handler does most of its work after an `await`, which a loop here wouldn't see, so each further job
+   * starts from a callback of its own.
+   */
+  #startNext(): void {
+    if (this.#sliceEnd === null || this.#busy() < this.#sliceEnd) {
       const lane = this.#nextInBackground() ?? this.#normal.take();
       if (lane === undefined) return;
       this.#beginSlice();
@@ -88,14 +101,24 @@ export class Scheduler {
       this.#enqueue(lane);
       job?.start();
     }
+    if (this.#normal.isEmpty && this.#background.isEmpty) return;
+    for (; this.#tries < MOST_PER_TURN; this.#tries += 1) this.#clock.soon(this.#try);
   }
+
+  readonly #try = (): void => {
+    this.#tries -= 1;
+    this.#startNext();
+    this.#triedAt = this.#busy();
+  };
 
   #beginSlice(): void {
     if (this.#sliceEnd !== null) return;
-    this.#sliceEnd = this.#busy() + SLICE_MS;
+    this.#triedAt = this.#busy();
+    this.#sliceEnd = this.#triedAt + this.#sliceMs;
     this.#clock.soon(() => {
+      const share = LONG_SLICE.share * (this.#busy() - this.#triedAt);
+      this.#sliceMs = Math.max(SLICE_MS, Math.min(LONG_SLICE.mostMs, share));
       this.#sliceEnd = null;
-      this.#drain();
     });
   }
 
@@ -113,7 +136,7 @@ export class Scheduler {
       this.#isPaused = true;
       this.#clock.after(Math.min(LONGEST_WAIT_MS, -ms / this.#share), () => {
         this.#isPaused = false;
-        this.#drain();
+        this.#startNext();
       });
     }
     return lane;
@@ -124,29 +147,33 @@ export class Scheduler {
   }
 }
 
-/** Addresses take turns, and so do the lanes of each address. */
+/** Groups take turns, and so do the lanes of each group. */
 class RoundRobin {
   /** Each lane has the time at which it joined the line. */
-  readonly #byAddress = new Map<string, Map<Lane, number>>();
+  readonly #byGroup = new Map<string, Map<Lane, number>>();
+
+  get isEmpty(): boolean {
+    return this.#byGroup.size === 0;
+  }
 
   add(lane: Lane, now: number): void {
-    const lanes = this.#byAddress.get(lane.address) ?? new Map<Lane, number>();
-    if (!lanes.has(lane)) this.#byAddress.set(lane.address, lanes.set(lane, now));
+    const lanes = this.#byGroup.get(lane.group) ?? new Map<Lane, number>();
+    if (!lanes.has(lane)) this.#byGroup.set(lane.group, lanes.set(lane, now));
   }
 
   delete(lane: Lane): void {
-    const lanes = this.#byAddress.get(lane.address);
+    const lanes = this.#byGroup.get(lane.group);
     lanes?.delete(lane);
-    if (lanes?.size === 0) this.#byAddress.delete(lane.address);
+    if (lanes?.size === 0) this.#byGroup.delete(lane.group);
   }
 
   /** Removes the next lane that had joined by this time. */
   take(joinedBy = Infinity): Lane | undefined {
-    for (const [address, lanes] of this.#byAddress) {
+    for (const [group, lanes] of this.#byGroup) {
       const [first] = lanes;
       if (first === undefined || first[1] > joinedBy) continue;
-      this.#byAddress.delete(address);
-      this.#byAddress.set(address, lanes);
+      this.#byGroup.delete(group);
+      this.#byGroup.set(group, lanes);
       this.delete(first[0]);
       return first[0];
     }

@@ -3,6 +3,7 @@ import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { RequestQueue } from '../../../server/limits/request-queue.ts';
 import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
+import { Scheduler } from '../../../server/limits/scheduler.ts';
 import { startServer } from '../../support/live-server.ts';
 import { seatTable } from '../../support/live-table.ts';
 import { RawSocket } from '../../support/raw-socket.ts';
@@ -27,11 +28,11 @@ function simulatedServer() {
       for (const callback of nextTurn.splice(0)) callback();
     }
   }
-  function connect(address = 'school') {
+  function connect(address = 'school', factor = 1) {
     const queue = new RequestQueue(address, { clock, limits: LIMITS, rateLimits });
     const [waits, served] = [[], []];
     function send(name, cost, done = () => undefined, sentAt = now) {
-      const isTaken = queue.add(name, [{}], 1, () => {
+      const isTaken = queue.add(name, [{}], factor, () => {
         waits.push(now - sentAt);
         served.push(name);
         work(cost);
@@ -85,6 +86,40 @@ test('400 students join at once from the address of a flood, and moves go on mea
   expect(students.flatMap(({ served }) => served)).toHaveLength(400);
   expect(moves.length).toBeGreaterThan(8);
   expect(Math.max(...moves)).toBeLessThan(25);
+});
+
+test('work that a handler does after an await counts towards the slice', async () => {
+  let [busy, served, longestTurn] = [0, 0, 0];
+  const scheduler = new Scheduler({ now: () => busy, busy: () => busy, soon: setImmediate }, LIMITS.busyShare);
+  const attend = () => queueMicrotask(() => ([busy, served] = [busy + 2, served + 1]));
+  for (let i = 0; i < 400; i += 1) setImmediate(() => scheduler.addOne('school', 'normal', attend));
+  for (let before = 0; served < 400; before = busy) {
+    await new Promise(setImmediate);
+    longestTurn = Math.max(longestTurn, busy - before);
+  }
+  expect(longestTurn).toBeLessThan(10);
+});
+
+test("an instructor's command does not wait behind the requests of 400 students at the same address", () => {
+  const { run, connect } = simulatedServer();
+  for (let i = 0; i < 400; i += 1) connect().send('record', 5);
+  const instructor = connect('school', 10);
+  for (const name of ['shortlist', 'teach']) instructor.send(name, 1);
+  run(3000);
+  expect(instructor.served).toEqual(['shortlist', 'teach']);
+  expect(Math.max(...instructor.waits)).toBeLessThan(25);
+});
+
+test('when moves fill every turn, 400 other requests get a fifth of the time, and not just one request a turn', () => {
+  const { clock, run, connect } = simulatedServer();
+  (function moveAll() {
+    clock.soon(moveAll);
+    connect().send('act', 100);
+  })();
+  const students = Array.from({ length: 400 }, () => connect());
+  for (const { send } of students) send('enter', 2);
+  run(400 * 2 * 5 * 1.2);
+  expect(students.flatMap(({ served }) => served)).toHaveLength(400);
 });
 
 test('bulk work from another address does not wait behind the whole flood', () => {
