@@ -141,6 +141,18 @@ test('an army that was only the first to give its order in a night cut short is 
   expect(pick([gameOf('whole', [...chosen, order, ...holds]), OWN_VALUE]).upset).toBe('alone');
 });
 
+test('an army that attacked alone on an unproven announcement puts the blame on whoever announced it', () => {
+  const letter = { id: 'news', from: 'P1', to: 'A2', kind: 'announce', value: '06:00' };
+  const { header, events, verdict } = gameOf('news', [
+    ...OPENING,
+    { type: 'sent', letter },
+    { type: 'delivered', letter: 'news', copy: 1 },
+    { type: 'ordered', army: 2, by: 'A2', value: '06:00' },
+  ]);
+  const upset = paxos.teaching.discussing.upsetIn(header, events, verdict);
+  expect(upset).toMatchObject({ kind: 'alone', causes: [{ seat: 'P1', rule: 'O8' }] });
+});
+
 test('many rooms that broke the same way leave space for other concepts', () => {
   const list = listOf([...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(split), hasty('hasty'), ALONE]);
   expect(list.map(({ origin }) => origin?.rule)).toEqual(['O3', 'O3', 'O3', 'O3', 'X1', 'O1']);

@@ -53,7 +53,10 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
 }
 
 function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
-  const { outcome, blame, armies, mistakes } = accountOf(verdict, sessionIndexOf({ header, events }));
+  // The record's index is costly, and only the time that an unproven announcement named needs it.
+  const hasFalseNews = verdict.outcome !== 'broken' && verdict.violations.some(({ rule }) => rule === 'O8');
+  const index = hasFalseNews ? sessionIndexOf({ header, events }) : null;
+  const { outcome, blame, armies, mistakes } = accountOf(verdict, index);
   if (outcome === 'broken') {
     const causes = blame.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule }));
     return { kind: 'split', causes };
