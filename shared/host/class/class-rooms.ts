@@ -92,9 +92,11 @@ export class ClassRooms {
   /** Reconciles the rooms that a change concerns with the durable state of the class. `before` is the previous state. */
   async settleAll(before: ClassState): Promise<void> {
     const { state } = this.#log;
-    for (const code of new Set([...before.rooms, ...state.rooms])) {
-      if (this.unreadable.has(code) || this.#concerns(code, before, state)) await this.settle(code);
-    }
+    const concerned = [...new Set([...before.rooms, ...state.rooms])].filter(
+      (code) => this.unreadable.has(code) || this.#concerns(code, before, state),
+    );
+    // A room waits for its game's start to be stored. One after another, they would each take a commit and a round of views.
+    await Promise.all(concerned.map((code) => this.settle(code)));
     if (this.#battles.isOn && (state.plan !== before.plan || state.students !== before.students))
       await this.#battles.seatWaiting();
   }

@@ -24,7 +24,6 @@ import type { GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { sightsIn } from '../../engine/room/state.ts';
-import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
@@ -205,13 +204,13 @@ async function gamesIn(deps: Deps, state: ClassState, session: string): Promise<
 }
 
 async function finishedGames(
-  { protocols, store, clock, verdicts }: Deps,
+  { protocols, clock, verdicts }: Deps,
   { session, room }: Played,
 ): Promise<readonly Game[]> {
-  const [top, ...lines] = (await store.read(sessionStream(session))).flatMap((stretch) => stretch.lines);
+  if (!(await verdicts.isOver(session))) return [];
+  const [top = '', ...lines] = (await verdicts.finishedRecord(session)).trimEnd().split('\n');
   const events: GameEvent[] = [];
   await inSteps(lines, clock, (line) => events.push(JSON.parse(line) as GameEvent));
-  if (top === undefined || events.at(-1)?.type !== 'ended') return [];
   const verdict = (await verdicts.on(session))?.verdict;
   if (verdict === undefined) return [];
   const header = JSON.parse(top) as GameHeader;

@@ -29,12 +29,25 @@ import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import { leftMoveUndone } from '../../class/marks/undone-moves.ts';
 
+const READ_AT_ONCE = 4;
+/** Games are held in memory until they are marked, which happens early once they have this many events. */
+const MOST_EVENTS = 50_000;
+
+interface ReadGame {
+  readonly session: string;
+  readonly events: number;
+  /** The evidence depends on the marks of earlier games, so this is called at the moment of marking. */
+  readonly find: () => MarkGame['found'];
+}
+
 export class GameMarker {
   readonly #log: ClassLog;
   readonly #history: ConnectionHistory;
   readonly #deps: ClassDeps;
   /** When each unmarked game was first seen to be over, in case marking it takes another try. */
   readonly #endedAt = new Map<string, number>();
+  /** What the calls of `catchUp` that wait for their turn have asked for. */
+  readonly #wanted: ((game: Played) => boolean)[] = [];
   #last: Promise<void> = Promise.resolve();
 
   constructor(log: ClassLog, history: ConnectionHistory, deps: ClassDeps) {
@@ -48,59 +61,77 @@ export class GameMarker {
    * the games. A game that can't be read is skipped, and tried again by the next call.
    */
   catchUp(only: (game: Played) => boolean = () => true): Promise<void> {
-    this.#last = this.#last.then(async () => {
-      for (const game of this.#log.decided.played) {
-        const due = this.#log.decided.marking.games.get(game.session);
-        if (due?.marked !== false || game.gone || !only(game)) continue;
-        await this.#mark(game, due.scope).catch((error: unknown) => {
-          this.#deps.log.error({ error, session: game.session }, 'failed to mark a game');
-        });
-      }
-    });
+    this.#wanted.push(only);
+    this.#last = this.#last.then(() => this.#markAll(this.#wanted.splice(0)));
     return this.#last;
   }
 
-  async #mark(game: Played, scope: Scope): Promise<void> {
-    const { verdicts } = this.#deps;
-    const { session } = game;
-    if (!(await verdicts.isOver(session))) return;
+  /** Games that end together are marked in one commit, because every commit rebuilds the view of every student. */
+  async #markAll(wanted: readonly ((game: Played) => boolean)[]): Promise<void> {
+    const { played, marking } = this.#log.decided;
+    const due = (wanted.length === 0 ? [] : played).flatMap((game) => {
+      const entry = marking.games.get(game.session);
+      return entry?.marked === false && !game.gone && wanted.some((only) => only(game)) ? { game, ...entry } : [];
+    });
+    const read: ReadGame[] = [];
+    while (due.length > 0) {
+      const reading = due
+        .splice(0, READ_AT_ONCE)
+        .map(({ game, scope }) => this.#read(game, scope).catch(this.#logged(game.session)));
+      read.push(...(await Promise.all(reading)).filter((one) => one !== null));
+      if (due.length === 0 || read.reduce((sum, { events }) => sum + events, 0) > MOST_EVENTS)
+        await Promise.all(read.splice(0).map((one) => this.#mark(one).catch(this.#logged(one.session))));
+    }
+  }
+
+  /** Null if the game isn't over, or the judge failed. */
+  async #read(game: Played, scope: Scope): Promise<ReadGame | null> {
+    const { verdicts, protocols } = this.#deps;
+    const { session, lesson: id } = game;
+    if (!(await verdicts.isOver(session))) return null;
     if (!this.#endedAt.has(session)) this.#endedAt.set(session, this.#deps.wallTime());
-    const read = readRecord(this.#deps.protocols.filter(isPlayed), await verdicts.record(session));
+    const read = readRecord(protocols.filter(isPlayed), await verdicts.finishedRecord(session));
     // The step that ends a game may give a partner a seat in another room.
     const room = await roomAsOfGame(this.#deps, game.room, session, { withLeavers: true });
-    if (!read.ok || room === null) return;
-    const found =
-      'meeting' in scope
-        ? await this.#inMeeting(game, scope, read.record, room)
-        : this.#atHome(scope, read.record, room);
-    if (found === null) return;
-    await this.#log.record({ type: 'mark', session, found });
+    if (!read.ok || room === null) return null;
+    const { record } = read;
+    const events = record.events.length;
+    if (!('meeting' in scope)) return { session, events, find: () => this.#atHome(scope, record, room) };
+    await verdicts.on(session);
+    const summary = await verdicts.summary(session);
+    if (summary === null) return null;
+    const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? lessonWith(protocols, id));
+    const byMember = evidenceInMeeting(protocols, record, room.aids, lesson === null ? null : (lesson.decisions ?? []));
+    return { session, events, find: () => this.#inMeeting(game, scope, record, room, summary.activity, byMember) };
+  }
+
+  async #mark({ session, find }: ReadGame): Promise<void> {
+    await this.#log.record({ type: 'mark', session, found: find() });
     this.#endedAt.delete(session);
   }
 
-  /** Null if the judge failed. */
-  async #inMeeting(
+  #logged(session: string): (error: unknown) => null {
+    return (error) => {
+      this.#deps.log.error({ error, session }, 'failed to mark a game');
+      return null;
+    };
+  }
+
+  #inMeeting(
     game: Played,
     scope: { readonly meeting: number },
     record: SessionRecord,
     room: RoomState,
-  ): Promise<MarkGame['found'] | null> {
-    const { verdicts } = this.#deps;
-    const { session, lesson: id } = game;
-    await verdicts.on(session);
-    const summary = await verdicts.summary(session);
-    if (summary === null) return null;
-    const { members, lessons } = this.#log.decided;
-    const students = members.get(room.code) ?? new Map<Member, string>();
-    const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(this.#deps.protocols, id));
-    const decisions = lesson === null ? null : (lesson.decisions ?? []);
-    const byMember = evidenceInMeeting(this.#deps.protocols, record, room.aids, decisions);
+    activity: GameActivity,
+    byMember: ReadonlyMap<Member, readonly Evidence[]>,
+  ): MarkGame['found'] {
+    const { session } = game;
+    const students = this.#log.decided.members.get(room.code) ?? new Map<Member, string>();
     const observed = [...byMember].flatMap(([member, found]) => {
       const who = students.get(member);
       const evidence = game.activity === undefined ? found : found.map((one): Evidence => ({ ...one, practice: true }));
       return who === undefined || found.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });
-    const { activity } = summary;
     if (game.activity !== undefined)
       return [...observed, ...this.#turnout(game, game.activity, scope, record, room, activity)];
     // A battle that began as its step ended belongs to no activity.

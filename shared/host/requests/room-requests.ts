@@ -97,7 +97,7 @@ export const ROOM = {
     const isLast = game === room.game?.session;
     const isOpen = isLast ? room.viewFor(subscriber).record : mayOpenGame(room.state, subscriber.member, game);
     if (!isOpen) return refused('record-closed');
-    const text = await deps.verdicts.record(session);
+    const text = await (isLast ? deps.verdicts.finishedRecord(session) : deps.verdicts.record(session));
     if (text === '') return refused(instance === null ? 'session-gone' : 'unknown-session');
     return { ok: true, name: `${room.code}-${session}.jsonl`, text };
   }),

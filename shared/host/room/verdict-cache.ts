@@ -1,5 +1,5 @@
 /**
- * Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. Every
+ * Caches the verdicts and records of finished games. Each game is judged once, and the result stays in memory for a while. Every
  * method also takes the id of one instance of a game.
  */
 import type { GameEvent } from '../../engine/game/events.ts';
@@ -11,9 +11,10 @@ import type { Store } from '../base/store.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
 import { instanceText, splitId } from '../../engine/judge/instances.ts';
 
-/** Cache sizes. More summaries are kept, because they are short and are requested for whole classes. */
-const VERDICTS_KEPT = 200;
+/** Cache sizes. A discussion reads hundreds of games. More summaries are kept, because they are short. */
+const VERDICTS_KEPT = 600;
 const SUMMARIES_KEPT = 5000;
+const CHARACTERS_KEPT = 16 * 1024 * 1024;
 
 export class VerdictCache {
   readonly #protocols: readonly Protocol[];
@@ -21,6 +22,7 @@ export class VerdictCache {
   readonly #judge: JudgeGame;
   readonly #known = new Map<string, Promise<VerdictFrame | null>>();
   readonly #summaries = new Map<string, GameSummary>();
+  readonly #records = new Map<string, { readonly text: Promise<string>; length: number }>();
 
   constructor(protocols: readonly Protocol[], store: Store, judgeOne: JudgeGame) {
     this.#protocols = protocols;
@@ -70,6 +72,24 @@ export class VerdictCache {
     return storedRecord(this.#protocols, this.#store, session);
   }
 
+  /** The same for a game that the caller knows to be over and not deleted. The judge, its class and all its players read it. */
+  finishedRecord(session: string): Promise<string> {
+    const known = this.#records.get(session);
+    if (known) return known.text;
+    const kept = { text: this.record(session), length: 0 };
+    this.#records.set(session, kept);
+    keepOnly(VERDICTS_KEPT, this.#records);
+    const weigh = ({ length }: string): void => {
+      kept.length = length;
+      if (length === 0) this.#records.delete(session);
+      let total = 0;
+      for (const [id, one] of [...this.#records].reverse())
+        if ((total += one.length) > CHARACTERS_KEPT) this.#records.delete(id);
+    };
+    kept.text.then(weigh, () => this.#records.delete(session));
+    return kept.text;
+  }
+
   /** Whether the id names an instance that its game doesn't have. */
   async lacksInstance(session: string): Promise<boolean> {
     return splitId(session).instance !== null && (await this.record(session)) === '';
@@ -88,7 +108,7 @@ export class VerdictCache {
   }
 
   async #judgeSession(session: string): Promise<VerdictFrame | null> {
-    const found = await this.#judge(await this.record(session));
+    const found = await this.#judge(await this.finishedRecord(session));
     if (found?.judged.ok !== true) {
       this.#known.delete(session);
       return null;
