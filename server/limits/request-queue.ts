@@ -35,15 +35,13 @@ interface Deps {
 
 export class RequestQueue {
   readonly #deps: Deps;
-  readonly #address: string;
   readonly #lane: Lane;
   readonly #pace: TokenBucket;
   #bytes = 0;
 
   constructor(address: string, deps: Deps) {
     this.#deps = deps;
-    this.#address = address;
-    this.#lane = { group: address, jobs: [] };
+    this.#lane = { address, jobs: [] };
     this.#pace = { tokens: Infinity, at: deps.clock.now(), refusedInARow: 0 };
   }
 
@@ -58,9 +56,8 @@ export class RequestQueue {
     const weight = (WEIGHTS[name] ?? 1) / factor;
     const isPerson = takeTokens(this.#pace, weight, clock.now(), perSecond, limits.requestsAtOnce * PERSON.atOnce);
     const priority = priorityOf(name, isPerson);
-    if (!isPerson && priority === 'background') void rateLimits.floods.count(this.#address);
-    // Otherwise an instructor would wait behind all the students who share the address.
-    if (this.#lane.jobs.length === 0) this.#lane.group = factor > 1 ? `instructors at ${this.#address}` : this.#address;
+    if (!isPerson && priority === 'background') void rateLimits.floods.count(this.#lane.address);
+    if (this.#lane.jobs.length === 0) this.#lane.isInstructor = factor > 1;
     rateLimits.scheduler.add(this.#lane, priority, () => {
       // Being held back doesn't count as slowing down.
       if (priority === 'background') this.#pace.at = clock.now();

@@ -17,8 +17,9 @@ interface Job {
 
 /** One connection. Its jobs start in the order of their arrival, whatever their priority. */
 export interface Lane {
-  /** Whom the lane shares its turns with, which is usually its address. It may change only while the lane is empty. */
-  group: string;
+  readonly address: string;
+  /** It may change only while the lane is empty. */
+  isInstructor?: boolean;
   readonly jobs: Job[];
 }
 
@@ -36,7 +37,8 @@ const LONGEST_WAIT_MS = 3000;
 export class Scheduler {
   readonly #clock: Clock;
   readonly #share: number;
-  readonly #normal = new RoundRobin();
+  /** Instructors get every other turn, so they don't wait behind their students. No more than that, because anybody can be one. */
+  readonly #normal = { instructors: new RoundRobin(), others: new RoundRobin(), isInstructorsTurn: false };
   readonly #background = new RoundRobin();
   /** The busy time at which this turn's slice ends. Null until the slice has begun. */
   #sliceEnd: number | null = null;
@@ -63,7 +65,7 @@ export class Scheduler {
 
   /** Adds a job that has no lane, such as an HTTP request. Returns a function that cancels it. */
   addOne(address: string, priority: Priority, start: () => void): () => void {
-    const lane: Lane = { group: address, jobs: [] };
+    const lane: Lane = { address, jobs: [] };
     this.add(lane, priority, start);
     return () => this.#remove(lane);
   }
@@ -77,7 +79,7 @@ export class Scheduler {
   }
 
   #remove(lane: Lane): readonly Job[] {
-    this.#normal.delete(lane);
+    this.#normalFor(lane).delete(lane);
     this.#background.delete(lane);
     return lane.jobs.splice(0);
   }
@@ -85,7 +87,7 @@ export class Scheduler {
   #enqueue(lane: Lane): void {
     const [next] = lane.jobs;
     if (next !== undefined)
-      (next.priority === 'background' ? this.#background : this.#normal).add(lane, this.#clock.now());
+      (next.priority === 'background' ? this.#background : this.#normalFor(lane)).add(lane, this.#clock.now());
   }
 
   /**
@@ -94,14 +96,14 @@ export class Scheduler {
    */
   #startNext(): void {
     if (this.#sliceEnd === null || this.#busy() < this.#sliceEnd) {
-      const lane = this.#nextInBackground() ?? this.#normal.take();
+      const lane = this.#nextInBackground() ?? this.#nextNormal();
       if (lane === undefined) return;
       this.#beginSlice();
       const job = lane.jobs.shift();
       this.#enqueue(lane);
       job?.start();
     }
-    if (this.#normal.isEmpty && this.#background.isEmpty) return;
+    if (this.#normal.instructors.isEmpty && this.#normal.others.isEmpty && this.#background.isEmpty) return;
     for (; this.#tries < MOST_PER_TURN; this.#tries += 1) this.#clock.soon(this.#try);
   }
 
@@ -120,6 +122,16 @@ export class Scheduler {
       this.#sliceMs = Math.max(SLICE_MS, Math.min(LONG_SLICE.mostMs, share));
       this.#sliceEnd = null;
     });
+  }
+
+  #normalFor({ isInstructor }: Lane): RoundRobin {
+    return isInstructor ? this.#normal.instructors : this.#normal.others;
+  }
+
+  #nextNormal(): Lane | undefined {
+    const { instructors, others, isInstructorsTurn } = this.#normal;
+    this.#normal.isInstructorsTurn = !isInstructorsTurn;
+    return isInstructorsTurn ? (instructors.take() ?? others.take()) : (others.take() ?? instructors.take());
   }
 
   /** A job that starts with no time to spare is followed by a pause. */
@@ -147,33 +159,33 @@ export class Scheduler {
   }
 }
 
-/** Groups take turns, and so do the lanes of each group. */
+/** Addresses take turns, and so do the lanes of each address. */
 class RoundRobin {
   /** Each lane has the time at which it joined the line. */
-  readonly #byGroup = new Map<string, Map<Lane, number>>();
+  readonly #byAddress = new Map<string, Map<Lane, number>>();
 
   get isEmpty(): boolean {
-    return this.#byGroup.size === 0;
+    return this.#byAddress.size === 0;
   }
 
   add(lane: Lane, now: number): void {
-    const lanes = this.#byGroup.get(lane.group) ?? new Map<Lane, number>();
-    if (!lanes.has(lane)) this.#byGroup.set(lane.group, lanes.set(lane, now));
+    const lanes = this.#byAddress.get(lane.address) ?? new Map<Lane, number>();
+    if (!lanes.has(lane)) this.#byAddress.set(lane.address, lanes.set(lane, now));
   }
 
   delete(lane: Lane): void {
-    const lanes = this.#byGroup.get(lane.group);
+    const lanes = this.#byAddress.get(lane.address);
     lanes?.delete(lane);
-    if (lanes?.size === 0) this.#byGroup.delete(lane.group);
+    if (lanes?.size === 0) this.#byAddress.delete(lane.address);
   }
 
   /** Removes the next lane that had joined by this time. */
   take(joinedBy = Infinity): Lane | undefined {
-    for (const [group, lanes] of this.#byGroup) {
+    for (const [address, lanes] of this.#byAddress) {
       const [first] = lanes;
       if (first === undefined || first[1] > joinedBy) continue;
-      this.#byGroup.delete(group);
-      this.#byGroup.set(group, lanes);
+      this.#byAddress.delete(address);
+      this.#byAddress.set(address, lanes);
       this.delete(first[0]);
       return first[0];
     }

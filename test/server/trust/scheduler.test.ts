@@ -100,10 +100,10 @@ test('work that a handler does after an await counts towards the slice', async (
   expect(longestTurn).toBeLessThan(10);
 });
 
-test("an instructor's command does not wait behind the requests of 400 students at the same address", () => {
+test.each([1, 400])("an instructor's command does not wait behind 400 students at %i addresses", (addresses) => {
   const { run, connect } = simulatedServer();
-  for (let i = 0; i < 400; i += 1) connect().send('record', 5);
-  const instructor = connect('school', 10);
+  for (let i = 0; i < 400; i += 1) connect(`address ${i % addresses}`).send('record', 5);
+  const instructor = connect('address 0', 10);
   for (const name of ['shortlist', 'teach']) instructor.send(name, 1);
   run(3000);
   expect(instructor.served).toEqual(['shortlist', 'teach']);
