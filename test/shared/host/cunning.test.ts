@@ -261,7 +261,7 @@ describe("the red army's work", () => {
     expect(looks.length).toBe(0);
   });
 
-  it('ends for good in a flood of letters, which it lets go', async () => {
+  it('ends for good in a flood of letters, which it lets go without those of the duel before', async () => {
     const table = await afterBattles(0, { seed: 'flood', seats: ['P1', 'P2', 'A1', 'A2', 'A3'] });
     const officers = officersAt(table);
     await duel(table, officers, 60);
@@ -269,9 +269,10 @@ describe("the red army's work", () => {
       askAgain(officers[0]);
       await table.wait(0.25);
     }
-    const looks = watchPlans();
+    const [looks, stale] = [watchPlans(), heldIn(table)];
     await duel(table, officers, 30);
-    expect([looks.length, heldIn(table)]).toEqual([0, []]);
+    expect([looks.length, table.room.game.state.memory.held.size, heldIn(table)]).toEqual([0, 0, stale]);
+    expect(stale).not.toEqual([]);
   });
 });
 

@@ -19,7 +19,7 @@ export interface Memory {
   readonly held: Set<string>;
   /** The letters that it surveys, which are all but the prepares of long-abandoned rounds and their replies. */
   readonly letters: Map<string, Letter>;
-  /** The held messengers of the other letters. They wait until it leaves. */
+  /** The held messengers of the other letters. They wait until the battle is decided. */
   readonly shelved: Set<string>;
   /** Each officer's latest round, and when they last gave one up in haste. */
   readonly asking: Map<Seat, { readonly n: number; readonly since: number; isRefused: boolean }>;
@@ -50,11 +50,11 @@ export function newMemory(): Memory {
   return { people: new Set(), ...post, ...times, asking: new Map(), lastPersonMove: 0, beganAt: null };
 }
 
-/** Every decision surveys the letters in memory, so the red army leaves once they are more than this many for each army. */
-const MOST_LETTERS = 120;
+/** Every decision surveys the letters in memory and scans the shelved ones, so it leaves once there are this many for each army. */
+const MOST = { letters: 120, shelved: 1000 };
 
 export const isSwamped = ({ memory, header }: CunningState): boolean =>
-  memory.letters.size > MOST_LETTERS * header.armies;
+  memory.letters.size > MOST.letters * header.armies || memory.shelved.size > MOST.shelved * header.armies;
 
 export function remember(state: CunningState, event: GameEvent): void {
   const { memory, referee } = state;
@@ -86,7 +86,8 @@ export function remember(state: CunningState, event: GameEvent): void {
       arrivedAt.set(letter.id, at);
       heardAt.set(letter.to, at);
       const round = memory.asking.get(letter.to);
-      if (letter.kind === 'reject' && letter.n === round?.n) round.isRefused = true;
+      if (round && letter.kind === 'reject' && (letter.n === round.n || letter.promised > round.n))
+        round.isRefused = true;
       return;
     }
     case 'sent': {

@@ -8,7 +8,7 @@ import type { Messenger } from '../../../engine/game/network.ts';
 import type { Happening, Protocol } from '../../../engine/game/protocol.ts';
 import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
 import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
-import { isRequest, type Letter } from '../letters.ts';
+import { isRequest, type Letter, type Request } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import { OPENINGS } from './deal.ts';
 import { exploit, finish } from './endgame.ts';
@@ -110,7 +110,9 @@ export function cueAt(state: CunningState, now: number): Proposer | undefined | 
 /** Looks ahead as far as the next arrival, after which the host asks again. */
 function nextMove(state: CunningState): Happening | null {
   if (hasEnded(state)) return null;
-  if (hasLeft(state)) return releaseAll(state, state.at, [...state.memory.shelved, ...state.memory.held]);
+  const { shelved, held } = state.memory;
+  // Any sooner, the shelved prepares would bury the round that can end the battle.
+  if (hasLeft(state)) return releaseAll(state, state.at, state.decidedAt === undefined ? held : [...shelved, ...held]);
   const arrival = nextArrival(state) ?? Infinity;
   for (let now = state.at; now < Infinity;) {
     const field = fieldAt(state, now);
@@ -147,8 +149,8 @@ function holder(field: Field): (messenger: Messenger) => boolean {
     const letter = letterOf(state.referee.messages, messenger.letter);
     if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
     // Otherwise hasty officers would write faster than a general can answer.
-    if (letter.kind === 'prepare' && survey.open.some(({ to }) => to === letter.to) && field.isHasty(letter.from))
-      return true;
+    const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
+    if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     // A general needn't answer a resent request while the first answer is on its way.
     const progress = isRequest(letter) ? survey.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
     return (progress !== undefined && progress !== 'under-way') || plan.holds(letter);
