@@ -278,6 +278,7 @@ export class Classroom implements Running {
       if (presenter?.cursor?.session === session) presenter.stop();
     }
     await this.deps.store.remove(sessionStream(session));
+    this.deps.verdicts.forget(session);
     this.runInternal({ type: 'erase', session, due: false }, answer);
   }
 

@@ -90,6 +90,11 @@ export class VerdictCache {
     return kept.text;
   }
 
+  /** For a game that has been deleted. */
+  forget(session: string): void {
+    for (const id of this.#records.keys()) if (splitId(id).game === session) this.#records.delete(id);
+  }
+
   /** Whether the id names an instance that its game doesn't have. */
   async lacksInstance(session: string): Promise<boolean> {
     return splitId(session).instance !== null && (await this.record(session)) === '';

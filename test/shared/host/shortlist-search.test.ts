@@ -34,6 +34,8 @@ test('the oldest game leads if it broke agreement, and the games are searched on
     log: { error: ({ error }) => expect.fail(error) },
     verdicts: {
       on: (session) => Promise.resolve(games[session].judged),
+      isOver: () => Promise.resolve(true),
+      finishedRecord: async (session) => `${(await read(sessionStream(session)))[0].lines.join('\n')}\n`,
       summary: (session) => Promise.resolve(games[session].summary),
     },
   };

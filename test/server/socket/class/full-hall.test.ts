@@ -78,4 +78,5 @@ test("a battle's players get its record without a read for each, until it is del
   expect(read.mock.calls.length).toBeLessThanOrEqual(1);
   await live.desk.ask('deleteSession', { session });
   expect(await live.people[0].line.ask('record', { session })).toMatchObject({ ok: false });
+  expect(await live.server.host.verdicts.finishedRecord(session)).toBe('');
 });
