@@ -219,7 +219,10 @@ export function recognise(
   const identifiers = [0, 1, 2, 3].map((i) => (entry: RosterEntry) => comparable(entry)[i] ?? null);
 
   pairBy(textOf, (olds, news) => mode === 'add' || news.length >= olds.length);
-  for (const of of identifiers) pairBy((entry) => of(entry) && `${of(entry)} ${nameKey(entry.name)}`, isUnique);
+  // A list without the school's ids has Canvas's in their place.
+  const ofCanvas = (entry: RosterEntry): string | null => comparable(entry)[1] ?? comparable(entry)[0] ?? null;
+  for (const of of [...identifiers, ofCanvas])
+    pairBy((entry) => of(entry) && `${of(entry)} ${nameKey(entry.name)}`, isUnique);
   for (const of of identifiers) pairBy(of, isUndisputed);
   pairBy(({ name }) => nameKey(name), isUndisputed);
   return successors;

@@ -34,6 +34,8 @@ export const isSectionHeading = (cell: string): boolean => SECTION_HEADINGS.incl
 
 /** These head row numbers as often as ids. */
 const NUMBERS = 'no, nr, number, 编号, 編號, 番号, 번호';
+/** These may head logins or permissions too. */
+const SHORT_IDS = 'uid, uin, perm';
 
 /** Where several columns could have a role, the earlier line wins. */
 const HEADINGS: readonly (readonly [Role, string])[] = [
@@ -65,7 +67,8 @@ const HEADINGS: readonly (readonly [Role, string])[] = [
     'numéro étudiant, numéro d’identification, número de id, 学号, 學號, 学生编号, 学籍号, 学籍番号, 学生番号, 학번',
   ],
   ['id', '学工号, 工号/学号'],
-  ['id', 'uid, uin, perm, perm number, university id, banner id, empl id'],
+  ['id', SHORT_IDS],
+  ['id', 'perm number, university id, banner id, empl id'],
   ['id', 'id, user id, 工号, 证件号'],
   ['id', NUMBERS],
   ['username', 'username, sis login id, login, login id, net id, anmeldename, benutzername, nom d’utilisateur'],
@@ -79,22 +82,28 @@ const KNOWN = new Map(
 /** "StudentLast" and "STUDENT_LAST" are two words, too. */
 const spaced = (heading: string): string => heading.replaceAll(/(\p{Ll})(\p{Lu})|_/gu, '$1 $2');
 
+const OTHER_PEOPLE =
+  /advis[eo]r|instructor|teacher|professor|mentor|supervisor|\b(tutor|ta)\b|parent|guardian|emergency|[教导老]师|辅导员|家长/i;
+const COURSE =
+  /class|course|section|group|team|room|seat|\b(term|crn|enrl)\b|enrol+ment code|quarter|semester|班|课|学期|座/i;
 /** Headings of columns that can look like a student's name, id or address, but are about something or somebody else. */
 const NOT_PERSONAL = [
   /phone|mobil|\btel|handy|birth|\bdate|dob|year|zip|postal|ssn|passport|电话|手机|電話|日期|生日|身份证|전화/i,
   /pronoun|gender|\brole|major|program|level|department|\bdept|性别|专业|院系|年级|民族/i,
-  /class|course|section|group|team|room|seat|\b(term|crn|enrl)\b|enrol+ment code|quarter|semester|班|课|学期|座/i,
-  /\blast (?!name)|score|total|points|grade|submission|assignment|\bnotes?\b|comment|feedback|成绩|备注|评语/i,
-  /advis[eo]r|instructor|teacher|\b(tutor|ta)\b|parent|guardian|emergency|[教导老]师|辅导员|家长/i,
+  COURSE,
+  /\blast (?!name|(and|&) first)|score|total|points|grade|submission|assignment|\bnotes?\b|comment|feedback|成绩|备注|评语/i,
+  OTHER_PEOPLE,
 ];
 /** The end of a heading says most, as in "Team member". */
 const isPersonal = (heading: string): boolean =>
-  /\b(student|participant|member|roster)( name| id)?$/i.test(spaced(heading)) ||
-  !NOT_PERSONAL.some((pattern) => pattern.test(spaced(heading)));
+  /\b(student|participant|member|roster|class list)s?( name| id)?$|^name (on|in|as)\b|(学生|学员)(姓名|名单)?$/i.test(
+    spaced(heading),
+  ) || !NOT_PERSONAL.some((pattern) => pattern.test(spaced(heading)));
 
-/** What may precede a known heading. Any word may precede a part of a name. */
-const QUALIFIER =
-  /^((student['’]?s?|stu|learner|participant|user|legal|preferred|official|primary|your) |学[生员]|真实|\S+ (?=(first|last) name))/i;
+/** What may precede a known heading. */
+const QUALIFIER = /^((student['’]?s?|stu|learner|participant|user|legal|official|primary|your) |学[生员]|真实)/i;
+/** These may precede one too, but the column may then hold another name, or somebody else's. */
+const WEAK_QUALIFIER = /^(preferred |\S+ (?=(first|last) name))/i;
 
 /** A heading may have more to it, as in "Student Last", "Name (required)" and "姓名/Name". Such a heading ranks lower. */
 function meaningOf(heading: string): { readonly role: Role; readonly rank: number } | null {
@@ -107,8 +116,10 @@ function meaningOf(heading: string): { readonly role: Role; readonly rank: numbe
   const ending = isPersonal(part) ? spaced(part).replace(QUALIFIER, '') : '';
   const readings = [part, ending, ending.replace(QUALIFIER, ''), han.length > 1 ? han : ''];
   const [loose] = readings.flatMap((one) => KNOWN.get(keyOf(one)) ?? []);
+  const weak = KNOWN.get(keyOf(ending.replace(WEAK_QUALIFIER, '').replace(QUALIFIER, '')));
+  if (loose === undefined) return weak === undefined ? null : { ...weak, rank: weak.rank + 2 * HEADINGS.length };
   // "Student SIS ID" still outranks "Student ID", whereas "Full name (pinyin)" yields to any plain name.
-  return loose === undefined ? null : { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
+  return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
 }
 
 export const isMail = (cell: string): boolean => /^[^\s@]+@\S+$/.test(cell.normalize('NFKC'));
@@ -180,13 +191,16 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   const width = Math.max(head?.length ?? 0, ...body.map((cells) => cells.length));
   const columns = Array.from({ length: width }, (_, i): Column => {
     const heading = head?.[i] ?? '';
-    return { heading, meaning: meaningOf(heading), cells: columnOf(body, i), role: 'none' };
+    const [meaning, cells] = [meaningOf(heading), columnOf(body, i)];
+    const isMisread = meaning !== null && HEADINGS[Math.floor(meaning.rank)]?.[1] === SHORT_IDS && !mostly(cells, isId);
+    const other = /uid/i.test(heading) ? ({ role: 'username', rank: 3 * HEADINGS.length } as const) : null;
+    return { heading, meaning: isMisread ? other : meaning, cells, role: 'none' };
   });
   const withRole = (wanted: Role): Column | undefined => columns.find(({ role }) => role === wanted);
   // Cells decide only among the columns whose headings don't rule them out, and those that `hint` at the role come first.
-  const free = (is: (cell: string) => boolean, hint: RegExp): readonly Column[] =>
+  const free = (is: (cell: string) => boolean, hint: RegExp, mayHead = isPersonal): readonly Column[] =>
     columns
-      .filter(({ role, heading, cells }) => role === 'none' && isPersonal(heading) && mostly(cells, is))
+      .filter(({ role, heading, cells }) => role === 'none' && mayHead(heading) && mostly(cells, is))
       .sort((a, b) => Number(hint.test(spaced(b.heading))) - Number(hint.test(spaced(a.heading))));
   const give = (role: Role, column: Column | undefined): void => {
     if (column !== undefined && withRole(role) === undefined) column.role = role;
@@ -217,12 +231,15 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   if (name !== undefined && parts.length > 0) {
     const has = (part: Column): boolean =>
       mostly(part.cells, (cell) => name.cells.some((one) => one !== cell && one.includes(cell)));
-    const isWhole = parts.some(has) || (parts.length === 2 && mostly(name.cells, isCjk));
+    const areLoose = parts.every((part) => rank(part) >= HEADINGS.length) && mostly(name.cells, isFullName);
+    const isWhole = areLoose || parts.some(has) || (parts.length === 2 && mostly(name.cells, isCjk));
     if (!isWhole || name.cells.length < Math.max(...parts.map(({ cells }) => cells.length)) / 2)
       name.role = parts.length === 2 ? 'none' : first === undefined ? 'first' : 'last';
+    else if (areLoose) for (const part of parts) part.role = 'none';
   }
 
-  give('email', free(isMail, /mail|邮/i)[0]);
+  const isOwn = (heading: string): boolean => !OTHER_PEOPLE.test(spaced(heading));
+  for (const mayHead of [isPersonal, isOwn]) give('email', free(isMail, /mail|邮/i, mayHead)[0]);
   const login = withRole('username');
   if (ofCanvas && login !== undefined && mostly(login.cells, isMail)) give('email', login);
   if (!ofCanvas) {
@@ -255,6 +272,13 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
       give(isLastFirst ? 'last' : 'first', one);
       give(isLastFirst ? 'first' : 'last', other);
     } else give('name', whole ?? words.find(({ cells }) => isVaried(cells)) ?? one ?? texts[0]);
+    // A heading may merely mention the course. Unlike names, courses and groups repeat.
+    const isName = (cell: string): boolean => isWords(cell) && /[ ,]/.test(cell);
+    const others = free(isName, /name/i, (heading) => texts.length === 0 && isOwn(heading) && COURSE.test(heading));
+    give(
+      'name',
+      others.find(({ cells }) => new Set(cells).size > Math.max(1, cells.length * 0.9)),
+    );
     if (columns.every(({ role }) => role === 'none'))
       give(
         'name',
@@ -296,6 +320,8 @@ export function layoutOf(head: Cells | null, guessed: readonly Role[], chosen: R
 /** A Chinese or Korean family name has one character, and most Japanese ones end in one of a few. Others are whole. */
 const isNamePart = (cell: string): boolean =>
   !isCjk(cell) || /^.$|^.{1,2}[田藤山川木井村本野中橋崎島原口辺]$/u.test(cell);
+
+const isFullName = (cell: string): boolean => /[ ,]/.test(cell) || !isNamePart(cell);
 
 const isVaried = (cells: Cells): boolean => new Set(cells).size > cells.length / 2;
 

@@ -11,15 +11,17 @@ export interface Flag {
 }
 
 const STATUS_HEADING =
-  /^(?!state)(student|user|account|course|class|roster|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(notes?|code|reason|descr(iption)?|(asof|on)\w*\d|\d*)$|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
+  /^(?!state)(student|user|account|course|class|roster|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(notes?|code|cd|flag|ind|name|text|reason|desc(r|ription)?|(in|of)(course|class|enrol+ment)|(asof|on|fall|autumn|winter|spring|summer)\w*\d|\d*)$|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
+/** A status with these words before it may be about other things too, such as probation. */
+const BROADER = /^((current|academic|participant|member(ship)?|student|course)[ _]?)+/i;
 /** Headings above yes and no. */
 const ENROLLED_HEADING =
-  /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|选课)$/;
+  /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|注册|选课)$/;
 const LEFT_HEADING =
   /^(is|date)?(drop(ped)?|withdraw(n|al)?|suspended|inactive|waitlist(ed)?)(date|dt|on|position)?$|^(是否)?(退课|退选|休学|退学)(时间|日期|标记)?$/;
-/** A gradebook's column, in which "dropped" is about a mark. Canvas adds its number in brackets, and Blackboard after a bar. */
+/** A gradebook's column, in which "dropped" is about a mark. Canvas adds its number in brackets, and Blackboard after a bar. A year is no such number. */
 const WORK_HEADING =
-  /\(\d+\)$|\|\d+$|\b(quiz|assignment|homework|hw|exam|test|lab|report|score|points|pts)(\b|\d)|作业|测验/i;
+  /\((?!20\d\d\))\d+\)$|\|\d+$|\b(quiz|assignment|homework|hw|exam|test|lab|report|score|points|pts)(\b|\d)|作业|测验/i;
 
 const YES = /^(y|yes|true|1|是)$/;
 const NO = /^(n|no|false|0|否)$/;
@@ -34,10 +36,13 @@ const ENDED =
   /\b(waiting|inactive|suspended|unavailable|deactivated|disabled|deleted|removed|cancell?ed|rejected|expired|dismissed|inaktiv|gesperrt|suspendu|suspendido|(not|no longer|never|non|nicht)( currently)? (enrol+ed|registered|active|current|available|enabled|aktiv|angemeldet|actif|inscrite?))\b|停[用课]|[转轉][学學]|已退出?|暂停|[注撤]销|取消|删除|无效|[未不非](在[读讀学學校籍册]|选[中课]|活[动跃])/;
 /** What may stand beside a status without changing it. */
 const FILLER =
-  /\b(enrol+ment|registration|course|student|user|account|(by|at|since|until|on)\b.*)\b|选课|学籍|[已了中]/g;
-/** The leaving is only asked for, or was refused or undone. */
+  /\b(enrol+ment|registration|((from|in) (the |this )?)?(course|class|roster)|student|user|account|administratively|academically|graduated|transferred|no show|(for )?non ?payment|(by|at|since|until|on)\b.*)\b|选课|学籍|[已了中]/g;
+/** The leaving may only be asked for, unless it is also `SETTLED`. */
+const SOUGHT = /\b(request|petition|appl[iy]|deadline)|申请|审核/;
+const SETTLED = /^(dropped|withdrawn|withdrew)\b|\b(approved|granted)\b|通过|批准/;
+/** The leaving is still to come, or was refused or undone. */
 const HEDGE =
-  /\b(not|never|nicht|non? (drop|with|wait)|pending|request|petition|appl[iy]|intend|will|risk|eligib|deadline|warning|denied|reject|cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|申请|审核|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
+  /\b(not|never|nicht|non? (drop|with|wait)|pending|await|intend|will|risk|eligib|warning|denied|reject|(?<!\/ ?)cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
 /** As in "not confirmed" and 未注册, which a student may be for the first weeks of a term. */
 const NOT_YET = new RegExp(`(\\b(not( yet)?|non|nicht) |[未不]|非(?!.修))(${ENROLLED.source})`);
 /** Banner's and PeopleSoft's codes. Each school adds its own, which stay unknown. */
@@ -58,9 +63,11 @@ function standingOf(heading: string, cell: string, isStatus: boolean): Standing 
   if (LEFT_HEADING.test(key) && (YES.test(words) || /[1-9]/.test(words))) return 'left';
   if (ENROLLED_CODE.test(words) || (ENROLLED_HEADING.test(key) && YES.test(words))) return 'enrolled';
   if (isStatus && (LEFT_CODE.test(words) || !saysMore(words, ENDED))) return 'left';
-  if (ENROLLED_HEADING.test(key) && NO.test(words)) return 'left';
+  if (ENROLLED_HEADING.test(key) && NO.test(words)) return key === '是否注册' ? 'unknown' : 'left';
   if (LEFT.test(words)) {
-    const isDoubtful = HEDGE.test(words.replaceAll(FILLER, '')) || ENROLLED.test(words.replace(LEFT, ''));
+    const core = words.replaceAll(FILLER, '');
+    const isDoubtful =
+      HEDGE.test(core) || (SOUGHT.test(core) && !SETTLED.test(core)) || ENROLLED.test(words.replace(LEFT, ''));
     return isDoubtful || (!isStatus && WORK_HEADING.test(heading)) ? 'unknown' : 'left';
   }
   return ENROLLED.test(words) && !ENDED.test(words) && !NOT_YET.test(words) ? 'enrolled' : 'unknown';
@@ -81,7 +88,8 @@ const isBareStatus = (cell: string): boolean => [ENROLLED, LEFT, ENDED].some((on
 export function isStatusColumn(heading: string, cells: Cells): boolean {
   // "Enrolled" can also head the dates of enrolment.
   if (ENROLLED_HEADING.test(keyOf(heading)) && mostly(cells, (cell) => /\d\d/.test(cell))) return false;
-  return isStatusHeading(heading) || mostly(cells, isBareStatus);
+  const isCoded = /status/i.test(heading) && mostly(cells, (cell) => ENROLLED_CODE.test(wordsOf(cell)));
+  return isStatusHeading(heading) || (isCoded && !WORK_HEADING.test(heading)) || mostly(cells, isBareStatus);
 }
 
 /**
@@ -90,7 +98,7 @@ export function isStatusColumn(heading: string, cells: Cells): boolean {
  */
 export function flagsIn(heading: string, all: Cells, isChosen: boolean): (cell: string) => Flag | null {
   const isRemarks = !isChosen && !isStatusColumn(heading, all.filter(Boolean));
-  const isStatus = isChosen || heading === '' || isStatusHeading(heading);
+  const isStatus = isChosen || heading === '' || [heading, heading.replace(BROADER, '')].some(isStatusHeading);
   const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell, isStatus) === 'enrolled');
   return (cell) => {
     const standing = isRemarks && !isBareStatus(cell) ? 'unknown' : standingOf(heading, cell, isStatus);

@@ -1,6 +1,7 @@
 /** Rosters as schools export and people type them. Each must give the same students as a clean list. */
 import { describe, expect, test } from 'vitest';
 import { parseRoster, type Roster } from '../../../../client/class/dashboard/roster/roster.ts';
+import { rosterChange } from '../../../../shared/class/students/roster.ts';
 
 const summary = ({ students }: Roster): string =>
   students
@@ -155,7 +156,34 @@ describe('headings outweigh guesses from cells', () => {
       '1 no-student; 2 no-student',
     ],
     ['ids in groups of three, without headings', '123-456-701,Ida Moss', 'Ida Moss 123-456-701'],
-    ['a UID without digits', 'Name,UID / Ida Moss,imoss', 'Ida Moss imoss'],
+    ['a UID without digits', 'Name,UID / Ida Moss,imoss', 'Ida Moss ~imoss'],
+    ['such a UID beside an ID', 'Name,UID,ID / Ida Moss,imoss,7001', 'Ida Moss 7001 ~imoss'],
+    ['LDAP', 'uid,cn,mail,employeeNumber / imoss,Ida Moss,ida@x.edu,7001', 'Ida Moss 7001 ida@x.edu ~imoss'],
+    ['a permission is no Perm number', 'ID,Name,Perm / 7001,Ida Moss,Y / 7002,Raj Rao,N', TWO],
+    ...['Preferred First Name', 'Former Last Name', 'Contact First Name'].map((other): Case => [
+      `${other} before the student’s own`,
+      `ID,${other},Student First Name,Student Last Name / 7001,Kim,Ida,Moss / 7002,,Raj,Rao`,
+      TWO,
+    ]),
+    ...['Professor', 'Contact', 'Faculty', 'Pref', 'Chosen', 'Preferred'].flatMap((word): Case[] => [
+      [`${word} First Name`, `ID,Name,${word} First Name / 7001,"Moss, Ida",Kim / 7002,"Rao, Raj",Jo`, TWO],
+      [
+        `${word} First Name and Last Name`,
+        `ID,Student Name,${word} First Name,${word} Last Name / 7001,Ida Moss,Kim,Wu / 7002,Raj Rao,Jo,Li`,
+        TWO,
+      ],
+    ]),
+    ...['Last and First Name', 'Class List', 'Name on class list', 'Enrolled in this course'].map((heading): Case => [
+      `names under ${heading}`,
+      `${heading},Email / "Moss, Ida",ida@x.edu / "Rao, Raj",raj@x.edu`,
+      MAILS,
+    ]),
+    ['选课学生', '选课学生,学号 / 陈静,7001 / 刘子轩,7002', CHINESE],
+    ...['Gradescope Email', 'Teams Email', 'Email used for this course'].map((heading): Case => [
+      `addresses under ${heading}`,
+      `Name,Mentor Email,${heading} / Ida Moss,wu@x.edu,ida@x.edu / Raj Rao,li@x.edu,raj@x.edu`,
+      MAILS,
+    ]),
     [
       'Canvas’s class roster',
       'Student Name,Student ID,Student SIS ID,Email,Section Name / Ida Moss,5001,7001,ida@x.edu,A',
@@ -282,4 +310,10 @@ test('400 students are read, and more are too many', () => {
   const list = (length: number): string => Array.from({ length }, (_, i) => `Player ${i + 1}`).join('\n');
   expect(parseRoster(list(400))).toMatchObject({ students: { length: 400 }, tooMany: false });
   expect(parseRoster(list(401)).tooMany).toBe(true);
+});
+
+test('a stored ID that turns out to be Canvas’s still finds its student, if the name is the same', () => {
+  const before = parseRoster('Student Name,Student ID\nIda Moss,5001\nRaj Rao,5002').students;
+  const { students } = parseRoster('Student Name,Student ID,Student SIS ID\nIda Moss,5001,7001\nKim Wu,5002,7002');
+  expect(rosterChange(before, students, 'add').roster.map(({ id }) => id)).toEqual(['7001', '5002', '7002']);
 });

@@ -43,6 +43,18 @@ test.each([
   ['修读状态', '非重修', '已退选'],
   ['学籍状态', '非全日制在读', '不在籍'],
   ['选课状态', '不及格重修', '未选中'],
+  ...[
+    ...['STATUS_CD', 'Status Desc', 'Status Flag', 'StatusName', 'Status in Course', 'Status - Fall 2026'],
+    ...['Status (2026)', 'Student Course Registration Status'],
+  ].map((heading) => [heading, 'RE', 'DD']),
+  ...[
+    ...['Dropped after deadline', 'Withdrawn - Student Request', 'Late Drop Petition Approved', 'Drop/Cancel'],
+    ...['Removed from course', 'Administratively Removed', 'Inactive - Graduated', 'Not enrolled in this course'],
+    '申请退课已通过',
+  ].map((status) => ['Status', 'Enrolled', status]),
+  ['Current Status', 'Active', 'Inactive'],
+  ['Academic Status', 'Good standing', 'Inactive'],
+  ['Participant Status', '', 'Not enrolled'],
 ])('under %s, %j stays and %j is left out', (heading, ann, bo) => {
   const { students, flagged } = read(table(heading, ann, bo));
   expect(students).toEqual(['Ann Wu', 'Cy Ray']);
@@ -53,6 +65,7 @@ test.each([
   ...['Audit', 'invited', 'XQ', '旁听', '休学后复学', 'Withdrawal not approved', ''],
   ...['Drop pending', 'Withdrawal requested', 'Withdrawal cancelled', 'Drop-in', 'Moved from waitlist'],
   ...['Waiting for payment', 'Hold removed', 'Not confirmed', 'Not yet registered', 'Not enrolled in lab'],
+  ...['Drop petition not approved', 'Withdrawn - request pending', 'Withdraw request', '申请退课未通过'],
   ...['退课申请中', '退学警告', '取消退课', '取消考试资格', '转学生', '未注册'],
 ])('the status %j is named, and the student stays', (status) => {
   expect(read(table('Status', 'Enrolled', status))).toEqual({
@@ -91,6 +104,7 @@ test.each([
   ['Status Report (1234)', '', 'Withdrawn'],
   ['Financial Aid Status', 'Active', 'Cancelled'],
   ['Two-factor', 'Enabled', 'Disabled'],
+  ['是否注册', '是', '否'],
 ])('under %s, beside %j, %j may be about something else, so the student is named and stays', (heading, ann, bo) => {
   expect(read(table(heading, ann, bo)).flagged).toEqual([[`${heading}: ${bo}`, 'Bo Lee', false]]);
 });
