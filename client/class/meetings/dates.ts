@@ -1,7 +1,7 @@
 /** Moves a class's dates, within a term or to another. They move as local times, so daylight saving doesn't change a deadline's hour. */
 import type { LocalTime, Material } from '../../../shared/class/model/material.ts';
 import type { MeetingDate } from '../../../shared/class/model/meetings.ts';
-import { localTime } from '../../platform/browser/local-time.ts';
+import { LATEST_TIME, localTime } from '../../platform/browser/local-time.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -54,9 +54,20 @@ function withTimes<From, To>(
   };
 }
 
-/** A local time says its day, so `day` is left out, and release 0.7.0 can read the file too. */
+/**
+ * A local time says its day, so `day` is left out, and release 0.7.0 can read the file too. If this zone would change a chosen day,
+ * all times are read on the author's clock, by which the nearest such date is at noon.
+ */
 export function inLocalTime(material: Material): Material<LocalTime> {
-  return withTimes(material, localTime, (date) => ({ at: localTime(timeOf(date)) }));
+  const chosen = material.meetings.flatMap(({ dates = [] }) => dates.filter(({ day }) => day !== undefined));
+  const noons = chosen.some((date) => timeOf(date) !== date.at) ? chosen : [];
+  const onClock = (time: number): LocalTime => {
+    const [noon] = noons.toSorted((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time));
+    if (noon?.day === undefined) return localTime(time);
+    const there = Math.min(time - noon.at + Date.parse(`${noon.day}T12:00Z`), Date.parse(`${LATEST_TIME}Z`));
+    return new Date(there).toISOString().slice(0, LATEST_TIME.length);
+  };
+  return withTimes(material, onClock, (date) => ({ at: localTimeOf({ ...date, at: onClock(date.at) }) }));
 }
 
 /** If a file gives a `day`, it counts instead of the one in `at`. */

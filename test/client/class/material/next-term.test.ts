@@ -73,6 +73,18 @@ test.each(ZONES)('in %s, a meeting is shown, saved and copied on the day that wa
   ]);
 });
 
+test.each(['Asia/Shanghai', 'America/Los_Angeles'])('in %s, times without a day stay in step with the days', (zone) => {
+  vi.stubEnv('TZ', zone);
+  const saved = inLocalTime({
+    start: Date.parse('2027-03-01T10:00-08:00'),
+    meetings: [{}, ...MONDAYS.map((date) => ({ dates: [date] }))],
+    homework: ['2027-03-07T23:59-08:00', '2027-03-14T23:59-07:00'].map((time) => ({ until: Date.parse(time) })),
+  });
+  const { meetings, homework } = startingOn(saved, '2027-08-30');
+  expect(meetings.slice(1).map(({ dates }) => dates[0].day)).toEqual(['2027-09-06', '2027-09-13']);
+  expect(homework.map(({ until }) => localTime(until))).toEqual(['2027-09-05T23:59', '2027-09-12T23:59']);
+});
+
 test('a date without a day, and a meeting that was held on another day, are read in the reader’s zone', () => {
   vi.stubEnv('TZ', 'Asia/Shanghai');
   const [{ at }] = MONDAYS;
