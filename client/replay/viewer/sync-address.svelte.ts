@@ -21,6 +21,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   const status = $state({ isReading: false });
   /** An address whose lines can't be read stays as it is, for as long as these are the lines on screen. */
   let standIns: readonly ReplayedGame[] | null = null;
+  let ofLink: readonly ReplayedGame[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;
   /** The time at which the URL became out of date, if it is. */
   let behind = 0;
@@ -42,7 +43,8 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     }
     const linked = linesIn(hash) === '' ? [] : unpackLines(played, linesIn(hash));
     const shown = linked?.[Number(query.get('line')) - 1];
-    analysis.restore([...(linked ?? []), ...ownLines(played, linked ?? [])], shown);
+    ofLink = linked ?? [];
+    analysis.restore([...ofLink, ...ownLines(played, ofLink)], shown);
     standIns = linked === null ? analysis.lines : null;
     const { seq, as } = placeIn(search, analysis.game.session);
     view.as = as;
@@ -60,7 +62,8 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     const { lines, game, head, hidesFuture } = analysis;
     if (status.isReading || lines === standIns || !isHere()) return;
     // If they don't all fit, a reload finds the others in the browser's storage.
-    for (const some of [lines, lines.filter((one) => one === game)]) {
+    const withLink = lines.filter((one) => one === game || ofLink.includes(one));
+    for (const some of [lines, withLink, lines.filter((one) => one === game)]) {
       const packed = some.length === 0 ? '' : packing.value?.packLines(sideLinesOf(some));
       if (typeof packed !== 'string') continue;
       const { pathname, search, hash } = location;
