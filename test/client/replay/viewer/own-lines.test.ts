@@ -60,6 +60,14 @@ test('a move at somebody’s address adds to the prepared board, which still ope
   await eventually(inAddress, [MINE, delivered(4)]);
 });
 
+test('an address keeps its lines when the reader’s own don’t fit beside them', async () => {
+  prepare(...Array.from({ length: 99 }, (_, i) => line(i + 1)));
+  const linked = [delivered(4), delivered(7)];
+  await open(`?line=2#~${pack(linked)}`);
+  await eventually(() => new URLSearchParams(location.search).has('at'), true);
+  expect(inAddress()).toEqual(linked);
+});
+
 test('a prepared line stays as it is when somebody’s line continues it', async () => {
   prepare(MINE);
   await open(`?line=1#~${pack([delivered(1)])}`);
