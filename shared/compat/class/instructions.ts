@@ -10,6 +10,7 @@ import type { ClassEvent } from '../../class/model/events.ts';
 import { isPaused, stepId, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
 import type { ClassState } from '../../class/model/state.ts';
+import { digestOf } from '../../class/plan-edits.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
@@ -160,8 +161,9 @@ function decideWithoutBattles(
       const sent = restored.steps.find((_, at) => stepId({ ...restored, at }) === stepId(plan));
       if (current?.kind !== 'battles' || sent?.kind !== 'play' || !isCurrentMeeting(state, command.meeting))
         return null;
-      const { replaces: _checked, ...rest } = restored;
-      return isStale(restored, shownSteps(plan.steps)) ? null : withSteps(plan.steps.with(plan.at, sent), rest);
+      if (isStale(restored, shownSteps(plan.steps))) return null;
+      const steps = plan.steps.with(plan.at, sent);
+      return withSteps(steps, { ...restored, replaces: digestOf(shownSteps(steps)) });
     }
     default:
       return null;

@@ -71,7 +71,7 @@ export function withStoredFields(sent: readonly OldStep[], stored: readonly Stor
     if (!origins.has(i) && ![...origins.values()].includes(k)) origins.set(i, k);
   }
   const steps = sent.map((step, i) => ({ ...(stored[origins.get(i) ?? -1] ?? step), minutes: step.minutes }));
-  if (steps.every((step) => !('id' in step))) return steps as readonly StoredStep[];
+  if (steps.every((step) => !('id' in step))) return steps;
   // A step without an id is known by its index, which another may have as its id.
   const taken = stored.map((_, at) => stepId({ steps: stored, at }));
   const free = Array.from({ length: stored.length + sent.length }, (_, i) => String(i)).filter(
