@@ -42,7 +42,7 @@ const SOUGHT = /\b(request|petition|appl[iy]|deadline)|申请|审核/;
 const SETTLED = /^(dropped|withdrawn|withdrew)\b|\b(approved|granted)\b|通过|批准/;
 /** The leaving is still to come, or was refused or undone. */
 const HEDGE =
-  /\b(not|never|nicht|non? (drop|with|wait)|pending|await|intend|will|risk|eligib|warning|denied|reject|(?<!\/ ?)cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
+  /\b(not|never|nicht|non? (drop|with|wait)|pending|await|intend|will|risk|eligib|warning|denied|reject|cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
 /** As in "not confirmed" and 未注册, which a student may be for the first weeks of a term. */
 const NOT_YET = new RegExp(`(\\b(not( yet)?|non|nicht) |[未不]|非(?!.修))(${ENROLLED.source})`);
 /** Banner's and PeopleSoft's codes. Each school adds its own, which stay unknown. */
@@ -65,7 +65,8 @@ function standingOf(heading: string, cell: string, isStatus: boolean): Standing 
   if (isStatus && (LEFT_CODE.test(words) || !saysMore(words, ENDED))) return 'left';
   if (ENROLLED_HEADING.test(key) && NO.test(words)) return key === '是否注册' ? 'unknown' : 'left';
   if (LEFT.test(words)) {
-    const core = words.replaceAll(FILLER, '');
+    // "Drop/Cancel" has two words for one thing, unlike "Drop cancelled".
+    const core = words.replaceAll(FILLER, '').replace(/\/ ?cancel/, '');
     const isDoubtful =
       HEDGE.test(core) || (SOUGHT.test(core) && !SETTLED.test(core)) || ENROLLED.test(words.replace(LEFT, ''));
     return isDoubtful || (!isStatus && WORK_HEADING.test(heading)) ? 'unknown' : 'left';
