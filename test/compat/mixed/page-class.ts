@@ -57,7 +57,7 @@ export async function taughtClass(dice: Dice, kinds: readonly string[]): Promise
   await live.arrive(5, 'idle');
   await live.arrive(1);
   await live.next();
-  for (const _ of kinds) {
+  while (live.desk.view.agenda.at <= kinds.length) {
     await live.pass(50);
     const { counting } = live.desk.view;
     if (counting) await live.teach({ type: 'count-activity', activity: counting.activity, on: true });

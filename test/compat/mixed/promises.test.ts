@@ -349,9 +349,10 @@ describe('a command that is answered ok has its released effect', () => {
       student: partner.student,
       place: { ...live.placeOf(player), role: 'partner' },
     });
-    for (const _ of ['second game', 'third game']) {
+    for (const game of ['second game', 'third game']) {
       await program.go(1);
-      expect(placesIn(live).filter(({ role }) => role === 'partner')).toHaveLength(1);
+      const partners = placesIn(live).filter(({ role }) => role === 'partner');
+      expect(partners, game).toHaveLength(1);
       await endGames(live, program);
     }
   });
