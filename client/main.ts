@@ -1,5 +1,6 @@
 import './platform/browser/older-browsers.ts';
 import { mount } from 'svelte';
+import './ui/styles/fonts.css';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 import './ui/styles/parts.css';
@@ -40,6 +41,15 @@ function followEarlyTap(): void {
   if (link !== null && link.href !== location.href) history.pushState(null, '', link.href);
 }
 
+/** Lets the fonts load once a page is shown that is waiting for nothing else. See ui/styles/fonts.css. */
+function allowFontsWhenReady(app: HTMLElement): void {
+  new MutationObserver((_changes, observer) => {
+    if (app.querySelector('main') === null || app.querySelector('.waiting-note[role=status]') !== null) return;
+    observer.disconnect();
+    delete document.documentElement.dataset['systemFonts'];
+  }).observe(app, { childList: true, subtree: true });
+}
+
 async function begin(): Promise<void> {
   await firstPaint();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
@@ -48,7 +58,10 @@ async function begin(): Promise<void> {
   else followEarlyTap();
   const root = IS_EMBEDDED ? (await PAGES['/embed']()).default : App;
   const target = document.getElementById('app');
-  if (target) mount(root, { target, context: rootContext(OFFERED) });
+  if (target) {
+    allowFontsWhenReady(target);
+    mount(root, { target, context: rootContext(OFFERED) });
+  }
   document.getElementById('not-started')?.remove();
   if (notedDetour() !== null) (await import('./pages/resume-detour.ts')).resumeDetour(OFFERED);
 }

@@ -25,19 +25,23 @@ function noticeOf(folder: string): string {
 /** Workers are built first, so the page's plugin sees what theirs collected. */
 export function licenses(): { readonly page: Plugin; readonly worker: Plugin } {
   const folders = new Set(UNIMPORTED);
+  function note(file: string): void {
+    const [folder] = PACKAGE.exec(file) ?? [];
+    if (folder !== undefined) folders.add(folder);
+  }
   const worker: Plugin = {
     name: 'licenses',
     renderChunk(_code, { moduleIds }) {
-      for (const id of moduleIds) {
-        const [folder] = PACKAGE.exec(id.replace('\0', '')) ?? [];
-        if (folder !== undefined) folders.add(folder);
-      }
+      for (const id of moduleIds) note(id.replace('\0', ''));
     },
   };
   const page: Plugin = {
     ...worker,
     apply: ({ build }) => build?.ssr === undefined,
-    generateBundle() {
+    generateBundle(_options, bundle) {
+      // A font is no module: only a stylesheet names it.
+      const assets = Object.values(bundle).flatMap((file) => (file.type === 'asset' ? file.originalFileNames : []));
+      for (const file of assets) note(path.resolve(this.environment.config.root, file));
       const notices = [noticeOf(ROOT), ...[...folders].map(noticeOf).sort()];
       this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: notices.join(`\n${'-'.repeat(80)}\n\n`) });
     },

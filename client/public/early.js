@@ -35,6 +35,9 @@
   const theme = recall('theme');
   if (theme === 'light' || theme === 'dark') page.dataset.theme = theme;
 
+  // If this script came from the cache, the fonts are there too. Otherwise they wait: see client/ui/styles/fonts.css.
+  if (performance.getEntriesByName(document.currentScript.src)[0]?.transferSize !== 0) page.dataset.systemFonts = '';
+
   // The first page keeps room for the way back to a room or a class.
   if (recall('desks') || recall('recent')) page.dataset.leads = '';
 

@@ -1,5 +1,5 @@
 /** How the built page is divided into files. `bench -- page` measures what that means for a visitor. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { readMessages } from '../../messages/catalogue.ts';
@@ -86,6 +86,15 @@ test('only Raft’s own files have its code and messages, apart from titles', ()
   expect(scripts().filter((name) => /^raft-(\w+Pages?|paxos)-/.test(name))).toEqual([]);
   expect(others.filter((name) => withImports(name).some(isRaft))).toEqual([]);
   expect(others.flatMap((script) => messagesOf(script)).filter((key) => /^raft_(?!.*title$)/.test(key))).toEqual([]);
+});
+
+test('apart from KaTeX’s, the page has two fonts of about 50 kB together, and their licences', () => {
+  const fonts = [...texts.keys()].filter((name) => /\.(woff2?|[ot]tf)$/.test(name) && !name.startsWith('KaTeX'));
+  expect(fonts).toHaveLength(2);
+  expect(fonts.reduce((sum, name) => sum + statSync(path.join(ASSETS, name)).size, 0)).toBeLessThan(52_000);
+  const notices = readFileSync(path.join(ASSETS, '../licenses.txt'), 'utf8');
+  for (const face of ['source-sans-3', 'source-serif-4'])
+    expect(notices).toMatch(new RegExp(`/${face} [\\d.]+ \\(OFL-1.1\\)\\n[^]{0,200}SIL Open Font License`));
 });
 
 test('the first script begins with the hint that lets Chromium compile it while it downloads', () => {

@@ -114,7 +114,6 @@
     min-height: var(--touch);
     padding: 0;
     outline-offset: -3px;
-    font-style: var(--slanted);
     font-weight: 400;
     text-decoration: underline dotted;
     text-underline-offset: 0.25em;

@@ -54,7 +54,7 @@
     display: flex;
     gap: 1em;
     color: var(--ink-2);
-    font: 400 3.6vh / 1.2 var(--font-display);
+    font: 400 3.6vh / 1.2 var(--font-body);
   }
   /* The board's words are read from the back of the room. */
   .stage {

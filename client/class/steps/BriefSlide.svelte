@@ -68,7 +68,7 @@
   i {
     display: block;
     color: var(--ink-2);
-    font-style: var(--slanted);
+    font-family: var(--font-body);
     font-weight: 400;
   }
   .phone {

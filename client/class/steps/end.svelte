@@ -117,7 +117,7 @@
   }
   h1,
   h2 {
-    font: 400 5vh / 1.2 var(--font-display);
+    font: 400 5vh / 1.2 var(--font-body);
     color: var(--ink-2);
   }
   ol {

@@ -152,7 +152,7 @@
   }
   th {
     color: var(--ink-2);
-    font: var(--slanted) 400 1em / 1.25 var(--font-display);
+    font: 400 1em / 1.25 var(--font-body);
     text-align: start;
   }
   th,

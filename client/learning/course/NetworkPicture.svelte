@@ -105,7 +105,7 @@
   }
   .note {
     fill: var(--ink-2);
-    font: var(--slanted) 14px var(--font-display);
+    font: 14px var(--font-body);
   }
   /* A value shows once its message has arrived. */
   .value {

@@ -76,7 +76,7 @@
     top: 105%;
     left: 0;
     color: var(--on-valley);
-    font: var(--slanted) var(--text-2) var(--font-display);
+    font: var(--text-2) var(--font-body);
   }
   .sent {
     animation: sent 280ms var(--ease) backwards;

@@ -182,7 +182,6 @@
   }
   .chip {
     flex: none;
-    font-style: normal;
   }
   button.line:hover {
     background: color-mix(in srgb, var(--ink) 6%, transparent);
@@ -214,7 +213,6 @@
     display: block;
     color: var(--ink-2);
     font-size: var(--text-1);
-    font-style: normal;
     font-weight: 600;
   }
 </style>

@@ -225,7 +225,7 @@
     fill: var(--red-on-valley);
     stroke: var(--valley);
     stroke-width: 5;
-    font: var(--slanted) var(--text-2) var(--font-display);
+    font: var(--text-2) var(--font-body);
     paint-order: stroke;
     text-anchor: middle;
   }

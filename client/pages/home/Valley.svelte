@@ -147,11 +147,6 @@
     stroke-dasharray: 1 5;
     opacity: 0.7;
   }
-  .valley-name,
-  .scale text {
-    font-family: var(--font-display);
-    font-style: var(--slanted);
-  }
   .valley-name {
     fill: var(--on-valley-2);
     font-size: 22px;

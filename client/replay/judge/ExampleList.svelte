@@ -31,7 +31,7 @@
 
 <style>
   h3 {
-    font: var(--slanted) 400 var(--text-3) / 1.3 var(--font-display);
+    font: 400 var(--text-3) / 1.3 var(--font-body);
   }
   ul {
     display: flex;

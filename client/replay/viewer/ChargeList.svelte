@@ -112,7 +112,7 @@
     gap: var(--s-1) var(--s-3);
   }
   dt {
-    font: var(--slanted) var(--text-2) / 1.45 var(--font-display);
+    font: var(--text-2) / 1.45 var(--font-body);
   }
   @media (max-width: 600px) {
     dl {

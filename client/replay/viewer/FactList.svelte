@@ -33,7 +33,7 @@
     align-content: start;
   }
   dt {
-    font: var(--slanted) var(--text-2) / 1.6 var(--font-display);
+    font: var(--text-2) / 1.6 var(--font-body);
   }
   dd {
     line-height: 1.6;

@@ -222,7 +222,7 @@
     color: var(--captured);
   }
   .remark {
-    font: var(--slanted) var(--text-2) / 1.2 var(--font-display);
+    font: var(--text-2) / 1.2 var(--font-body);
   }
   .mark {
     display: flex;
@@ -250,7 +250,6 @@
   }
   i {
     color: var(--ink-2);
-    font-style: var(--slanted);
   }
   /* The rest of the replay changes in every frame of a drag, and the list needn't be painted with it. */
   @media screen {

@@ -106,7 +106,7 @@
   .term {
     flex: none;
     color: var(--ink-3);
-    font: var(--slanted) 1em / 1.3 var(--font-display);
+    font: 1em / 1.3 var(--font-body);
   }
   .rule {
     display: inline-block;

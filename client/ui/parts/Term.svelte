@@ -16,7 +16,7 @@
 
 <style>
   .term {
-    font: var(--slanted) 400 min(1em, var(--text-1)) / 1.2 var(--font-display);
+    font: 400 min(1em, var(--text-1)) / 1.2 var(--font-body);
     letter-spacing: 0;
     text-transform: none;
     word-break: keep-all;

@@ -99,8 +99,9 @@ describe.each(RELEASES)('release $commit', ({ games, storage }) => {
     expect([freshLanguage.locale, freshTerms.textbook]).toEqual([options.language, options.terms === 'textbook']);
     const page = { dataset: {} };
     runInNewContext(readFileSync('client/public/early.js', 'utf8'), {
-      ...{ location, navigator, URLSearchParams, window: {}, addEventListener: () => undefined },
-      ...{ document: { documentElement: page, querySelectorAll: () => [] }, CSS: { supports: () => false } },
+      ...{ location, navigator, performance, URLSearchParams, window: {}, addEventListener: () => undefined },
+      document: { documentElement: page, currentScript: { src: 'early.js' }, querySelectorAll: () => [] },
+      CSS: { supports: () => false },
     });
     expect(page).toMatchObject({ lang: expect.stringContaining(options.language), dataset: { theme: options.theme } });
   });

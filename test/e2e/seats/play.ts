@@ -1,4 +1,5 @@
 /** Runs in the browser: seeded games on the real engine, in simulated time, with one seat's screen measured at each turn. */
+import '../../../client/ui/styles/fonts.css';
 import '../../../client/ui/styles/tokens.css';
 import '../../../client/ui/styles/base.css';
 import '../../../client/ui/styles/parts.css';

@@ -157,7 +157,6 @@
   }
   i {
     color: var(--away);
-    font-style: normal;
     font-weight: 700;
   }
 </style>

@@ -29,9 +29,6 @@
   td button {
     color: var(--ink-3);
   }
-  td button:not(.counts) .remark {
-    font-style: var(--slanted);
-  }
   td button.counts {
     background: linear-gradient(to right, var(--army-3-soft) var(--mark), var(--paper) 0);
     color: var(--ink);

@@ -124,7 +124,7 @@
     border-radius: 1em;
   }
   .no-op b {
-    font: var(--slanted) 0.88em var(--font-display);
+    font: 0.88em var(--font-body);
   }
   .band {
     position: absolute;

@@ -164,7 +164,7 @@
     fill: var(--on-valley-2);
     stroke: var(--valley);
     stroke-width: 3;
-    font: var(--slanted) 12px var(--font-display);
+    font: 12px var(--font-body);
     paint-order: stroke;
   }
   .reached text {

@@ -145,7 +145,7 @@
   h3 {
     padding: var(--s-1) 0;
     color: var(--ink-2);
-    font: var(--slanted) var(--text-2) / 1.3 var(--font-display);
+    font: var(--text-2) / 1.3 var(--font-body);
   }
   .spread {
     min-height: var(--touch);
