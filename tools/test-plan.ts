@@ -20,7 +20,7 @@ const QUICK = [
   'client/protocols/paxos/desk/desk-battle',
   'client/{game/room/battle,class/rooms/people,replay/library/share,platform/net/connection,pages/home}',
   'compat/golden/golden',
-  'tools/{documents,messages,test-plan}',
+  'tools/{documents,look,messages,test-plan}',
 ];
 
 /** Only the long run has these. They search many games, start many processes or wait for real failures. */

@@ -73,7 +73,7 @@
     min-height: 2.25rem;
     border-radius: 0;
   }
-  @media (max-width: 700px) {
+  @media (max-width: 36rem) {
     .inline label {
       flex: 1 1 auto;
     }

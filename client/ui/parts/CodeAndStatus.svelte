@@ -31,7 +31,7 @@
 
 <style>
   .code {
-    font: 700 var(--text-4) / 1 var(--font-display);
+    font: 600 var(--text-4) / 1 var(--font-display);
     letter-spacing: 0.04em;
     white-space: nowrap;
   }
@@ -46,7 +46,7 @@
   .online {
     color: var(--army-3);
   }
-  @media (max-width: 700px) {
+  @media not all and (min-width: 62rem) {
     .words {
       position: absolute;
       width: 1px;
@@ -55,7 +55,7 @@
       clip-path: inset(50%);
     }
   }
-  @media (max-width: 420px) {
+  @media (max-width: 36rem) {
     .code {
       font-size: var(--text-3);
       letter-spacing: 0;

@@ -66,7 +66,7 @@
     margin-top: 1rem;
     scroll-padding-bottom: 7rem;
   }
-  @media (max-width: 760px) {
+  @media (max-width: 36rem) {
     .low {
       width: 100%;
       max-width: none;
@@ -78,7 +78,7 @@
     }
   }
   /* Close stays in its corner, so that no other button can scroll into its place. */
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     .roomy {
       scroll-padding-top: 4rem;
     }
@@ -101,7 +101,7 @@
   }
   h2 {
     min-width: 0;
-    font: 700 var(--text-5) / 1.2 var(--font-display);
+    font: 600 var(--text-5) / 1.2 var(--font-display);
     text-wrap: balance;
   }
 </style>

@@ -66,7 +66,7 @@
     border-bottom: 1px solid var(--edge);
   }
   /* The place in the course stays on screen. Whatever else sticks to the top does so at `--pinned`. */
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     header:has(:global(.course-place)) {
       position: sticky;
       z-index: 4;
@@ -82,7 +82,7 @@
     }
   }
   .wordmark {
-    font: 700 var(--text-4) / 1 var(--font-display);
+    font: 600 var(--text-4) / 1 var(--font-display);
     color: var(--ink);
     text-decoration: none;
     white-space: nowrap;
@@ -114,6 +114,7 @@
   .button.terms[aria-pressed='true'] {
     background: var(--ink);
     color: var(--raised);
+    text-decoration: none;
   }
   .lost {
     position: absolute;
@@ -165,7 +166,7 @@
     border-top: 1px solid var(--edge);
   }
   /* The icon replaces the switch's label, except in the menu. Screen readers still read the label. */
-  @media (max-width: 700px) {
+  @media (max-width: 36rem) {
     header > .terms span {
       position: absolute;
       width: 1px;
@@ -174,13 +175,8 @@
       clip-path: inset(50%);
     }
   }
-  @media (max-width: 900px) {
-    header:not(.seated) {
-      padding: 0 var(--s-2) 0 var(--s-4);
-    }
-  }
   /* On a narrow page the emblems replace the name. Screen readers still read the name. */
-  @media (max-width: 700px) {
+  @media not all and (min-width: 62rem) {
     .filled .name {
       position: absolute;
       width: 1px;
@@ -215,7 +211,7 @@
     }
   }
   /* A room's code must fit beside “English”, which is wider than “中文”. */
-  @media (max-width: 420px) {
+  @media (max-width: 36rem) {
     .filled .bar {
       gap: var(--s-1);
       margin-left: var(--s-1);

@@ -37,7 +37,7 @@
     gap: 0.35em;
   }
   h2 {
-    font: 700 1.3em / 1.2 var(--font-display);
+    font: 600 1.3em / 1.2 var(--font-display);
   }
   .frame {
     aspect-ratio: 9 / 4;

@@ -119,7 +119,7 @@
     padding-inline: 0.4em;
     border: 1px solid color-mix(in srgb, currentColor 45%, transparent);
     border-radius: var(--r-round);
-    font-size: max(0.9em, 0.75rem);
+    font-size: max(0.9em, var(--text-1));
   }
   .added {
     background: var(--army-3-soft);

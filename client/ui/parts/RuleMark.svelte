@@ -26,9 +26,9 @@
   aria-label={plain ? undefined : m.rule_label({ id: rule })}
 >
   <path d="M18 2L34.5 29.5H1.5z" />
-  <text x="18" y="26">!</text>
+  <text x="18" y="26" font-size="9.5">!</text>
   <!-- A bare "G2" would read as general 2. -->
-  {#if !plain}<text class="name" x="18" y="38.5">{m.rule_label({ id: rule })}</text>{/if}
+  {#if !plain}<text class="name" x="18" y="38.5" font-size="8">{m.rule_label({ id: rule })}</text>{/if}
 </svg>
 
 <style>
@@ -49,14 +49,12 @@
   }
   text {
     fill: var(--violation);
-    font: 700 9.5px var(--font-body);
+    font-family: var(--font-body);
+    font-weight: 700;
     text-anchor: middle;
   }
   .unsafe path {
     fill: var(--violation);
-  }
-  .name {
-    font-size: 8px;
   }
   .unsafe text:not(.name) {
     fill: var(--raised);

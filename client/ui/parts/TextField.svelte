@@ -49,15 +49,15 @@
     border-bottom-color: var(--violation);
   }
   input:global(.code) {
-    font: 700 var(--text-5) / 1 var(--font-display);
+    font: 600 var(--text-5) / 1 var(--font-display);
     letter-spacing: 0.06em;
     text-align: center;
     text-transform: uppercase;
   }
-  @media (max-width: 420px) {
+  @media (max-width: 36rem) {
     input:global(.code) {
       padding: 0 var(--s-1);
-      font-size: 1.35rem;
+      font-size: var(--text-4);
       letter-spacing: 0.02em;
     }
   }

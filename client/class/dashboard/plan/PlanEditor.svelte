@@ -278,6 +278,7 @@
     gap: 0;
     padding: var(--s-1) var(--s-2);
     text-align: start;
+    text-decoration: none;
   }
   .entry :global(.icon) {
     vertical-align: text-bottom;

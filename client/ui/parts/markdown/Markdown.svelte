@@ -65,10 +65,10 @@
       overflow-wrap: normal;
     }
     h2 {
-      font: 700 1.5em / 1.15 var(--font-display);
+      font: 600 1.5em / 1.15 var(--font-display);
     }
     h3 {
-      font: 700 1.15em / 1.2 var(--font-display);
+      font: 600 1.15em / 1.2 var(--font-display);
     }
     ul {
       padding-left: 1.2em;

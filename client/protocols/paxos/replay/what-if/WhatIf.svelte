@@ -186,9 +186,6 @@
   .moves .row > div > :global(.button) {
     padding: 0 0.4rem;
   }
-  .plain {
-    text-decoration: underline;
-  }
   .wrong {
     color: var(--violation);
   }
