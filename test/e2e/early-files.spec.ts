@@ -1,4 +1,5 @@
 /** The home page, a lesson, a puzzle and a replay ask for their files before the first script has come. */
+import { LiveInstructor } from '../support/live-class.ts';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
 
 test.use({ locale: 'zh-CN' });
@@ -42,6 +43,22 @@ test('a tap on Create room before the script arrives is carried out @ci', async 
   await expect(page.locator('#host-name')).toBeFocused();
   await page.keyboard.type('Li\n');
   await expect(page).toHaveURL(/\/room\//);
+});
+
+test('on a first visit the fonts wait for the join form', async ({ page, baseURL }) => {
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass();
+  instructor.close();
+  const fonts = new Set<string>();
+  page.on('request', (request) => request.resourceType() === 'font' && fonts.add(request.url()));
+  const held = new Promise((resolve) => void page.route('**/esm-*.js', resolve, { times: 1 }));
+  await page.goto(`/class/${code}`, { waitUntil: 'commit' });
+  await expect(page.locator('.waiting-note')).toBeVisible();
+  const faces = await page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`));
+  expect(faces.filter((face) => /Source.* load(ing|ed)$/.test(face))).toEqual([]);
+  await (await held).continue();
+  await expect(page.locator('input#name')).toBeVisible();
+  await expect.poll(() => fonts.size).toBe(2);
 });
 
 test('a visitor who never opens Raft downloads none of it', async ({ page }) => {
