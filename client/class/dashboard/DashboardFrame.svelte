@@ -114,7 +114,7 @@
     min-height: var(--touch);
     padding: 0;
     outline-offset: -3px;
-    font-weight: 400;
+    font: 400 var(--text-2) var(--font-body);
     text-decoration: underline dotted;
     text-underline-offset: 0.25em;
   }
