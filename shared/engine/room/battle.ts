@@ -2,6 +2,7 @@
  * A battle is a single game that needs no managing. Bots take the empty seats, it ends by itself, and everyone who was there
  * may replay it. A scene of the story is a battle that follows a script.
  */
+import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Outline } from '../game/outline.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 
@@ -17,6 +18,12 @@ export function asBattle(settings: RoomSettings): RoomSettings {
     valley: { ...settings.valley, walk: [1000, 2000], ownCampAtOnce: false, script: [] },
     battle: true,
   };
+}
+
+/** A person who commands the red army needs time to see a messenger, tap it and choose a stamp. */
+export function slowedForRed(valley: NetworkSettings): NetworkSettings {
+  const [shortest, longest] = CALM_VALLEY.walk;
+  return { ...valley, walk: [Math.max(shortest, valley.walk[0]), Math.max(longest, valley.walk[1])] };
 }
 
 export const battleSettings = (outline: Outline): RoomSettings => ({

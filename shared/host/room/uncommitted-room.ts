@@ -8,6 +8,7 @@ import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { experienceOf } from '../../engine/room/battle-seating.ts';
+import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redIn } from '../../engine/room/finished-nights.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
@@ -16,6 +17,7 @@ import type { Member, RoomEvent } from '../../engine/room/events.ts';
 import type { NightTable } from '../../engine/room/hosting.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
+import { SLOW_FOR_RED_SINCE } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
@@ -213,9 +215,12 @@ export class UncommittedRoom {
 const peopleIn = (chairs: RoomState['chairs']): readonly Seat[] =>
   [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
 
-function singleHeader({ protocol, state, clients }: UncommittedRoom, session: string, seed: string): GameHeader {
+function singleHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
+  const { protocol, state, clients, versions } = room;
   const { outline, hosting } = protocol;
-  const { settings, chairs, red } = state;
+  const { settings: chosen, chairs, red } = state;
+  const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_FOR_RED_SINCE;
+  const settings = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
   const table = { settings, people: peopleIn(chairs), red: red !== null, previous: clients.previous };
   const plot = settings.battle && hosting.dealBattle?.({ ...table, ...experienceOf(state) }, new Dice(`${seed} plot`));
   return gameHeader(outline, { ...settings, ...plot }, session, seed);

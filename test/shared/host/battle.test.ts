@@ -28,6 +28,8 @@ import { lettersIn, storyLetters } from '../../support/story-letters.ts';
 /** As a program opens it. The page's battles are in cunning.test.ts. */
 const BATTLE = asBattle(defaultSettings(outline));
 
+const NO_FRAMES = Object.fromEntries(['room', 'log', 'verdict', 'out', 'led'].map((name) => [name, () => undefined]));
+
 /** People in these seats do what their desks advise. With a number, that many take the seats that they are given. */
 async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12_000], twist = (move) => move } = {}) {
   const world = new SimulatedHost(seed);
@@ -63,6 +65,8 @@ async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12
       return { seconds, events, verdict: (await world.host.verdicts.on(room.state.session)).verdict };
     },
     enter: (friend) => friend.enter(room),
+    header: () => room.game.header,
+    enterAs: (version, { member }) => room.presence.enter({ ...NO_FRAMES, member, version }),
     async restart() {
       await world.restart();
       room = await world.host.rooms.find(room.code);
@@ -285,6 +289,37 @@ describe('a battle', () => {
     { ...battleSettings(march), campaign: true },
   ])('can’t be combined with another plot (%#)', (settings) => {
     expect([BATTLE, settings].map((one) => v.is(roomSettings(PROTOCOLS), one))).toEqual([true, false]);
+  });
+});
+
+describe('a person who commands the red army', () => {
+  it.each([outline, twoPhaseCommit])('has four seconds for every messenger of a battle of $id', async (played) => {
+    const { start, finish, friends } = await table([null], { settings: battleSettings(played) });
+    friends[0].arrange({ type: 'command' });
+    await start();
+    const { events } = await finish();
+    const leftAt = (letter) => events.find((one) => one.type === 'departed' && one.letter === letter).at;
+    const walks = events.flatMap(({ type, letter, at }) => (type === 'delivered' ? at - leftAt(letter) : []));
+    expect(walks.length).toBeGreaterThan(5);
+    expect(Math.min(...walks)).toBeGreaterThanOrEqual(4000);
+  });
+
+  it('leaves the next battle quick again', async () => {
+    const { start, finish, friends, header } = await table([null]);
+    friends[0].arrange({ type: 'command' });
+    await start();
+    await finish();
+    friends[0].arrange({ type: 'stand' });
+    await start();
+    expect(header().valley.walk).toEqual(BATTLE.valley.walk);
+  });
+
+  it('gets the room’s own valley with an older client', async () => {
+    const { start, friends, header, enterAs } = await table([null]);
+    enterAs(9, friends[0]);
+    friends[0].arrange({ type: 'command' });
+    await start();
+    expect(header().valley.walk).toEqual(BATTLE.valley.walk);
   });
 });
 
