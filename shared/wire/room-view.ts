@@ -88,6 +88,13 @@ export interface SeriesView {
   readonly ready: readonly Member[];
 }
 
+/** The pause after a game among friends, which their host ends. */
+export interface NextGameView {
+  /** Milliseconds until the game that the host has started with notice, when this view was sent. Null until then. */
+  readonly nextIn: number | null;
+  readonly ready: readonly Member[];
+}
+
 export interface NightPlayer {
   readonly member: Member;
   /** Null once the player has left the room. */
@@ -196,6 +203,8 @@ export interface RoomView {
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;
+  /** Present after a game outside a class, unless the next mission follows by itself. */
+  readonly nextGame?: NextGameView;
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */

@@ -80,7 +80,11 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
     v.strictObject({
       type: v.picklist(['command', 'stand', 'leave', 'fill', 'release', 'linger', 'take-over']),
     }),
-    v.strictObject({ type: v.literal('start'), swap: v.exactOptional(v.literal(true)) }),
+    v.strictObject({
+      type: v.literal('start'),
+      swap: v.exactOptional(v.literal(true)),
+      notice: v.exactOptional(v.literal(true)),
+    }),
     v.strictObject({ type: v.literal('ready'), on: v.boolean(), again: v.exactOptional(v.literal(true)) }),
     v.strictObject({ type: v.literal('react'), with: v.picklist(REACTIONS) }),
     v.strictObject({ type: v.literal('bot'), seat, on: v.boolean() }),

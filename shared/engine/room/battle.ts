@@ -9,6 +9,9 @@ import { defaultSettings, type RoomSettings } from './settings.ts';
 /** In a class, a bot covers a move that has been due for this long, in milliseconds of game time. */
 export const COVER_IN_SERIES = { idle: 90_000, absent: 30_000 };
 
+/** How long those who are still reading the last game's ending are warned before the next game, in milliseconds. */
+export const NOTICE_MS = 5000;
+
 /** Messengers and bots are quick, and every letter crosses the valley. The script of an earlier plot is dropped. */
 export function asBattle(settings: RoomSettings): RoomSettings {
   return {

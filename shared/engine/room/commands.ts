@@ -20,13 +20,16 @@ export type RoomCommand =
   | { readonly type: 'settle'; readonly settings: RoomSettings }
   /** The speed of game time relative to real time. See `SPEEDS`. */
   | { readonly type: 'speed'; readonly speed: number }
-  /** After a mission, this rotates the seats and starts the next one. `swap`: a battle's players change roles. */
-  | { readonly type: 'start'; readonly swap?: true }
+  /**
+   * After a mission, this rotates the seats and starts the next one. `swap`: a battle's players change roles. `notice`: a
+   * countdown comes first, if a friend may still be reading about the last game.
+   */
+  | { readonly type: 'start'; readonly swap?: true; readonly notice?: true }
   /** Host only: stays on the result of a mission until `start`. */
   | { readonly type: 'linger' }
   /** Opens the record of the last game to everyone in the room. */
   | { readonly type: 'release' }
-  /** After a night of a campaign: the member is ready for the next one. `again`: the host makes that the same night. */
+  /** After a battle or a night: the member is ready for the next one. `again`: the host makes that the same night. */
   | { readonly type: 'ready'; readonly on: boolean; readonly again?: true }
   /** Only after dawn, because during a night it would be a side channel. */
   | { readonly type: 'react'; readonly with: Reaction }

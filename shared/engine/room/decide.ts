@@ -7,7 +7,7 @@ import type { Aid, Member, RoomEvent } from './events.ts';
 import { mayRepeat } from './finished-nights.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { tableOf, type RoomSettings } from './settings.ts';
-import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
+import { awaitsHost, heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 export type RoomDecision =
@@ -141,7 +141,9 @@ function afterDawn(
   member: Member,
 ): RoomDecision {
   if (room.phase === 'playing') return refuse('game-on');
-  if ((room.settings.campaign ?? room.series) === undefined || room.intermission === null) return refuse('no-record');
+  const goesOn = (room.settings.campaign ?? room.series) !== undefined && room.intermission !== null;
+  const isReadyForBattle = command.type === 'ready' && room.settings.battle && awaitsHost(room);
+  if (!goesOn && !isReadyForBattle) return refuse('no-record');
   if (command.type === 'react') {
     return room.reactions.get(member) === command.with ? done() : done({ type: 'reacted', member, with: command.with });
   }

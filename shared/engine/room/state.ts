@@ -96,7 +96,7 @@ export interface RoomState {
   readonly seatsFought?: SeatsByMember;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
-  /** Who is ready for the next night. */
+  /** Who is ready for the next battle or night. */
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
   readonly reactions: ReadonlyMap<Member, Reaction>;
@@ -180,6 +180,11 @@ export function isOpen({ phase, guarded }: RoomState): boolean {
   return phase !== 'playing' && !guarded;
 }
 
+/** A game among friends is over, and no other follows until their host starts one. */
+export function awaitsHost({ class: ofClass, phase, intermission }: RoomState): boolean {
+  return ofClass === null && phase === 'over' && intermission === null;
+}
+
 /** It takes the list, because a room can change its protocol between games. */
 export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEvent): RoomState {
   switch (event.type) {
@@ -238,11 +243,13 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     }
     case 'settled': {
       const chairs = chairsFor(protocols, event.settings, room.chairs);
+      // Friends say that they are ready before their host chooses the next battle or scene.
+      const ready = awaitsHost(room) && event.settings.battle ? room.ready : [];
       return {
         ...room,
         settings: event.settings,
         ...(room.series !== undefined && { series: undefined }),
-        ...(!event.continues && { intermission: null, ready: [], again: undefined }),
+        ...(!event.continues && { intermission: null, ready, again: undefined }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
       };

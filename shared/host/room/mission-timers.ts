@@ -1,13 +1,14 @@
 /**
  * The timers of a room that plays missions or battles: a bot covers for a player who holds up the game, a planned raid
- * strikes, and the next mission follows the result. They keep nothing durable, so after a restart they begin again.
+ * strikes, and the next game follows the result. They keep nothing durable, so after a restart they begin again, and a host
+ * who had given notice starts the game again.
  */
 import type { Seat } from '../../engine/game/seats.ts';
 import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../engine/room/campaign.ts';
-import { COVER_IN_SERIES } from '../../engine/room/battle.ts';
+import { COVER_IN_SERIES, NOTICE_MS } from '../../engine/room/battle.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
-import { seatOf, sightOf } from '../../engine/room/state.ts';
+import { awaitsHost, seatOf, sightOf } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Game } from './game.ts';
@@ -24,6 +25,7 @@ export const RESULT_MS = 15_000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 
+type Start = Extract<RoomCommand, { type: 'start' }>;
 type Presence = Pick<RoomPresence, 'changed' | 'tabsOf' | 'presenter'>;
 
 interface MissionCallbacks {
@@ -50,6 +52,8 @@ export class MissionTimers {
   #goneAtDawn: readonly Member[] = [];
   #wasPlaying = false;
   #isPreviewing = false;
+  /** The host's command that waits for the end of its notice. */
+  #noticed: Start | null = null;
   #pausedAt: number | null = null;
   #stopChecking: (() => void) | null = null;
   #stopCountdown: (() => void) | null = null;
@@ -83,6 +87,22 @@ export class MissionTimers {
     this.update();
   }
 
+  /** Returns true if the command has to wait for a countdown, after which it is sent again without `notice`. */
+  giveNotice({ notice, ...start }: Start): boolean {
+    if (!notice || !awaitsHost(this.#pending.state) || !this.#hasReaders()) return false;
+    this.#noticed = start;
+    this.update();
+    return true;
+  }
+
+  /** The game of which the room was given notice won't start. */
+  withdrawNotice(): void {
+    if (this.#noticed === null) return;
+    this.#noticed = null;
+    this.#endCountdown();
+    this.#presence.changed();
+  }
+
   /** Starts and stops the timers to match the room's state. */
   update(): void {
     const { playing, game, state } = this.#pending;
@@ -97,7 +117,8 @@ export class MissionTimers {
       this.#stopChecking ??= this.#clock.after(CHECK_MS, this.#check);
     else this.#endChecks();
     if (playing || !state.settings.campaign) this.#isPreviewing = false;
-    const wait = isLive && (this.#isPreviewing || state.intermission === 'counting') ? this.#countdownLimit() : null;
+    if (playing) this.#noticed = null;
+    const wait = isLive ? this.#countdownLimit() : null;
     if (wait === null) this.#endCountdown();
     else if (wait < (this.nextIn ?? Infinity)) {
       this.#endCountdown();
@@ -110,7 +131,9 @@ export class MissionTimers {
   /** The longest that the countdown to the next mission may still be. Null while there is no reason to start it. */
   #countdownLimit(): number | null {
     const { state } = this.#pending;
+    if (this.#noticed !== null) return this.#hasReaders() ? NOTICE_MS : 0;
     if (this.#isPreviewing) return PREVIEW_MS / state.speed;
+    if (state.intermission !== 'counting') return null;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
     if (state.series !== undefined) return this.#areAllReady() ? 0 : READY_MS;
@@ -122,6 +145,14 @@ export class MissionTimers {
     if (ready === 0) return state.class !== null && hasPlayer ? READY_MS : null;
     if (awaited === 0) return 0;
     return state.class !== null || ready >= awaited ? READY_MS : FIRST_READY_MS;
+  }
+
+  /** Whether a person other than the host is connected, and hasn't said that they are ready. */
+  #hasReaders(): boolean {
+    const { members, chairs, host, ready } = this.#pending.state;
+    const programs = [...chairs.values()].flatMap(({ member, program }) => (program ? [member] : []));
+    const done = new Set([host, ...ready, ...programs]);
+    return [...members.keys()].some((one) => !done.has(one) && this.#presence.tabsOf(one) > 0);
   }
 
   /** Nobody waits for a player whose seat a bot was still playing at dawn. */
@@ -214,7 +245,11 @@ export class MissionTimers {
     // A timer may fire a moment early.
     this.#nextAt = this.#clock.now();
     if (state.class !== null) this.#room.tellClass();
-    else if (state.host !== null && state.intermission === 'counting') {
+    else if (state.host !== null && this.#noticed !== null) {
+      this.#room.arrange(state.host, `after-${state.session}`, this.#noticed, (refusal) => {
+        if (refusal !== null) this.withdrawNotice();
+      });
+    } else if (state.host !== null && state.intermission === 'counting') {
       const type = state.settings.campaign || this.#presence.presenter.cursor === null ? 'start' : 'linger';
       this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);
     }

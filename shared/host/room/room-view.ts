@@ -7,7 +7,7 @@ import { nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { PartView } from '../../engine/room/hosting.ts';
-import { seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
+import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
 import type { CampaignView, LessonView, NightView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { DurableRoom } from './uncommitted-room.ts';
@@ -124,6 +124,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
     series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
+    ...(awaitsHost(state) && { nextGame: { nextIn: missions.nextIn, ready: state.ready } }),
     story,
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,

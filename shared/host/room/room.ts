@@ -157,6 +157,8 @@ export class Room implements Running {
       const before = this.#pending.state;
       const decision = this.decide(this.#pending, member, command, session);
       if (!decision.ok) return refused(decision.code);
+      if (command.type === 'start' && this.missions.giveNotice(command)) return false;
+      if (command.type === 'settle') this.missions.withdrawNotice();
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
       else this.#pending.seatInGame(before);

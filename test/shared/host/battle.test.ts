@@ -292,6 +292,74 @@ describe('a battle', () => {
   });
 });
 
+describe('a start with notice', () => {
+  /** The host and two friends have just ended a battle. */
+  async function afterBattle() {
+    const game = await table(['P1', 'A2', null]);
+    await game.start();
+    game.friends[0].act({ type: 'end' });
+    await game.wait(1);
+    return game;
+  }
+  const READY = { type: 'ready', on: true };
+
+  it('counts five seconds down for a friend who isn’t ready, and then swaps the roles', async () => {
+    const { start, wait, state, friends, places } = await afterBattle();
+    friends[1].arrange(READY);
+    await start({ swap: true, notice: true });
+    expect(friends[2].view.nextGame).toEqual({ ready: ['m2'], nextIn: expect.closeTo(5000, -3) });
+    await wait(4);
+    expect(state().phase).toBe('over');
+    await wait(1);
+    expect([state().phase, places(), friends[2].view.nextGame]).toEqual(['playing', ['A1', 'P2', null], undefined]);
+  });
+
+  it('ends its countdown once the last friend is ready', async () => {
+    const { start, wait, state, friends } = await afterBattle();
+    await start({ notice: true });
+    for (const friend of friends.slice(1)) friend.arrange(READY);
+    await wait(0.75);
+    expect(state().phase).toBe('playing');
+  });
+
+  it.each([
+    ['is ready', (friend) => friend.arrange(READY)],
+    ['has gone', (friend) => friend.leave()],
+    ['is a program', (friend) => friend.arrange({ type: 'sit', seat: 'any', program: true })],
+  ])('doesn’t wait for a friend who %s, even if the host chooses another game', async (_, prepare) => {
+    const { start, state, friends } = await afterBattle();
+    friends.slice(1).forEach(prepare);
+    friends[0].arrange({ type: 'settle', settings: storySettings(outline, 'crossing') });
+    await start({ notice: true });
+    expect(state().phase).toBe('playing');
+  });
+
+  it('is called off if the host then chooses another game', async () => {
+    const { start, wait, state, friends } = await afterBattle();
+    await start({ notice: true });
+    friends[0].arrange({ type: 'settle', settings: storySettings(outline, 'crossing') });
+    await wait(10);
+    expect([state().phase, friends[1].view.nextGame.nextIn]).toEqual(['over', null]);
+  });
+
+  it('is only for the host', async () => {
+    const { wait, state, friends } = await afterBattle();
+    friends[1].arrange({ type: 'start', notice: true });
+    await wait(10);
+    expect([state().phase, friends[1].refusals.at(-1).code]).toEqual(['over', 'not-host']);
+  });
+
+  it('is overtaken by a plain start, and doesn’t start a later game', async () => {
+    const { start, wait, state, friends } = await afterBattle();
+    await start({ notice: true });
+    await start();
+    expect(state().phase).toBe('playing');
+    friends[0].act({ type: 'end' });
+    await wait(10);
+    expect(state().phase).toBe('over');
+  });
+});
+
 describe('a person who commands the red army', () => {
   it.each([outline, twoPhaseCommit])('has four seconds for every messenger of a battle of $id', async (played) => {
     const { start, finish, friends } = await table([null], { settings: battleSettings(played) });
