@@ -9,6 +9,7 @@
   import LessonBar from '../learning/lessons/LessonBar.svelte';
   import { offeredProtocols } from '../protocol.ts';
   import Lobby from '../game/room/lobby/Lobby.svelte';
+  import StartNotice from '../game/room/notices/StartNotice.svelte';
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../game/model/room-model.svelte.ts';
@@ -101,6 +102,8 @@
   {/if}
 </p>
 <RoomNotices {model} children={notices} />
+<!-- A campaign's countdown is always in sight. -->
+{#if model.nextAt !== null && (model.view?.nextGame ?? model.view?.series)}<StartNotice at={() => model.nextAt} />{/if}
 {#if model.replay !== null}
   {@const { id, seq } = model.replay}
   <Later part={() => import('../game/room/RoomReplay.svelte')}>

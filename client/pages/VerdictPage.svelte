@@ -26,8 +26,10 @@
   import LinkedVerdict from '../game/room/LinkedVerdict.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
+  import OtherGames from '../game/room/OtherGames.svelte';
   import OwnVerdict from '../game/room/OwnVerdict.svelte';
   import RecordButtons from '../game/room/RecordButtons.svelte';
+  import ReplayButton from '../game/room/ReplayButton.svelte';
   import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
   import SeatedHere from '../game/room/lobby/SeatedHere.svelte';
   import SettingsForm from '../game/room/settings/SettingsForm.svelte';
@@ -125,13 +127,17 @@
 
 {#snippet details(verdict: Verdict, story: Story)}
   <div class="stack-2">
+    {#if view.game?.header.battle}
+      <div class="line-1 screen-only">
+        <ReplayButton {model} {view} plain />
+        {#if battle !== null && view.you.host}<OtherGames {model} played={battle} />{/if}
+      </div>
+    {/if}
     {#if !isBrief && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
       <Fold heading={m.verdict_all()} kept>
         {#key view.record}<LinkedVerdict {model} {view} {verdict} {story} />{/key}
       </Fold>
-    {:else if isBrief && view.you.stopped}
-      <p class="muted">{m.verdict_own_stopped({ count: view.you.stopped })}</p>
     {/if}
 
     <div class="stack-2 screen-only">
@@ -172,7 +178,7 @@
   {:else}
     {@const played = view.game}
     {#key judged}
-      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next} offersReplay={battle !== null}>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next} offersReplay={played.header.battle === true}>
         {#snippet children(story: Story)}
           {#if isOver}{@render details(verdict, story)}{/if}
         {/snippet}

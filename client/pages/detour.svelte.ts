@@ -1,10 +1,12 @@
 /**
  * A member who leaves a room or a class for a replay, a retry or a solo fork is on a detour. Their model stays connected, so
- * that no bot takes their seat, and they are brought back when a game begins or their class moves on.
+ * that no bot takes their seat, and they are brought back when a game begins or their class moves on. They see the last
+ * seconds of any countdown.
  */
-import { onDestroy, untrack } from 'svelte';
+import { mount, onDestroy, unmount, untrack } from 'svelte';
 import type { ClassModel } from '../class/model/class-model.svelte.ts';
 import type { RoomModel } from '../game/model/room-model.svelte.ts';
+import StartNotice from '../game/room/notices/StartNotice.svelte';
 import { BASE } from '../platform/browser/base.ts';
 import { goToClass, goToRoom, route } from '../platform/browser/navigation.ts';
 import { isAlone } from '../platform/net/alone-room-code.ts';
@@ -27,6 +29,12 @@ function isPlaying(model: Model): boolean {
   if (!('rooms' in model)) return model.view?.phase === 'playing';
   const { view, rooms } = model;
   return view?.role === 'student' && view.activity.games !== 'paused' && [...rooms.values()].some(isPlaying);
+}
+
+function nextAt(model: Model): number | null {
+  if (!('rooms' in model)) return model.nextAt;
+  const room = model.view?.role === 'student' ? model.view.place?.room : undefined;
+  return model.rooms.get(room ?? '')?.nextAt ?? null;
 }
 
 /** Changes when a class that the student attends goes to another kind of step, or another question. */
@@ -63,6 +71,8 @@ export function beginDetour(place: Credential, model: Model): void {
         untrack(() => void (kind === 'class' ? goToClass(code) : goToRoom(code)));
       else noteDetour({ kind, code });
     });
+    const notice = mount(StartNotice, { target: document.body, props: { at: () => nextAt(model) } });
+    return () => void unmount(notice);
   });
   current = { place, model, stop };
 }

@@ -53,8 +53,9 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   });
 
   for (const person of [ann, bo]) await expect(consensus(person)).toBeVisible();
-  for (const name of ['Replay the game', 'Another battle, roles swapped'])
-    await expect(ann.button(name)).toBeInViewport({ ratio: 1 });
+  await expect(ann.button('Another battle, roles swapped')).toBeInViewport({ ratio: 1 });
+  await bo.button('Ready').click();
+  await expect(ann.page.getByText('Everyone is ready')).toBeVisible();
   await picture('battle', ann.page);
 
   await ann.button('Show me').click();
@@ -104,10 +105,11 @@ test('two people in two tabs play the crossing scene, letter for letter @ci', as
   await expect(consensus(bo)).toBeVisible();
   expect(lettersIn((await judgedTwice(ann)).text)).toEqual(storyLetters('crossing'));
 
-  // A friend who is still in the replay is brought to the next scene.
+  // A friend who is still in the replay gets notice, and is then brought to the next scene.
   await bo.button('Replay the game').click();
   await expect(bo.page.getByLabel('View as')).toBeVisible();
   await ann.button('Next scene: The stubborn officer').click();
+  await expect(bo.page.getByText('The next game is about to start.')).toBeVisible();
   await bo.atTable('A2');
   await expect(page.getByText(/For your eyes only/)).toBeVisible();
   await lookAround(page, 'story-seat');

@@ -216,9 +216,9 @@ export class RoomModel {
     return game.running ? game.now + (performance.now() - this.#seenAt) * game.speed : game.now;
   };
 
-  /** When the next mission or battle starts, on the clock of `performance.now()`. Null without a countdown. */
+  /** When the next game starts, on the clock of `performance.now()`. Null without a countdown. */
   get nextAt(): number | null {
-    const left = (this.view?.mission ?? this.view?.series)?.nextIn ?? null;
+    const left = (this.view?.nextGame ?? this.view?.mission ?? this.view?.series)?.nextIn ?? null;
     return left === null ? null : this.#seenAt + left;
   }
 

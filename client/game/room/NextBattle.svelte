@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { RoomView, SeriesView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Icon from '../../ui/parts/Icon.svelte';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
+  import ReadyButton from './ReadyButton.svelte';
 
   /** What follows a battle in a class. The next one starts on a timer, or sooner if everybody is ready. */
   let { model, view, series }: { model: RoomModel; view: RoomView; series: SeriesView } = $props();
@@ -12,19 +12,11 @@
   const seconds = $derived(model.nextAt === null ? 0 : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
   const players = $derived(view.seats.flatMap(({ member, here }) => (member !== null && here ? [member] : [])));
   const ready = $derived(players.filter((member) => series.ready.includes(member)).length);
-  const isReady = $derived(series.ready.includes(view.you.member));
-
-  /** The second half of a double tap would take Ready back. */
-  function toggle({ detail }: MouseEvent): void {
-    if (detail <= 1) void model.arrange({ type: 'ready', on: !isReady });
-  }
 </script>
 
 <div class="stack-1">
   {#if view.you.role === 'player'}
-    <button class="button main-button" class:primary={!isReady} aria-pressed={isReady} onclick={toggle}>
-      <Icon name={isReady ? 'check' : 'duel'} />{m.series_ready()}
-    </button>
+    <ReadyButton {model} isReady={series.ready.includes(view.you.member)} label={m.series_ready()} />
   {/if}
   <p class="line-2 spread muted">
     <span role="status">{players.length > 1 ? m.series_count({ ready, players: players.length }) : ''}</span>

@@ -8,7 +8,7 @@
   import { openReplay, replayOpener } from './open-replay.ts';
 
   /** Opens the replay of the whole game. A player who may not have the record gets their own view instead. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view, plain = false }: { model: RoomModel; view: RoomView; plain?: boolean } = $props();
 
   let error = $state<string | null>(null);
 
@@ -21,17 +21,17 @@
 </script>
 
 {#if view.record}
-  <button class="button" onclick={() => void open()}>
+  <button class="button" class:plain onclick={() => void open()}>
     <Icon name="play" />{m.verdict_tour()}
   </button>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
 {:else if model.ownSession !== null && view.campaign !== null}
   {@const id = model.ownSession}
-  <button class="button" onclick={() => (model.replay = { id, seq: 0 })}>
+  <button class="button" class:plain onclick={() => (model.replay = { id, seq: 0 })}>
     <Icon name="play" />{m.library_replay_mine()}
   </button>
 {:else if model.ownSession !== null}
-  <a class="button" href={withBase(`/replay/${encodeURIComponent(model.ownSession)}`)}>
+  <a class="button" class:plain href={withBase(`/replay/${encodeURIComponent(model.ownSession)}`)}>
     <Icon name="play" />{m.library_replay_mine()}
   </a>
 {/if}

@@ -209,6 +209,16 @@ test('the replay is one press away', async () => {
   });
 });
 
+test.each([
+  ['among friends', {}, 'Ready'],
+  ['in a class', { class: 'CLASS', series: { number: 1, ready: [], nextIn: null } }, 'Ready to swap roles'],
+])('a battle %s leads to Ready, and has one quiet button for its replay', async (_, rest, name) => {
+  const room = roomView({ phase: 'over', rest: { record: true, battle: true, ...rest } });
+  await over({ ...room, game: { ...room.game, header: { ...room.game.header, battle: true } } });
+  expect([...document.querySelectorAll('.primary')]).toEqual([screen.getByRole('button', { name })]);
+  expect(screen.getByRole('button', { name: 'Replay the game' }).classList).toContain('plain');
+});
+
 test('the red army reads its own result', async () => {
   await over(roomView({ seat: null, role: 'red', phase: 'over' }));
   expect(screen.getByRole('heading', { name: 'You win: their agreement broke' })).toBeTruthy();

@@ -15,6 +15,9 @@
   const { cast } = $derived(protocolIn(protocols, view));
   const clock = new Ticking(() => performance.now());
 
+  /** A friend goes on reading about the last game until the host starts the night. */
+  const isReading = $derived(view.nextGame?.nextIn === null && !view.you.host);
+
   /** It waits a frame for the pinned bar's height. */
   function reveal(card: HTMLElement): () => void {
     const frame = requestAnimationFrame(() => card.scrollIntoView({ block: 'nearest' }));
@@ -23,9 +26,9 @@
 </script>
 
 {#if view.campaign !== null && awaitsFirstNight(view) && cast.nightPicture}
-  <div class="stack-2" {@attach reveal}>
+  <div class="stack-2" {@attach !isReading && reveal}>
     <NightCard {cast} mission={view.campaign.night} firstEdition={view.campaign.firstEdition} />
-    {#if model.nextAt !== null}
+    {#if model.nextAt !== null && view.nextGame === undefined}
       <b class="heading-4" role="timer">
         {m.mission_next_in({ seconds: Math.max(0, Math.round((model.nextAt - clock.now) / 1000)) })}
       </b>

@@ -7,6 +7,7 @@
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import PinnedBar from '../PinnedBar.svelte';
+  import { startGame } from '../start-game.ts';
 
   /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
   interface Props {
@@ -18,7 +19,7 @@
   let { model, view, main = true }: Props = $props();
 
   const protocols = offeredProtocols();
-  const narrow = new MediaQuery('max-width: 1000px');
+  const wide = new MediaQuery('min-width: 62rem', true);
 
   const label = $derived.by(() => {
     if (view.campaign !== null)
@@ -30,20 +31,20 @@
     return view.phase === 'over' ? m.host_start_again() : m.host_start();
   });
 
-  function start(): void {
-    if (model.pending.some(({ command }) => command.type === 'start')) return;
+  function fillSeats(): void {
     const fillsItself = view.battle || view.campaign !== null;
     if (!fillsItself && view.seats.some(({ member, bot }) => member === null && !bot))
       void model.arrange({ type: 'fill' });
-    void model.arrange({ type: 'start' });
   }
 </script>
 
 {#snippet controls()}
   <div class="stack-1">
-    <button class="button primary main-button" onclick={start}><Icon name="play" />{label}</button>
+    <button class="button primary main-button" onclick={() => startGame(model, fillSeats)}>
+      <Icon name="play" />{label}
+    </button>
     {#if view.you.role === 'instructor'}<p class="small quiet">{m.host_will_watch()}</p>{/if}
   </div>
 {/snippet}
 
-{#if main && narrow.current}<PinnedBar>{@render controls()}</PinnedBar>{:else}{@render controls()}{/if}
+{#if main && !wide.current}<PinnedBar>{@render controls()}</PinnedBar>{:else}{@render controls()}{/if}

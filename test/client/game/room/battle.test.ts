@@ -1,6 +1,7 @@
 /** What a room shows during and after a battle. */
 import { afterEach, expect, test, vi } from 'vitest';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
+import OtherGames from '../../../../client/game/room/OtherGames.svelte';
 import { settled } from '../../support/desk.ts';
 import { paxos, prepare } from '../../support/seated-game.ts';
 import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
@@ -36,11 +37,59 @@ test.each([
   ]);
 });
 
+/** Ada's, Bo's or Cy's page after a battle. Di is away. */
+function afterBattle(you, nextGame) {
+  const names = { P1: 'Ada', A1: 'Bo', P2: 'Cy', A2: 'Di' };
+  const room = friendsView(names, you, {}, { settings: EXAM, nextGame: { ready: [], nextIn: null, ...nextGame } });
+  const view = { ...room, seats: room.seats.map((seat) => ({ ...seat, here: seat.here && seat.name !== 'Di' })) };
+  return { model: { view, pending: [], arrange: vi.fn() }, view, played: EXAM };
+}
+
+test.each([
+  [[], 'Not ready yet: Cy, Bo'],
+  [['Bo'], 'Not ready yet: Cy'],
+  [['Bo', 'Cy'], 'Everyone is ready'],
+])('with %j ready, the host reads “%s”', (ready, words) => {
+  render(AfterBattle, afterBattle('Ada', { ready }));
+  expect(screen.getByRole('status').textContent).toBe(words);
+});
+
+test('the host starts the next battle with notice, and pressing again doesn’t restart the countdown', async () => {
+  const props = afterBattle('Ada');
+  const { rerender } = render(AfterBattle, props);
+  await press('Another battle, roles swapped');
+  await rerender({ view: afterBattle('Ada', { nextIn: 5000 }).view });
+  await press('Another battle, roles swapped');
+  expect(props.model.arrange.mock.calls.flat().slice(1)).toEqual([{ type: 'start', swap: true, notice: true }]);
+});
+
+test.each([
+  [[], true],
+  [['Bo'], false],
+])('with %j ready, a friend’s only button sends ready: %s', async (ready, on) => {
+  const props = afterBattle('Bo', { ready });
+  render(AfterBattle, props);
+  await fireEvent.click(screen.getByRole('button'));
+  expect(props.model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on });
+});
+
+test('the story starts only once the host has chosen a scene', async () => {
+  const { model, played } = afterBattle('Ada');
+  render(OtherGames, { model, played });
+  await press('Play the story');
+  expect(model.arrange).not.toHaveBeenCalled();
+  await press('Crossing proposals');
+  expect(model.arrange.mock.calls.flat()).toEqual([
+    { type: 'settle', settings: storySettings(outline, 'crossing') },
+    { type: 'start', notice: true },
+  ]);
+});
+
 test('the host can bring the coach back with one press', async () => {
   const settings = battleSettings(outline);
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
   const model = { view, pending: [], arrange: vi.fn() };
-  render(AfterBattle, { model, view, played: { ...EXAM, uncoached: true } });
+  render(OtherGames, { model, played: { ...EXAM, uncoached: true } });
   await press('Another battle, with warnings again');
   expect(model.arrange.mock.calls.flat().slice(-2)).toEqual([
     { type: 'settle', settings: { ...settings, keepLevel: true } },
@@ -51,7 +100,7 @@ test('the host can bring the coach back with one press', async () => {
 test('the march is set up but not started, so that everyone sees its first picture', async () => {
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: EXAM });
   const model = { view, pending: [], arrange: vi.fn() };
-  render(AfterBattle, { model, view, played: EXAM });
+  render(OtherGames, { model, played: EXAM });
   await press('Try the march, a five-night campaign');
   expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'settle', settings: campaignSettings(march) });
 });

@@ -13,6 +13,7 @@ import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import { seatsMoveOn } from '../../../../client/game/model/room-view.ts';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
+import FirstNight from '../../../../client/game/room/lobby/FirstNight.svelte';
 import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
@@ -296,6 +297,22 @@ test('after a battle, a host who has gone is not said to start the next', async 
   const { container } = render(AfterBattle, { model, view, played: { battle: true } });
   expect(container.textContent).toContain('Waiting for a new host');
   expect(container.textContent).not.toContain('Ada');
+});
+
+test('the march’s picture scrolls into a friend’s sight only once the host starts it', async () => {
+  vi.spyOn(window, 'requestAnimationFrame').mockImplementation((draw) => (draw(0), 0));
+  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+  const viewAt = (nextIn) =>
+    friendsView(
+      { P1: 'Ada', A1: 'Bo' },
+      'Bo',
+      {},
+      { protocol: march.id, phase: 'over', nextGame: { ready: [], nextIn } },
+    );
+  const { rerender } = render(FirstNight, { model: { nextAt: null }, view: viewAt(null) });
+  expect(scroll).not.toHaveBeenCalled();
+  await rerender({ view: viewAt(5000) });
+  expect(scroll).toHaveBeenCalledOnce();
 });
 
 test.each([

@@ -1,0 +1,16 @@
+<script lang="ts">
+  import Icon from '../../ui/parts/Icon.svelte';
+  import type { RoomModel } from '../model/room-model.svelte.ts';
+
+  /** Says that this member is ready for the next battle, or takes that back. */
+  let { model, isReady, label }: { model: RoomModel; isReady: boolean; label: string } = $props();
+
+  /** The second half of a double tap would take Ready back. */
+  function toggle({ detail }: MouseEvent): void {
+    if (detail <= 1) void model.arrange({ type: 'ready', on: !isReady });
+  }
+</script>
+
+<button class="button main-button" class:primary={!isReady} aria-pressed={isReady} onclick={toggle}>
+  <Icon name={isReady ? 'check' : 'duel'} />{label}
+</button>

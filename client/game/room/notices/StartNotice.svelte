@@ -1,0 +1,35 @@
+<script lang="ts">
+  import { NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { sentenceGap } from '../../../ui/words/text.ts';
+  import Notice from './Notice.svelte';
+
+  /**
+   * The last seconds before the page turns to the next game. It lies over whatever is being read, and moves nothing. `at` is on
+   * the clock of `performance.now()`.
+   */
+  let { at }: { at: () => number | null } = $props();
+
+  const left = new Ticking(() => (at() ?? 0) - performance.now());
+</script>
+
+{#if left.now > 0 && left.now <= NOTICE_MS}
+  <div class="screen-only" role="alert">
+    <Notice icon="wait">
+      {m.room_starting()}{sentenceGap()}<b class="bold" aria-hidden="true">
+        {m.room_seconds({ seconds: Math.ceil(left.now / 1000) })}
+      </b>
+    </Notice>
+  </div>
+{/if}
+
+<style>
+  div {
+    position: fixed;
+    z-index: 20;
+    inset: 0 0 auto;
+    box-shadow: var(--lift-2);
+    pointer-events: none;
+  }
+</style>

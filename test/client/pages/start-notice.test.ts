@@ -1,0 +1,59 @@
+/** Nobody's page turns to the next game without notice. */
+import { cleanup, render, screen, OFFERED } from '../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
+import { beginDetour } from '../../../client/pages/detour.svelte.ts';
+import RoomPages from '../../../client/pages/RoomPages.svelte';
+import * as navigation from '../../../client/platform/browser/navigation.ts';
+import { Connection } from '../../../client/platform/net/connection.svelte.ts';
+import { FakeLine, settled } from '../support/fake-socket.ts';
+import { roomView } from '../support/rooms.ts';
+
+const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
+let model: RoomModel;
+
+afterEach(() => {
+  cleanup();
+  model.close();
+  vi.useRealTimers();
+});
+
+async function enter(rest): Promise<void> {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const line = new FakeLine();
+  model = new RoomModel(OFFERED, new Connection(line), PLACE);
+  line.open();
+  await settled();
+  line
+    .take('enter')
+    .answer({ ok: true, room: roomView({ session: null, phase: 'over', rest }), log: null, verdict: null });
+  await line.flush();
+}
+
+async function noticeAfter(ms: number): Promise<string | undefined> {
+  await vi.advanceTimersByTimeAsync(ms);
+  return screen.queryByRole('alert')?.textContent.replaceAll(/\s+/g, ' ').trim();
+}
+
+test('a room’s page counts down to the game that its host has started', async () => {
+  await enter({ nextGame: { ready: [], nextIn: 5000 } });
+  render(RoomPages, { model });
+  expect(await noticeAfter(0)).toBe('The next game is about to start. 5 s');
+  expect(await noticeAfter(3000)).toBe('The next game is about to start. 2 s');
+});
+
+test('a class’s room shows only the last seconds, and nothing while the class holds the next battle', async () => {
+  await enter({ class: 'CLASS', series: { number: 1, ready: [], nextIn: 45_000 } });
+  render(RoomPages, { model });
+  const notices = [await noticeAfter(39_000), await noticeAfter(2000), await noticeAfter(5000)];
+  expect(notices).toEqual([undefined, 'The next game is about to start. 4 s', undefined]);
+});
+
+test('a retry or a replay on another page shows the countdown until the detour ends', async () => {
+  vi.spyOn(navigation.route, 'pathname', 'get').mockReturnValue('/replay/g1/retry');
+  await enter({ nextGame: { ready: [], nextIn: 5000 } });
+  beginDetour(PLACE, model);
+  expect(await noticeAfter(1000)).toBe('The next game is about to start. 4 s');
+  model.trouble = 'removed';
+  expect(await noticeAfter(0)).toBeUndefined();
+});
