@@ -1,0 +1,60 @@
+/** One player's part in a finished game, and the other game that shows what hung on it. */
+import type { Seat } from '../../../engine/game/seats.ts';
+import { judgeRecord } from '../judge/judge.ts';
+import type { SessionRecord } from '../play/record.ts';
+import { repairedGame } from '../replay/repaired-game.ts';
+import type { Account } from './account.ts';
+import type { Game } from './ballots.ts';
+import type { Mistake } from './mistakes.ts';
+import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts';
+
+/**
+ *  corrected  the mistakes that lost the battle are put right
+ *  unlucky    a mistake that did no harm meets other timing
+ *  tempted    a right move is replaced by the tempting wrong one
+ */
+export type WhatIf = { readonly record: SessionRecord } & (
+  | { readonly type: 'corrected' | 'unlucky'; readonly mistake: Mistake }
+  | { readonly type: 'tempted'; readonly move: OwnMove }
+);
+
+export interface Part {
+  /** The player's weightiest mistake. */
+  readonly mistake: Mistake | null;
+  /** A right move of theirs, in a game that went well. */
+  readonly move: OwnMove | null;
+  readonly whatIf: WhatIf | null;
+}
+
+export interface Reader {
+  readonly seat: Seat | null;
+  /** Whether the player had the seat at an event. */
+  readonly isOwn: (seq: number) => boolean;
+  readonly experience: Experience;
+}
+
+export function partIn(game: Game, account: Account, culprits: readonly Mistake[], reader: Reader): Part {
+  const { seat, isOwn, experience } = reader;
+  const [record, { verdict }] = [game.index as SessionRecord, game];
+  const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq)) ?? null;
+  if (culprits.length > 0 || seat === null)
+    return { mistake, move: null, whatIf: corrected(record, culprits, mistake) };
+  if (mistake !== null) {
+    const risk = account.won ? riskOf(record, verdict, seat, mistake.seq) : null;
+    return { mistake, move: null, whatIf: risk && { type: 'unlucky', mistake, record: risk.record } };
+  }
+  const move = account.won ? ownMoveIn(record, verdict, seat, isOwn, experience) : null;
+  return { mistake, move, whatIf: move?.sideLine ? { type: 'tempted', move, record: move.sideLine.record } : null };
+}
+
+/** Null unless the judge confirms that the armies would then have kept to one time. */
+function corrected(played: SessionRecord, culprits: readonly Mistake[], own: Mistake | null): WhatIf | null {
+  const mistake = culprits.find((one) => one === own) ?? culprits[0];
+  if (mistake === undefined) return null;
+  const moves = culprits.flatMap((one) => (one.severity === 'belief' ? [one, ...one.sequels] : [one]));
+  const record = repairedGame(played, new Set(moves.map(({ seq }) => seq)));
+  const { outcome, chosen, battle } = judgeRecord(record);
+  const holds =
+    outcome !== 'broken' && battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);
+  return holds ? { type: 'corrected', mistake, record } : null;
+}

@@ -1,0 +1,118 @@
+/** The table of rounds: a row for each round, and a column for each general. */
+import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
+import type { Pair, Request } from '../letters.ts';
+import type { RuleId } from '../rules.ts';
+
+/** A null is a part that no letter has named. */
+export interface Round {
+  readonly n: number;
+  readonly value: string | null;
+  readonly officer: Proposer | null;
+}
+
+/**
+ * What came of a round's proposal at one general or, while there is none, of its prepare.
+ *
+ *  passed    the general promised a higher number without reporting this one, and so never accepts it
+ *  supposed  the player imagines that the general accepted
+ *  unread    the request has arrived, and has no reply
+ *  unasked   the request wasn't sent to this general
+ */
+export type CellState =
+  | ('accepted' | 'promised' | 'refused' | 'passed' | 'supposed')
+  | ('unknown' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
+
+export interface Cell {
+  readonly general: Acceptor;
+  readonly state: CellState;
+  /** The general's promise for this number. It has no `report` if it is known only from a refusal or the notebook. */
+  readonly promise?: { readonly report?: Pair | null } | undefined;
+  /** How often the letter arrived. */
+  readonly arrivals?: number;
+  /** In a general's own column: a request that awaits a reply, and the higher promise that shuts this number out. */
+  readonly request?: Request | undefined;
+  readonly shutBy?: number | undefined;
+  /** In a whole game: the reply didn't arrive, or the general broke a rule here. */
+  readonly reply?: 'delayed' | 'captured' | undefined;
+  readonly broke?: RuleId | undefined;
+  /** This general links two rounds, by accepting the earlier and promising the later. */
+  readonly isLink?: boolean;
+}
+
+/**
+ *  clash      chosen, although another time had been
+ *  would-be   chosen, if the supposed cells are true
+ *  short      not chosen even then
+ *  ruled-out  it can't have been chosen, unless somebody broke a rule
+ */
+export type RowVerdict = 'chosen' | 'clash' | 'would-be' | 'short' | 'ruled-out';
+
+export interface Row extends Round {
+  readonly cells: readonly Cell[];
+  readonly verdict?: RowVerdict | undefined;
+  /** In a whole game: who could prove this choice, and the rule that the round's officer broke. */
+  readonly provers?: readonly Proposer[];
+  readonly broke?: RuleId | undefined;
+}
+
+export type Table = readonly Row[];
+
+/** Two rows share a number only after a mistake. */
+export const rowKey = ({ n, value, officer }: Round): string => `${n} ${value ?? ''} ${value === null ? officer : ''}`;
+export const cellKey = (round: Round, general: Acceptor): string => `${rowKey(round)} ${general}`;
+
+export const roundOf = (request: Request): Round => ({
+  n: request.n,
+  value: request.kind === 'accept' ? request.value : null,
+  officer: request.from,
+});
+
+/** Whether all that is known of the second round is true of the first. One proposal is one round, whoever sends it. */
+export function covers(round: Round, { n, value, officer }: Round): boolean {
+  return round.n === n && (value === null ? officer === null || round.officer === officer : round.value === value);
+}
+
+/** The different rounds among these mentions, by number. */
+export function roundsIn(mentions: readonly Round[]): readonly Round[] {
+  const vagueness = ({ value, officer }: Round): number => 2 * Number(value === null) + Number(officer === null);
+  const byNumber = new Map<number, readonly Round[]>();
+  for (const mention of [...mentions].sort((a, b) => vagueness(a) - vagueness(b))) {
+    const rounds = byNumber.get(mention.n) ?? [];
+    if (!rounds.some((round) => covers(round, mention))) byNumber.set(mention.n, [...rounds, mention]);
+  }
+  return [...byNumber].sort(([a], [b]) => a - b).flatMap(([, rounds]) => rounds);
+}
+
+export const countIn = ({ cells }: Row, ...states: readonly CellState[]): number =>
+  cells.filter(({ state }) => states.includes(state)).length;
+
+/** A row, or a run of rows that are folded into one line. */
+export type Line = { readonly row: Row } | { readonly folded: Table };
+
+/** A fold's line and a row's verdict, in heights of a row. */
+const [FOLD, VERDICT] = [0.55, 0.4];
+
+/**
+ * Folds rows until the table is no more than `room` rows high, or only those that matter are left. Rounds in which nobody
+ * is known to have accepted go first, and lower numbers before higher ones.
+ */
+export function fold(table: Table, room: number, matters: (row: Row) => boolean): readonly Line[] {
+  const isMarked = ({ verdict, broke, cells }: Row): boolean =>
+    (verdict ?? broke) !== undefined || cells.some((cell) => cell.isLink === true || (cell.broke ?? cell.request));
+  const spare = table.filter((row) => !isMarked(row) && !matters(row));
+  const order = [0, 1].flatMap((some) => spare.filter((row) => Math.sign(countIn(row, 'accepted')) === some));
+  const hidden = new Set<Row>();
+  const heightOf = (row: Row, i: number): number => {
+    if (hidden.has(row)) return hidden.has(table[i - 1] as Row) ? 0 : FOLD;
+    return (row.verdict ?? row.broke) === undefined ? 1 : 1 + VERDICT;
+  };
+  for (const row of order) if (table.reduce((sum, one, i) => sum + heightOf(one, i), 0) > room) hidden.add(row);
+  const lines: ({ row: Row } | { folded: Row[] })[] = [];
+  for (const row of table) {
+    const last = lines.at(-1);
+    if (!hidden.has(row)) lines.push({ row });
+    else if (last !== undefined && 'folded' in last) last.folded.push(row);
+    else lines.push({ folded: [row] });
+  }
+  return lines;
+}
