@@ -19,7 +19,7 @@ import type { Kit } from './learning/puzzles/kit.ts';
 import type { Presenter } from './learning/questions/presenter.ts';
 import type { ReplayPanels } from './replay/viewer/replay-panels.ts';
 import type { ReplayPart } from './replay/viewer/replay-part.ts';
-import type { EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
+import type { DawnPart, EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
 import type { DeskProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
@@ -78,6 +78,7 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps<V>>;
+  readonly dawn?: DawnPart;
   /** For a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
 }
@@ -123,7 +124,7 @@ export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzlePa
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
-  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard'>,
+  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn'>,
 ): PageProtocol {
   return { ...protocol, ...table, ...(parts as PageParts) };
 }

@@ -62,8 +62,8 @@ function officerMove(view: PlayerView, now: number, company: Company): PlayerCom
   const dice = new Dice(`${company.seed} ${header.id} ${seat} ${proposer.highest}`);
   const advised = patienceInBattle(view, false);
   const patience = isRefused(view) ? advised + dice.below(LONGEST_BACK_OFF_MS) : (company.patience ?? advised);
-  // A resent letter doesn't restart the time-out.
-  const resends = isRefused(view) ? 0 : timesSent(view) - 1;
+  // A resent letter doesn't restart the time-out. The advice already allows for that.
+  const resends = isRefused(view) || company.patience === undefined ? 0 : timesSent(view) - 1;
   const move = officerBot(
     view,
     { wish, patience: patience - resends * RESEND_MS, hasty: belief === 'one-promise' },

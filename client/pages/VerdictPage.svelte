@@ -178,7 +178,7 @@
   {:else}
     {@const played = view.game}
     {#key judged}
-      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next} offersReplay={played.header.battle === true}>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
         {#snippet children(story: Story)}
           {#if isOver}{@render details(verdict, story)}{/if}
         {/snippet}
@@ -189,7 +189,9 @@
 
 <style>
   .page-body {
-    max-width: 76rem;
+    --page-padding: var(--s-4);
+    max-width: 80rem;
+    padding: var(--page-padding);
   }
   @media print {
     /* Collapsed sections are printed too. */

@@ -3,7 +3,11 @@ import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 
-const FOLDERS = ['client/ui/styles', 'client/ui/parts'];
+const FOLDERS = [
+  ...['styles', 'parts', 'board'].map((folder) => `client/ui/${folder}`),
+  ...['seat', 'dawn'].map((folder) => `client/game/${folder}`),
+  ...['boards', 'desk', 'judge'].map((folder) => `client/protocols/paxos/${folder}`),
+];
 
 const BREAKPOINTS = ['max-width: 36rem', 'min-width: 62rem', 'max-height: 500px', 'min-width: 1800px'];
 const SCALE = 'client/ui/styles/tokens.css';

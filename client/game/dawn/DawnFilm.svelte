@@ -11,6 +11,7 @@
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayOf, type Standing } from '../../replay/viewer/replay-part.ts';
   import type { Story } from '../../replay/viewer/story.ts';
+  import type { OwnBoard } from './GameEnding.svelte';
   import { FilmClock } from './film-clock.svelte.ts';
   import FilmFrame from './FilmFrame.svelte';
   import { frameAt, heldFrame } from './timeline.ts';
@@ -26,8 +27,8 @@
     story: Story;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
-    /** Plays at a battle's pace. */
-    brisk?: boolean;
+    /** Takes the place of the usual board. */
+    board?: OwnBoard | undefined;
     /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
     held?: number;
     /** The class is about to be asked for this seat's move. Its notebook is left out, and so are the referee's marks. */
@@ -36,7 +37,7 @@
     /** A control at the end of the top bar. */
     children?: Snippet;
   }
-  let { setting, index, story, since = 0, brisk = false, held, secret = null, onend, children }: Props = $props();
+  let { setting, index, story, since = 0, board, held, secret = null, onend, children }: Props = $props();
 
   const cast = castHere();
   const clock = new FilmClock(untrack(() => since));
@@ -53,7 +54,7 @@
     if (index === undefined) return frameAt(0, 0, true);
     const { beats, charge } = story;
     return held === undefined
-      ? frameAt(elapsed, beats.length, charge !== null, waited, brisk)
+      ? frameAt(elapsed, beats.length, charge !== null, waited)
       : heldFrame(held, beats.length, elapsed);
   });
   // These change only from one scene to the next, and not with every tick.
@@ -86,16 +87,18 @@
 </script>
 
 <FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} control={children}>
-  <GameBoard
-    {setting}
-    standing={standingOf}
-    down={index ? valueAt(index.down, seq) : []}
-    lit={beat?.seats ?? []}
-    {letters}
-    {battle}
-    charging={scene === 'charge'}
-    filmed
-  />
+  {#if board}{@render board(seq, battle, scene === 'charge')}{:else}
+    <GameBoard
+      {setting}
+      standing={standingOf}
+      down={index ? valueAt(index.down, seq) : []}
+      lit={beat?.seats ?? []}
+      {letters}
+      {battle}
+      charging={scene === 'charge'}
+      filmed
+    />
+  {/if}
   {#snippet caption()}
     {#if beat}
       <span class="faces">

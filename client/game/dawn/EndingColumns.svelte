@@ -18,7 +18,7 @@
     font-size: var(--text-3);
     line-height: 1.3;
   }
-  @media screen and (min-width: 901px) {
+  @media screen and (min-width: 62rem) {
     .ending {
       grid-auto-flow: column;
     }

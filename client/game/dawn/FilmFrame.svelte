@@ -119,7 +119,7 @@
     padding: var(--s-2) var(--s-4);
     border-top: 4px solid var(--edge);
     background: var(--raised);
-    font: 700 clamp(var(--text-4), 3vmin, var(--text-6)) / 1.2 var(--font-display);
+    font: 700 var(--text-4) / 1.2 var(--font-display);
     font-variant-numeric: lining-nums;
     text-align: center;
   }
@@ -147,10 +147,17 @@
       transform: translateY(0.6rem);
     }
   }
+  @media (min-width: 62rem) {
+    .caption {
+      font-size: var(--text-5);
+    }
+  }
   /* On a phone held sideways, the caption goes beside the board. */
-  @media (max-height: 500px) and (min-width: 38rem) {
-    .film {
-      grid-template: 'stage bar' auto 'stage caption' minmax(0, 1fr) / minmax(0, 1fr) 17rem;
+  @media (max-height: 500px) {
+    @media not all and (max-width: 36rem) {
+      .film {
+        grid-template: 'stage bar' auto 'stage caption' minmax(0, 1fr) / minmax(0, 1fr) 17rem;
+      }
     }
   }
 </style>

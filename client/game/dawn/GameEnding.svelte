@@ -1,5 +1,12 @@
-<script lang="ts">
+<script lang="ts" module>
   import type { Snippet } from 'svelte';
+  import type { Battle } from '../../ui/board/battle.ts';
+
+  /** A protocol's own picture of the game after an event. */
+  export type OwnBoard = Snippet<[seq: number, battle: Battle | null, charging: boolean]>;
+</script>
+
+<script lang="ts">
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -8,8 +15,6 @@
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayOf } from '../../replay/viewer/replay-part.ts';
   import type { Headline } from '../../ui/words/protocol-words.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import ArmyFates from './ArmyFates.svelte';
   import CreditList from './CreditList.svelte';
   import EndingColumns from './EndingColumns.svelte';
   import ResultHeader from './ResultHeader.svelte';
@@ -18,15 +23,16 @@
   import TurningPoints from './TurningPoints.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
-  /** The result of a game: one judgement and its cause, the stars, and what to do next. A battle leaves the rest to its replay. */
+  /** The result of a game: one judgement and its cause, the stars, and what to do next. */
   interface Props {
-    setting: Pick<PlayerHeader, 'protocol' | 'armies' | 'battle' | 'story'>;
+    setting: Pick<PlayerHeader, 'protocol' | 'armies'>;
     /** Null if the reader may not have the record, or while it loads. */
     index: SessionIndex | null;
     story: Story;
     headline: Headline;
     cause: readonly string[];
-    /** A lesson has goals instead of stars and credits. */
+    board: OwnBoard | undefined;
+    /** A lesson has goals instead of stars and credits, and a battle has neither. */
     isScored: boolean;
     /** Gets the headline, for screen readers. */
     onjudge: (words: string) => void;
@@ -34,7 +40,7 @@
     lead: Snippet;
     children?: Snippet | undefined;
   }
-  let { setting, index, story, headline, cause, isScored, onjudge, lead, children }: Props = $props();
+  let { setting, index, story, headline, cause, board, isScored, onjudge, lead, children }: Props = $props();
 
   const cast = castHere();
   const part = replayOf(pageProtocol());
@@ -44,25 +50,14 @@
   $effect(() => onjudge(headline.words));
 </script>
 
-{#snippet banner()}
-  {@const orders = story.battle?.orders ?? []}
-  {@const isSplit = headline.tone === 'broken' && orders.some(({ fate }) => fate === 'repelled')}
-  <ResultHeader {headline}>
-    {#if isSplit || (setting.battle && orders.length > 0 && orders.every(({ fate }) => fate === 'attacks'))}<ArmyFates
-        {orders}
-      />{/if}
-  </ResultHeader>
-{/snippet}
-
-{#if setting.battle}{@render banner()}{/if}
 <EndingColumns>
   <div class="stack-3">
-    {#if !setting.battle}{@render banner()}{/if}
+    <ResultHeader {headline} />
     {#if cause.length > 0}
       <p class="cause breaks">{sentences(cause.map(cast.sentence))}</p>
     {/if}
     <!-- A campaign is played for its stars, so there they come first. -->
-    {#if isScored && !setting.battle}
+    {#if isScored}
       <TeamStars stars={story.stars} />
       <CreditList credits={story.credits} />
     {/if}
@@ -70,23 +65,21 @@
   </div>
   <div class="stack-4">
     {@render children?.()}
-    {#if setting.story !== undefined}<TurningPoints beats={story.beats} heading={m.dawn_whole_story()} />{/if}
     <div class="screen screen-only">
-      <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />
+      {#if board}{@render board(last, story.battle, false)}
+      {:else}<GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />{/if}
     </div>
-    {#if !setting.battle}
-      <TurningPoints beats={story.beats} />
-      {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
-    {:else if isScored}<TeamStars stars={story.stars} />{/if}
+    <TurningPoints beats={story.beats} />
+    {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
   </div>
 </EndingColumns>
 
 <style>
   .screen {
-    height: 24rem;
+    height: 28rem;
     border: 1px solid var(--edge);
   }
-  @media (max-width: 900px) {
+  @media (max-width: 36rem) {
     /* From edge to edge. */
     .screen {
       margin: 0 calc(-1 * var(--s-4));

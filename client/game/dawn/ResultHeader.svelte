@@ -103,20 +103,25 @@
     font-size: var(--text-6);
     line-height: 1.1;
   }
-  /* A phone's first screen is shared with the stars and the next action. */
-  @media (max-width: 40rem) {
+  /* A phone's first screen is shared with the picture and the next action. */
+  @media (max-width: 36rem) {
     header {
-      padding: var(--s-2) var(--s-3);
+      padding: var(--s-1) var(--s-3);
+    }
+    .mark {
+      width: 2.25rem;
+      height: 2.25rem;
     }
     header h2 {
       font-size: var(--text-4);
       line-height: 1.15;
     }
     .broken {
-      padding: var(--s-3) var(--s-3) calc(var(--s-2) + var(--tooth));
+      --tooth: 0.5rem;
+      padding: var(--s-2) var(--s-3) calc(var(--s-1) + var(--tooth));
     }
     .broken h2 {
-      font-size: var(--text-5);
+      font-size: var(--text-4);
     }
     .broken .mark {
       display: none;

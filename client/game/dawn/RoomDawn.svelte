@@ -8,8 +8,9 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
   import type { GameView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
+  import type { Battle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
-  import { goToTour } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lessonPlayed } from '../model/room-view.ts';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -17,21 +18,18 @@
   import { pageProtocol } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import type { FullSession } from '../../replay/viewer/open-session.ts';
-  import { linesToOpen, type PreparedLine } from '../../replay/viewer/prepared-lines.ts';
   import { replayOf } from '../../replay/viewer/replay-part.ts';
   import { commanderOf, peopleIn, placeIn } from '../../replay/library/players-of.ts';
-  import { openFort, openReplay, replayOpener } from '../room/open-replay.ts';
+  import { openFort } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
-  import { sceneMoral } from '../../ui/words/story.ts';
   import DawnFilm from './DawnFilm.svelte';
   import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
-  import OwnMove from './OwnMove.svelte';
-  import { asRed, plainRecap, type Story } from '../../replay/viewer/story.ts';
+  import { asRed, type Story } from '../../replay/viewer/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
 
-  /** How every game in a room ends: the film, and only then the result. A different game creates a new component. */
+  /** How every game in a room ends: a film, or a battle's beats, and only then the result. A different game creates a new component. */
   interface Props {
     model: RoomModel;
     view: RoomView;
@@ -43,15 +41,13 @@
     onresult: (words: string) => void;
     /** What to do next. */
     next: Snippet;
-    /** `next` has the replay's button among its own. */
-    offersReplay: boolean;
     /** The details, below the result. */
     children: Snippet<[story: Story]>;
   }
-  let { model, view, played, verdict, game, onresult, next, offersReplay, children }: Props = $props();
+  let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
 
   const protocol = pageProtocol();
-  const { lessons, road, ending: Debrief } = protocol;
+  const { lessons, road, dawn, ending: Debrief } = protocol;
   const cast = castHere();
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
@@ -69,19 +65,16 @@
     isScene: header.story !== undefined,
   });
   const told = $derived(part.story(account, reader));
-  const recapping = $derived(
-    (game?.verdict && part.recap?.(game.session.index, game.verdict, account, seat)) ?? plainRecap,
-  );
-  const recap = $derived(header.battle && !reader.plain ? recapping(told, reader) : null);
-  const brief = $derived({ ...told, cause: recap?.cause ?? told.cause });
-  const story = $derived(place === 'red' && lesson === null ? asRed(brief) : brief);
+  const story = $derived(place === 'red' && lesson === null ? asRed(told) : told);
 
-  /** A battle's players are waiting for its verdict, and its replay has the other turning points. */
-  const filmed = $derived(header.battle ? { ...told, beats: recap?.beats ?? [] } : told);
+  /** What the protocol's own pictures need. A game of announcements has no rounds to draw. */
+  const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
+  const isBattle = untrack(() => header.battle === true && !reader.plain && dawn !== undefined);
 
   /** A campaign says when its dawn began. Any other dawn is for the pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
-  let filming = $state(untrack(() => since < LONGEST_FILM && !prefersReducedMotion.current && !watched.has(session)));
+  const isFresh = untrack(() => since < LONGEST_FILM && !watched.has(session));
+  let filming = $state(isFresh && !isBattle && !prefersReducedMotion.current);
   let judgement = $state<string | null>(null);
   $effect(() => {
     const words = road ? story.headline.words : judgement;
@@ -95,12 +88,6 @@
     const id = model.ownSession;
     return id === null ? undefined : (fort: number) => (model.replay = { id, seq: 0, fort });
   });
-
-  async function show(line: PreparedLine): Promise<void> {
-    linesToOpen.set(session, line);
-    error = await openReplay(model, view, replayOpener(model, goToTour));
-    if (error !== null) linesToOpen.delete(session);
-  }
 
   async function showResult(): Promise<void> {
     watched.add(session);
@@ -120,6 +107,10 @@
   }
 </script>
 
+{#snippet board(until: number, battle: Battle | null, charging: boolean)}
+  {#if dawn && finished}<dawn.Board {...finished} {until} {battle} {charging} />{/if}
+{/snippet}
+
 {#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}
   <GameEnding
     setting={header}
@@ -127,7 +118,8 @@
     {story}
     {headline}
     cause={causeIn(headline)}
-    isScored={lesson === null && header.story === undefined}
+    board={finished ? board : undefined}
+    isScored={lesson === null && !header.battle}
     onjudge={(words) => (judgement = words)}
     {lead}
     children={more}
@@ -135,20 +127,10 @@
 {/snippet}
 
 {#snippet lead()}
-  {#if recap?.own && seat !== null}<OwnMove
-      {seat}
-      own={recap.own}
-      onshow={view.record ? (line: PreparedLine) => void show(line) : null}
-    />{/if}
-  {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
-  {#if recap?.red}<p class={['red', told.won ? 'bold' : 'lost small']}>{recap.red}</p>{/if}
   <div class="stack-3 screen-only">
     {@render next()}
-    {#if !offersReplay}<ReplayButton {model} {view} />{/if}
+    {#if !header.battle}<ReplayButton {model} {view} />{/if}
   </div>
-  {#if header.story !== undefined && account.outcome !== 'undecided'}<p class="muted">
-      {sceneMoral(header.story)}
-    </p>{/if}
 {/snippet}
 
 {#if filming}
@@ -159,8 +141,8 @@
       {:else}<DawnFilm
           setting={header}
           {index}
-          story={filmed}
-          brisk={header.battle === true}
+          story={told}
+          board={finished ? board : undefined}
           {since}
           {onend}
           children={skip}
@@ -175,22 +157,24 @@
       {@const isLast = view.campaign !== null && view.campaign.night === view.campaign.length}
       {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
       <road.Ending {story} {onopen} {isLast}><div class="stack-3 screen-only">{@render next()}</div></road.Ending>
+    {:else if isBattle && game === undefined}
+      <p class="waiting-note heading-5" role="status">{m.dawn_opening()}</p>
+    {:else if isBattle && dawn && finished}
+      {@const retry = model.ownSession && withBase(`/replay/${encodeURIComponent(model.ownSession)}/retry`)}
+      {@const onrest = () => void ((judgement = story.headline.words), showResult())}
+      <div class="whole"><dawn.Battle {...finished} {story} {isFresh} {retry} {onrest} children={next} /></div>
     {:else if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}
     {:else}
       <Debrief {model} {view} {lesson} {session} {verdict} {game} {story} {layout} {next} />
     {/if}
-    {@render children(told)}
+    {#if !isBattle || judgement !== null}{@render children(told)}{/if}
   </div>
 </div>
 
 <style>
-  .red {
-    line-height: 1.3;
-  }
-  /* A defeat takes longer to explain, and the next step has to stay in sight. */
-  .lost {
-    order: 1;
-    color: var(--captured);
+  /* A battle's dawn takes the page's padding too. */
+  .whole {
+    margin: calc(-1 * var(--page-padding)) calc(-1 * var(--page-padding)) 0;
   }
 </style>

@@ -17,8 +17,7 @@
     <li>
       <Star {earned} order={i} />
       <p class="breaks">
-        <b class:missed={!earned}>{label}</b>
-        {#if !earned}<span class="muted">{cast.sentence(miss)}</span>{/if}
+        {#if earned}<b>{label}</b>{:else}<span class="muted">{cast.sentence(miss)}</span>{/if}
       </p>
     </li>
   {/each}
@@ -41,10 +40,6 @@
   b {
     margin-right: var(--s-1);
     font: 700 var(--text-3) / 1.2 var(--font-display);
-  }
-  .missed {
-    color: var(--ink-2);
-    text-decoration: line-through;
   }
   /* With nothing to explain, the stars stand side by side, and larger. */
   .perfect {

@@ -3,21 +3,19 @@ import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
 
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
-const BRISK = [1500, 3500, 1500] as const;
 
 export type Frame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
   | { readonly scene: 'beat'; readonly beat: number };
 
-/** `waited`: how long the film had to wait for its record. A battle's film is `brisk`. */
-export function frameAt(elapsed: number, beats: number, isFought: boolean, waited = 0, brisk = false): Frame {
-  const [fog, beat, clash] = brisk ? BRISK : [FOG, BEAT, CLASH];
-  // A long film that is late skips some turning points and stays in step. A short one has none to spare.
-  const played = elapsed - (brisk || beats === 0 ? Math.max(fog, waited) : fog);
+/** `waited`: how long the film had to wait for its record. */
+export function frameAt(elapsed: number, beats: number, isFought: boolean, waited = 0): Frame {
+  // A film that is late skips some turning points and stays in step, unless it has none to spare.
+  const played = elapsed - (beats === 0 ? Math.max(FOG, waited) : FOG);
   if (played < 0) return { scene: 'fog' };
-  if (played < beats * beat) return { scene: 'beat', beat: Math.floor(played / beat) };
-  const fought = played - beats * beat;
-  if (!isFought || fought >= CHARGE + clash) return { scene: 'over' };
+  if (played < beats * BEAT) return { scene: 'beat', beat: Math.floor(played / BEAT) };
+  const fought = played - beats * BEAT;
+  if (!isFought || fought >= CHARGE + CLASH) return { scene: 'over' };
   return { scene: fought < CHARGE ? 'charge' : 'clash' };
 }
 

@@ -10,7 +10,10 @@ import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
 import type { Standing } from '../../replay/viewer/replay-part.ts';
-import type { Story } from '../../replay/viewer/story.ts';
+import type { Account } from '../../../shared/engine/replay/account.ts';
+import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { Battle } from '../../ui/board/battle.ts';
+import type { Reader, Story } from '../../replay/viewer/story.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
 
@@ -41,6 +44,39 @@ export interface EndingProps<V = Verdict> {
   layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
   /** What a guest or a class does next. */
   next: Snippet;
+}
+
+/** A protocol's own picture of a finished game, and a battle's whole dawn. Both need the record. */
+export interface DawnPart {
+  readonly Board: Component<DawnBoardProps>;
+  readonly Battle: Component<BattleDawnProps>;
+}
+
+interface Finished<I, V, A> {
+  index: I;
+  verdict: V;
+  account: A;
+  reader: Reader;
+}
+
+export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
+  /** Shows the game as it stood after this event. */
+  until?: number;
+  /** Null until the armies set out. */
+  battle: Battle | null;
+  charging: boolean;
+}
+
+export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
+  story: Story;
+  /** The reader has just seen the game end, so dawn begins at its first beat. */
+  isFresh: boolean;
+  /** The address at which the reader can try their mistakes again. */
+  retry: string | null;
+  /** Called once the result is shown. */
+  onrest: () => void;
+  /** What to do next. */
+  children: Snippet;
 }
 
 /** For those of a protocol's settings that need a control of their own. The form draws every row that has a label. */

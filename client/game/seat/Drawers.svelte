@@ -8,10 +8,6 @@
     readonly content: Snippet;
     /** Says why the drawer is worth opening now. It gets a dot. */
     readonly news?: string | undefined;
-    /** No lesson teaches it. */
-    readonly isAdvanced?: boolean;
-    /** It is listed only after a tap on More. */
-    readonly isFolded?: boolean;
   }
 </script>
 
@@ -25,35 +21,20 @@
     drawers: readonly Drawer[];
     /** The icon of the open drawer. */
     open: string | null;
-    /** Switches between a simple desk and the full one. Null if the desk is always full. */
-    more: { readonly expanded: boolean; readonly toggle: () => void } | null;
     /** Ends every drawer. */
     children: Snippet;
   }
-  let { drawers, open = $bindable(), more, children }: Props = $props();
+  let { drawers, open = $bindable(), children }: Props = $props();
 
-  let isUnfolded = $state(false);
-
-  const listed = $derived(drawers.filter(({ isFolded }) => isUnfolded || !isFolded));
-  const fold = $derived(
-    drawers.some(({ isFolded }) => isFolded)
-      ? { expanded: isUnfolded, toggle: () => (isUnfolded = !isUnfolded) }
-      : more,
-  );
   const drawn = $derived(drawers.find(({ icon }) => icon === open));
 </script>
 
 <nav aria-label={m.table_drawers()}>
-  {#each listed as { name, icon, news } (icon)}
+  {#each drawers as { name, icon, news } (icon)}
     <button class="bare-button" type="button" title={news} onclick={() => (open = icon)}>
       <Icon name={icon} />{name}{#if news !== undefined}<i></i>{/if}
     </button>
   {/each}
-  {#if fold !== null}
-    <button class="bare-button more" type="button" aria-expanded={fold.expanded} onclick={fold.toggle}>
-      <Icon name={fold.expanded ? 'down' : 'up'} />{fold.expanded ? m.table_less() : m.table_more()}
-    </button>
-  {/if}
 </nav>
 {#if drawn}
   <Dialog title={drawn.name} onclose={() => (open = null)} low>
@@ -71,7 +52,7 @@
   button {
     position: relative;
     display: grid;
-    flex: 1 1 auto;
+    flex: 1 1 0;
     place-content: center;
     justify-items: center;
     min-height: var(--touch);
@@ -79,11 +60,6 @@
     color: var(--ink-2);
     font-size: var(--text-1);
     line-height: 1.2;
-  }
-  /* It stays in its corner, however many drawers there are. */
-  .more {
-    flex: 0 0 3.5rem;
-    margin-left: auto;
   }
   button:focus-visible {
     outline-offset: -3px;

@@ -31,7 +31,7 @@
     border: 1px solid var(--line);
     border-radius: var(--r-control);
     background: var(--away-soft);
-    font-size: 0.75rem;
+    font-size: var(--text-1);
     outline-offset: -3px;
   }
   .bad {
@@ -40,7 +40,7 @@
   .lines {
     flex: 1;
     min-width: 0;
-    line-height: 1.2;
+    line-height: 1.1;
     text-align: left;
   }
   /* Both texts are already in the page, so these copies are only drawn. */

@@ -11,7 +11,7 @@
   let { letters }: { letters: readonly Pin[] } = $props();
 
   /** A laptop's letters are larger, and need more height. */
-  const shown = matchMedia('(min-height: 780px) and (max-width: 62rem), (min-height: 900px)').matches ? 3 : 2;
+  const shown = innerHeight >= (matchMedia('(min-width: 62rem)').matches ? 900 : 780) ? 3 : 2;
 
   /** Old letters that nobody waits for take one place at most. */
   const oldest = $derived(letters.find(({ look }) => look === 'old'));

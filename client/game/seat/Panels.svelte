@@ -12,7 +12,7 @@
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: calc(0.375rem + 1.25 * var(--grow));
-    min-height: calc(6.5rem + 2.5 * var(--grow));
+    min-height: calc(6rem + 2 * var(--grow));
   }
   /* What a player knows changes as letters arrive, and must not move those at the gate. */
   div > :global(dl) {
@@ -25,10 +25,10 @@
     z-index: 1;
     min-height: calc(9.5rem + 5 * var(--grow));
   }
-  /* Two tokens have to fit side by side, or the letters at the gate would move when one is opened. */
-  @media (max-width: 30rem), (max-height: 500px) {
-    .tall :global(:is(.stamp:not(:only-of-type) b, .words)) {
-      font-size: var(--text-1);
+  /* Two tokens have to fit side by side. */
+  @media (max-width: 36rem), (max-height: 500px) {
+    .tall :global(:is(.stamp b, .words)) {
+      font-size: var(--text-2);
     }
     .tall :global(.stamp) {
       padding-inline: 1px;

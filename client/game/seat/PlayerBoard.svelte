@@ -15,7 +15,6 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import type { Pin, Walker } from '../../ui/board/pieces.ts';
-  import Note from '../../ui/board/Note.svelte';
   import { atSeat } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -25,69 +24,72 @@
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
-  import Briefing, { BRIEFING_MS } from './Briefing.svelte';
+  import { BRIEFING_MS } from './Briefing.svelte';
   import Countdown from './Countdown.svelte';
   import type { DeskProps } from './desk-props.ts';
   import type { Drawer } from './Drawers.svelte';
   import History from './History.svelte';
   import type { Inbox } from './inbox.svelte.ts';
-  import Knowledge from './Knowledge.svelte';
   import LessonStory from './LessonStory.svelte';
   import OwnNotes from './OwnNotes.svelte';
   import SeatScreen from './SeatScreen.svelte';
-  import type { SimpleDesk } from './simple-desk.svelte.ts';
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
   import { comingHome } from './walkers.ts';
-  import { sentenceGap } from '../../ui/words/text.ts';
+  import { nightBriefing } from '../../ui/words/nights.ts';
+  import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   /** A seat in a single game of any protocol, with its hints, its lesson and the history of its letters. */
   interface Props {
     desk: DeskProps<View, Command>;
     submission: Submission<View, Command>;
     inbox: Inbox<L>;
-    simple: SimpleDesk;
     /** What the player is trying to achieve in a lesson. */
     task: string | null;
     words: Words;
     far: readonly Seat[];
-    /** Null if the seat's letters only pass through its gate. */
-    pins: ((from: Seat) => readonly Pin[]) | null;
-    /** Names the next step. */
+    /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
+    pins?: ((from: Seat) => readonly Pin[]) | undefined;
+    table?: Snippet<[room: number]> | undefined;
+    /** The desk's own line. A hint, a mishap or a lesson's story comes first. */
     prompt: string;
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     help: Help | null;
-    knowledge: { readonly known: string; readonly unknown: string };
     /** The player has nothing to do. */
     waits: boolean;
     /** In a campaign: what the seat is for. */
     job: string;
     /** How many sent letters a raid has wiped from the player's memory. */
     forgotten?: number;
-    /** The protocol's own notes, and its own drawers. */
-    notes?: Snippet;
-    drawers: readonly Drawer[];
+    /** The seat's rules, and what a laptop keeps of them in sight. */
+    rules: Snippet;
+    aside?: Snippet | undefined;
+    /** Says why the rules are worth opening now. */
+    news?: string | undefined;
+    /** Every move that isn't on the desk. */
+    more: Snippet;
     children: Snippet;
   }
   let {
     desk,
     submission,
     inbox,
-    simple,
     task,
     words,
     far,
     pins,
+    table,
     prompt,
     situation,
     help,
-    knowledge,
     waits,
     job,
     forgotten = 0,
-    notes: own,
-    drawers,
+    rules,
+    aside = rules,
+    news,
+    more,
     children,
   }: Props = $props();
 
@@ -128,7 +130,7 @@
   let known = untrack(() => far);
   const camps = $derived.by(() => {
     const isQueued = inbox.unanswered.some((one) => one !== inbox.open && known.includes(one.from));
-    return (known = isQueued && isLive ? known : far);
+    return (known = isQueued && isLive && !table ? known : far);
   });
 
   function waiting(from: Seat): readonly Pin[] {
@@ -159,7 +161,8 @@
       const letter = at < sentBefore || hasWritten ? undefined : sent[at];
       return letter ? [{ key: `sent ${at}`, seat, way: 'errand', carries: words.face(letter).title }] : [];
     });
-    return [...leaving, ...comingHome(play.view, camps, openedAt)];
+    // A reply lands in its cell of the table.
+    return table ? leaving : [...leaving, ...comingHome(play.view, camps, openedAt)];
   });
 
   let screen = $state<{ backToDesk: () => Promise<void> }>();
@@ -195,27 +198,21 @@
     if (isSent) untrack(() => help && hint(help));
   });
 
-  const all = $derived<readonly Drawer[]>([
+  const drawers = $derived<readonly Drawer[]>([
+    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
+    { name: m.lesson_rules(), icon: 'rules', content: rules, news },
     { name: m.table_letters(), icon: 'letters', content: history },
-    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story, isAdvanced: true } as const]),
-    ...drawers,
+    { name: m.table_more(), icon: 'write', content: more },
   ]);
-  const taught = $derived.by(() => {
-    if (!simple.isOn) return all;
-    const isFirstMove = play.view.sent.length + play.view.received.size === 0;
-    return simple.isFirstSeat || isFirstMove ? [] : all.filter(({ isAdvanced }) => !isAdvanced);
-  });
-  const more = $derived(lesson && { expanded: simple.expanded, toggle: () => (simple.expanded = !simple.expanded) });
 
   /** While a lesson is explaining the step, a hint is offered only after a tap has gone wrong. */
-  const needsNoHint = $derived(simple.isOn && play.view.narration !== null && !hasStumbled);
+  const needsNoHint = $derived(lesson !== null && play.view.narration !== null && !hasStumbled);
 </script>
 
 {#snippet history()}
   <div class="growing stack-3">
     <OwnNotes {play} />
     <History {play} {words} {forgotten} {opener} />
-    <Knowledge {...knowledge} />
   </div>
 {/snippet}
 {#snippet story()}{#if lesson !== null}<LessonStory {lesson} />{/if}{/snippet}
@@ -224,15 +221,15 @@
   {desk}
   {submission}
   far={camps}
-  pins={pins ?? (() => [])}
-  partial={pins === null}
+  {pins}
+  {table}
+  partial={pins === undefined}
   {walkers}
-  waiting={inbox.unanswered.length > 0 ? waiting : undefined}
-  prompt={inbox.open === null && inbox.waiting > 0 && waits ? m.desk_letter_waits() : prompt}
+  waiting={inbox.unanswered.length > 0 && !table ? waiting : undefined}
   {situation}
   isClosed={isOver}
-  drawers={taught}
-  {more}
+  {drawers}
+  {aside}
   {children}
   bind:this={screen}
 >
@@ -242,25 +239,21 @@
       <p class="task small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
     {/if}
   {/snippet}
-  {#snippet notes()}
+  {#snippet line()}
     {#if isSent}
-      <Note>
-        <b class="sent row-2"><Icon name="cap" />{m.help_sent()}</b>
-        {#if sentHint.note !== ''}<span class="own breaks">{m.help_sent_note({ note: sentHint.note })}</span>{/if}
-        {help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' ? prompt : '')}
-      </Note>
-    {:else if hints > 0 && help !== null}
-      <Note>{help.steps[hints - 1]}</Note>
-    {:else}
-      {#if isBriefing}
-        <Briefing header={play.header}>
-          {m.class_now_player({ who: cast.seat(play.seat) })}{sentenceGap()}{job}
-        </Briefing>
-      {/if}
-      {#if mishap !== null}<Note tone="warning">{mishap}</Note>{/if}
-      {#if play.view.narration !== null && isLive}<Note><Said text={play.view.narration} /></Note>{/if}
-      {@render own?.()}
-    {/if}
+      <span class="sent small row-2"><Icon name="cap" />{m.help_sent()}</span>
+      {sentences([
+        sentHint.note !== '' && m.help_sent_note({ note: sentHint.note }),
+        help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt),
+      ])}
+    {:else if hints > 0 && help !== null}{help.steps[hints - 1] ?? prompt}
+    {:else if mishap !== null}{mishap}
+    {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
+    {:else if play.view.narration !== null && isLive}
+      <span class="told"><Said text={play.view.narration} /></span>{sentenceGap()}{waits || inbox.open ? '' : prompt}
+    {:else if isBriefing}
+      <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{job}
+    {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}
     {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
@@ -270,18 +263,13 @@
       </button>
     {/if}
   {/snippet}
-  {#snippet aside()}
-    <h2 class="heading-4">{m.table_letters()}</h2>
-    <History {play} {words} {forgotten} />
-  {/snippet}
 </SeatScreen>
 
 <style>
-  .own {
-    display: block;
-  }
-  .sent {
-    justify-content: center;
+  .sent,
+  .told {
+    font-family: var(--font-body);
+    font-weight: 400;
   }
   .task {
     display: flex;

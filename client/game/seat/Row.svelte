@@ -7,14 +7,12 @@
     bare?: boolean;
     /** Whether its step is due now, lies ahead or was missed. Its stamps work either way. */
     step?: 'current' | 'ahead' | 'missed' | undefined;
-    /** How many stamps of equal width make a line. */
-    columns?: number;
     children?: Snippet;
   }
-  let { label, bare = false, step, columns, children }: Props = $props();
+  let { label, bare = false, step, children }: Props = $props();
 </script>
 
-<div class={[step, { fixed: columns }]} style:--columns={columns} role="group" aria-label={label}>
+<div class={step} role="group" aria-label={label}>
   {#if !bare}<span class="eyebrow" aria-hidden="true">{label}</span>{/if}
   {@render children?.()}
 </div>
@@ -24,41 +22,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0.375rem;
-    min-height: 3rem;
-  }
-  /* The desk is fixed to the bottom, so a line that is added above moves no stamp. */
-  .fixed {
-    flex-wrap: wrap-reverse;
     min-height: 3.25rem;
-  }
-  /* A little under its share, so that rounding never wraps a full line. */
-  .fixed > :global(*) {
-    width: calc((100% + 0.375rem) / var(--columns) - 0.38rem);
-  }
-  .fixed > :global(.stamp) {
-    flex: none;
-    min-width: 0;
-    height: 3.25rem;
-    padding: 0;
-    outline-offset: -4px;
-  }
-  @media (max-width: 36rem), (max-height: 500px) {
-    .fixed > :global(.wordy b) {
-      font-size: var(--text-1);
-      line-height: 1;
-    }
-    .fixed > :global(.narrow small) {
-      letter-spacing: -0.05em;
-    }
-  }
-  /* A new line ignores a tap that was meant for what it has pushed up. */
-  .fixed > :global(.added) {
-    animation: arrive var(--t-settle) step-end;
-  }
-  @keyframes arrive {
-    from {
-      pointer-events: none;
-    }
   }
   span {
     align-self: center;

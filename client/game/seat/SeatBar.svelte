@@ -50,7 +50,7 @@
 {:else}
   <div class="aside">
     {#if item !== null}<CoursePlace {item} />{/if}
-    {#if secret !== ''}<p class="secret muted">{secret}</p>{/if}
+    {#if secret !== ''}<p class="muted">{secret}</p>{/if}
   </div>
 {/if}
 
@@ -79,7 +79,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  @media (max-width: 420px) {
+  @media (max-width: 36rem) {
     .tight h1 {
       font-size: var(--text-3);
     }
@@ -91,9 +91,6 @@
   .aside :global(.course-place) {
     justify-content: flex-end;
     contain: inline-size;
-  }
-  .secret {
-    font-size: 1rem;
   }
   .red {
     display: grid;

@@ -2,11 +2,10 @@
   import { tick, untrack, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Move } from '../../../shared/engine/game/commands.ts';
-  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import FogBoard from '../../ui/board/FogBoard.svelte';
   import type { Pin } from '../../ui/board/pieces.ts';
-  import Note from '../../ui/board/Note.svelte';
   import Weather from '../../ui/board/Weather.svelte';
   import { keyOf } from '../../platform/browser/keyboard.ts';
   import { holdsNotices } from '../../platform/browser/notice-place.svelte.ts';
@@ -18,6 +17,7 @@
   import Gate from './Gate.svelte';
   import NoticeSlot from './NoticeSlot.svelte';
   import Obstacle from './Obstacle.svelte';
+  import Reconsider from './Reconsider.svelte';
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
 
@@ -25,22 +25,20 @@
    * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the top
    * or the bottom, so that only the valley gives way when something arrives.
    */
-  interface Props extends Pick<ComponentProps<typeof FogBoard>, 'far' | 'pins' | 'walkers' | 'partial'> {
+  interface Props extends Pick<ComponentProps<typeof FogBoard>, 'far' | 'pins' | 'table' | 'walkers' | 'partial'> {
     desk: DeskProps<View, Command>;
     submission: Submission<View, Command>;
     /** The letters from a seat that wait at this player's gate. */
     waiting?: ((from: Seat) => readonly Pin[]) | undefined;
-    /** The one question that the desk asks. */
-    prompt: string;
+    /** The one line that speaks. A warning takes its place. */
+    line: Snippet;
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     isClosed: boolean;
     drawers: readonly Drawer[];
-    more?: ComponentProps<typeof Drawers>['more'];
-    /** Above the board, drawn in the valley, written in it, beside the prompt, and beside the board on a laptop. */
+    /** Above the board, drawn in the valley, beside the line, and beside the board on a laptop. */
     top: Snippet;
     scenery?: Snippet;
-    notes: Snippet;
     beside?: Snippet;
     aside: Snippet;
     children: Snippet;
@@ -49,14 +47,12 @@
     desk,
     submission,
     waiting,
-    prompt,
+    line,
     situation,
     isClosed,
     drawers,
-    more = null,
     top,
     scenery,
-    notes,
     beside,
     aside,
     children,
@@ -64,7 +60,7 @@
   }: Props = $props();
 
   const uid = $props.id();
-  const laptop = new MediaQuery('(min-width: 62rem) and (min-height: 501px)');
+  const laptop = new MediaQuery('(min-width: 62rem)');
 
   const { play, past = null, room = null } = $derived(desk);
   const grand = $derived(past === null && laptop.current);
@@ -75,6 +71,10 @@
   let heading = $state<HTMLElement>();
   let open = $state<string | null>(null);
   let wasTouched = false;
+
+  /** An open drawer shows the obstacle itself. */
+  const isStopped = $derived(submission.obstacle !== null && open === null);
+  const isWarning = $derived(isStopped && submission.isWarning);
 
   $effect.pre(() => {
     void meaning;
@@ -95,7 +95,10 @@
     if (submission.made > 0) void backToDesk();
   });
   $effect(() => {
-    void [meaning, play.view.count];
+    if (isWarning) void backToDesk();
+  });
+  $effect(() => {
+    void [meaning, play.view.count, isWarning];
     void tick().then(() => {
       if (wasTouched && document.activeElement === document.body) heading?.focus({ preventScroll: true });
     });
@@ -125,8 +128,10 @@
     if (past !== null || isElsewhere !== null || !/^\w$/.test(key)) return;
     if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
     const control = root?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
-    if (control) event.preventDefault();
-    control?.click();
+    if (!control) return;
+    event.preventDefault();
+    // A key is as quick as a finger, so it too waits while a control is hidden or has only just changed.
+    if (getComputedStyle(control).pointerEvents !== 'none') control.click();
   }
 </script>
 
@@ -148,37 +153,43 @@
       {@render scenery?.()}
       {#if play.view.down}<Weather kind="fire" />{/if}
       {#if past === null && !grand}<NoticeSlot><Absences {desk} /></NoticeSlot>{/if}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if the notes outgrow the valley) -->
-      <div class="messages stack-1" role="region" aria-label={m.board_notes()} tabindex="0">
-        <div class="stack-1 no-gap" role="status" hidden={submission.obstacle !== null}>
-          {@render notes()}
-          {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
-        </div>
-      </div>
       <div class="clearing"></div>
     </FogBoard>
-    {#if open === null}<div class="obstacle" class:above-gate={isAcceptor(play.seat)}>
-        <Obstacle {submission} />
-      </div>{/if}
   </div>
   <section class="desk" aria-labelledby="{uid}-prompt">
-    <div class="prompt row-2" class:hidden={past !== null}>
-      <h2 class="no-outline capital" id="{uid}-prompt" tabindex="-1" aria-live="polite" bind:this={heading}>
-        {past === null ? (play.view.ended ? m.general_over() : prompt) : m.board_desk()}
+    <div class="prompt row-2" class:hidden={past !== null && !isStopped}>
+      <h2
+        class={['no-outline capital', { hidden: isStopped }]}
+        id="{uid}-prompt"
+        tabindex="-1"
+        aria-live="polite"
+        bind:this={heading}
+      >
+        {#if past !== null}{m.board_desk()}
+        {:else if play.view.ended}{m.general_over()}
+        {:else if submission.pending && !desk.connected}{m.letter_kept()}
+        {:else}{@render line()}{/if}
       </h2>
-      {@render beside?.()}
+      {#if isStopped}<Obstacle {submission} />{/if}
+      {#if !isWarning}{@render beside?.()}{/if}
     </div>
-    <fieldset class="controls" disabled={isClosed || desk.paused} aria-busy={submission.pending}>
+    <fieldset class={['controls', { isWarning }]} disabled={isClosed || desk.paused} aria-busy={submission.pending}>
       <!-- Chromium lays out a whole fieldset anew whenever one of its own children comes or goes. -->
       <div>{@render children()}</div>
     </fieldset>
+    {#if isWarning}<div class="choice"><Reconsider {submission} /></div>{/if}
     {#key meaning}<div class="settling"></div>{/key}
     {#key submission.stamped}
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
     {/key}
   </section>
   {#if past === null ? !play.view.ended : past.retried === true}
-    <div class="bar"><Drawers {drawers} {more} bind:open><Obstacle {submission} /></Drawers></div>
+    <div class="bar">
+      <Drawers {drawers} bind:open>
+        <Obstacle {submission} />
+        {#if submission.isWarning}<Reconsider {submission} />{/if}
+      </Drawers>
+    </div>
   {/if}
   {#if grand}
     <div class="side">
@@ -205,20 +216,6 @@
   .top {
     grid-area: top;
   }
-  /* A phone's valley can be too low for a warning, so it may also cover the camps. */
-  .obstacle {
-    position: absolute;
-    z-index: 1;
-    inset: auto var(--s-2) clamp(0rem, 100% - 14rem, 2rem);
-    width: fit-content;
-    max-width: 34rem;
-    max-height: calc(100% - var(--s-1));
-    margin: 0 auto;
-    overflow-y: auto;
-  }
-  .above-gate {
-    inset-block: clamp(0rem, 100% - 18rem, 4.5rem) auto;
-  }
   .field {
     --camp-width: 2rem;
     position: relative;
@@ -226,19 +223,9 @@
     min-height: 9rem;
     contain: size;
   }
-  /* The notes leave the player's camp in view, if there is room. */
+  /* Notices leave the player's camp in view, if there is room. */
   .clearing {
     flex: 0 1000 calc(1.3 * var(--ridge));
-  }
-  .messages {
-    position: relative;
-    align-content: start;
-    max-width: calc(34rem + 10 * var(--grow));
-    padding: 1px;
-    overflow-y: auto;
-  }
-  .messages > [hidden] {
-    display: none;
   }
   .desk {
     position: relative;
@@ -250,19 +237,26 @@
     margin: 0 auto;
     padding: 0 var(--s-2) var(--s-2);
   }
-  /* A long prompt grows upwards over the hill, and moves nothing. */
+  /* A long line grows upwards into the valley, and moves no control. */
   .prompt {
-    align-items: flex-end;
-    height: var(--touch);
+    min-height: 3.25rem;
+    padding-block: var(--s-1);
   }
-  h2.capital {
+  h2:not(.hidden) {
     flex: 1;
-    align-content: center;
-    min-height: 100%;
-    background: var(--paper);
     padding-left: var(--s-1);
-    font: 700 1rem / 1.2 var(--font-display);
+    font: 600 var(--text-3) / 1.25 var(--font-display);
     overflow-wrap: anywhere;
+  }
+  /* The two answers to a warning lie where the stamps were. */
+  .isWarning :global(:is(.stamp, ol)) {
+    visibility: hidden;
+    pointer-events: none;
+  }
+  .choice {
+    position: absolute;
+    z-index: 2;
+    inset: auto var(--s-2) var(--s-2);
   }
   .controls > div {
     display: grid;
@@ -335,23 +329,20 @@
     align-self: end;
     order: 1;
   }
-  /* The pieces and their type grow with the window: not at all in the lowest, and by a full step at 1280 × 800. */
+  /* The pieces grow with the window: not at all in the lowest, and by a full step at 1280 × 800. */
   .laptop :is(.field, .desk) {
     --grow: clamp(0px, min((100vh - 34rem) / 16, (100vw - 52rem) / 28), 1.375rem);
-    --text-1: calc(0.8125rem + 0.1875 * var(--grow));
-    --text-2: calc(0.9375rem + 0.1875 * var(--grow));
-    --text-3: calc(1.0625rem + 0.1875 * var(--grow));
-    font-size: var(--text-2);
+    font-size: var(--text-3);
   }
-  @media (min-width: 62rem) and (min-height: 501px) {
+  @media (min-width: 62rem) {
     .desk {
       max-width: calc(44rem + 13 * var(--grow));
     }
     .prompt {
-      height: 3.25rem;
+      min-height: 4.25rem;
     }
-    h2.capital {
-      font-size: calc(var(--text-4) + 0.125 * var(--grow));
+    h2:not(.hidden) {
+      font-size: var(--text-4);
     }
     .laptop :global([aria-keyshortcuts]) {
       position: relative;
@@ -363,21 +354,23 @@
       min-width: 1rem;
       border: 1px solid;
       border-radius: 3px;
-      font: 400 0.6875rem / 1.25 var(--font-body);
+      font: 400 var(--text-1) / 1.1 var(--font-body);
       text-align: center;
       opacity: 0.6;
       content: attr(aria-keyshortcuts) / '';
     }
   }
-  @media (max-height: 500px) and (min-width: 36rem) {
-    .seat {
-      grid-template: 'top desk' auto 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
-    }
-    .desk {
-      padding: 0 var(--s-1) var(--s-1);
-    }
-    h2.capital {
-      font-size: var(--text-2);
+  @media (max-height: 500px) {
+    @media not all and (max-width: 36rem) {
+      .seat:not(.laptop) {
+        grid-template: 'top desk' auto 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
+      }
+      .desk {
+        padding: 0 var(--s-1) var(--s-1);
+      }
+      h2:not(.hidden) {
+        font-size: var(--text-2);
+      }
     }
   }
 </style>

@@ -22,8 +22,6 @@ export interface Hint {
   /** Names the message `remark_…`, which `facts` fill. */
   readonly sentence: string;
   readonly facts: Readonly<Record<string, string | number>>;
-  /** Why the rule exists, if the warning is to say so unasked. */
-  readonly reason?: () => string;
   /** Names the part of the move that is meant, if it has several. */
   readonly part?: string | undefined;
 }
@@ -40,7 +38,7 @@ interface Desk<View extends PlayerView, Command extends Move> {
   readonly hintsOn: (view: View, command: Command) => readonly Hint[];
   /** A newcomer is guided, whatever the game's level. */
   readonly isGuided?: () => boolean;
-  readonly onobjected?: (command: Command) => void;
+  readonly onobjected?: (command: Command, rule: RuleId) => void;
   /** Called once the move is in the log. */
   readonly onsent: (command: Command) => void;
 }
@@ -90,7 +88,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
       this.obstacle = { kind: 'objection', moves, hints, blocks };
       play.objected?.(first.rule);
       play.aided?.({ type: 'stopped', command });
-      this.#desk.onobjected?.(command);
+      this.#desk.onobjected?.(command, first.rule);
       return;
     }
     void this.#send(moves).then(async (sent) => {
@@ -117,6 +115,16 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     const found = this.obstacle.moves.flatMap((move) => this.#desk.hintsOn(view, move)).find(({ passes }) => !passes);
     const [shown] = this.obstacle.hints;
     if (found === undefined || shown === undefined || hintWords(found) !== hintWords(shown)) this.dismiss();
+  }
+
+  /** The referee's objection, if that is why the last tap sent nothing. */
+  get objection(): Hint | null {
+    return (this.obstacle?.kind === 'objection' && this.obstacle.hints[0]) || null;
+  }
+
+  /** The player has to choose between going on and taking the move back. */
+  get isWarning(): boolean {
+    return this.obstacle?.kind === 'objection' && !this.obstacle.blocks;
   }
 
   remind(words: () => string): void {

@@ -7,17 +7,18 @@ import dashboard from './class/dashboard.ts';
 import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
+import Battle from './judge/BattleDawn.svelte';
+import Board from './judge/DawnBoard.svelte';
 import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
-import { recapOf } from './judge/recap.ts';
 import replay from './replay/replay.ts';
 import table from './table.ts';
 import settingsFields from './WishFields.svelte';
 
 export default definePage(paxos, table, {
   diagram,
-  replay: { ...replay, recap: recapOf, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
+  replay: { ...replay, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
   dashboard,
   lecture,
   slide,
@@ -26,5 +27,6 @@ export default definePage(paxos, table, {
   workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
+  dawn: { Board, Battle },
   settingsFields,
 });

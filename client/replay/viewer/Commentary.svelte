@@ -103,7 +103,7 @@
         <button class="button short" onclick={pressing(() => analysis.undo())}>{m.line_undo()}</button>
       {/if}
     {:else if wrong && game.session.kind === 'record' && game.part.correct !== undefined}
-      <button class="button primary" onclick={pressing(() => analysis.open({ corrects: wrong.first }))}>
+      <button class="button primary" onclick={pressing(() => analysis.correct(wrong.first))}>
         <Icon name="check" />{m.why_mended_show()}
       </button>
     {:else if isOver}

@@ -11,7 +11,6 @@ import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
 import { stampsOf } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
-import type { PreparedLine } from './prepared-lines.ts';
 
 /** What plays a protocol's side lines. It has the engine, so it loads on first use. */
 export interface Analyser {
@@ -152,12 +151,12 @@ export class Analysis {
   async play(action: Action, after = this.seq): Promise<void> {
     const [{ game, analyser }, played] = [this, this.played.session];
     if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
-    if (action.type !== 'follow') this.isAsking = action.type !== 'finish' || this.isEmptyBoard;
+    this.isAsking = action.type !== 'finish' || this.isEmptyBoard;
     const engine = analyser.value ?? (await analyser.load().catch(() => null));
     if (game !== this.game) return;
     const events = engine?.playOn(game.session.record, after, action) ?? m.part_lost;
     if (typeof events === 'function') this.error = events;
-    else this.#add(sideLineOf(played.record, events), action.type === 'follow' ? 'start' : 'end');
+    else this.#add(sideLineOf(played.record, events), 'end');
   }
 
   finish(): Promise<void> {
@@ -165,10 +164,9 @@ export class Analysis {
     return this.play({ type: 'finish', like }, Infinity);
   }
 
-  async open(prepared: PreparedLine): Promise<void> {
-    this.show(this.played, 'corrects' in prepared ? prepared.corrects : prepared.after + 1);
-    if ('events' in prepared) return this.play({ type: 'follow', events: prepared.events }, prepared.after);
-    const line = this.played.correctionOf(prepared.corrects);
+  correct(mistake: number): void {
+    this.show(this.played, mistake);
+    const line = this.played.correctionOf(mistake);
     if (line !== null) this.#add(line, 'start');
   }
 

@@ -7,7 +7,7 @@ import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts'
 import { plainAccount, type Account, type Move } from '../../../shared/engine/replay/account.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import type { Reader, Recapping, Story } from './story.ts';
+import type { Reader, Story } from './story.ts';
 import { plainStory } from './voice.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Face } from '../../ui/words/protocol-words.ts';
@@ -50,8 +50,6 @@ export interface ReplayPart {
   account(verdict: Verdict, index: SessionIndex | null): Account;
   /** The account in words. */
   story(account: Account, reader: Reader): Story;
-  /** A battle's dawn for one seat. It may search the game, so only the function that it returns reads the language. */
-  recap?(index: SessionIndex, verdict: Verdict, account: Account, seat: Seat | null): Recapping;
   /** The captions that lead through the replay, in order. The story's own ending follows them. */
   stops(index: SessionIndex, account: Account): readonly Stop[];
   /** Replaces `stops` in a game that follows a plan, if their words assume the protocol's full rules. */

@@ -3,9 +3,7 @@ import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
-import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Battle } from '../../ui/board/battle.ts';
-import type { PreparedLine } from './prepared-lines.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
@@ -103,41 +101,6 @@ export interface Reader {
   readonly isScene?: boolean;
   /** Names a moment, for a reader who sees numbered moves instead of events. */
   readonly moment?: (seq: number) => string;
-}
-
-/** A battle in brief, for one reader. */
-export interface Recap {
-  readonly cause: readonly string[];
-  /** One of the reader's own moves. `claim`: the harm that hung on it, as the judge confirmed. `reason`: why its rule exists. */
-  readonly own: {
-    readonly isMistake: boolean;
-    readonly move: string;
-    readonly claim: string | null;
-    /** The side line in which the claim comes true. */
-    readonly line?: PreparedLine | null;
-    readonly reason: string | null;
-  } | null;
-  /** The few turning points that its film shows. */
-  readonly beats: readonly Beat[];
-  /** What the server tried as the red army. */
-  readonly red: string | null;
-}
-
-export type Recapping = (story: Story, reader: Reader) => Recap;
-
-/** What any story can say, even without the record. */
-export function plainRecap({ cause, charges, credits, insight }: Story): Recap {
-  const mistakes = charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn);
-  const mistake = mistakes.find(({ isBlamed }) => isBlamed) ?? mistakes[0];
-  const credit = credits.find(({ isOwn }) => isOwn);
-  const move = mistake?.words ?? (credit ? m.dawn_credit_own(credit) : insight);
-  const reason = mistake ? ruleWords(mistake.rule, 'why') : null;
-  return {
-    cause,
-    own: move === null ? null : { isMistake: !!mistake, move, claim: null, reason },
-    beats: [],
-    red: null,
-  };
 }
 
 export function toneOf({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {

@@ -9,7 +9,6 @@ import { gameAt, hashWith, linesIn, placeIn, searchWith } from './address.ts';
 import type { Analysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import { hasOwnLines, ownLines, packing, sideLinesOf } from './own-lines.ts';
-import { linesToOpen } from './prepared-lines.ts';
 import type { Viewpoint } from './track.ts';
 
 /** On each URL change, the browser looks up the page's icon again. It also refuses too many changes. */
@@ -27,7 +26,6 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   let behind = 0;
   let isMounted = true;
   const { played } = analysis;
-  const id = played.session.kind === 'record' ? played.session.record.header.id : '';
   const own = gameAt(location);
   const isHere = (): boolean => isMounted && gameAt(location) === own;
 
@@ -52,8 +50,6 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     if (analysis.hidesFuture) analysis.isAsking = false;
     if (linked === null || (query.has('line') && shown === undefined)) analysis.error = m.line_damaged;
     else if (query.has('at')) analysis.head.go(seq);
-    const prepared = linesToOpen.get(id);
-    if (prepared !== undefined && linesToOpen.delete(id)) await analysis.open(prepared);
   }
 
   async function write(): Promise<void> {

@@ -8,7 +8,7 @@
   import Term from '../parts/Term.svelte';
   import { absenceHere } from './absence.ts';
   import Landscape from './Landscape.svelte';
-  import { keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
+  import { floorOf, keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -43,6 +43,10 @@
     grand?: boolean;
     /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
     height?: number;
+    /** Hangs in the valley, with a column under each far camp. It is given the height that it may take. */
+    table?: Snippet<[room: number]> | undefined;
+    /** The viewer's seat, if it is among the camps. */
+    you?: Seat | null;
     /** Notes that lie over the valley. */
     children?: Snippet;
   }
@@ -63,6 +67,8 @@
     compact = false,
     grand = false,
     height = $bindable(0),
+    table,
+    you = null,
     children,
   }: Props = $props();
 
@@ -76,35 +82,49 @@
   const cast = castHere();
   const absenceOf = absenceHere();
 
-  let width = $state(0);
+  let [width, tableHeight] = $state([0, 0]);
+  const gutter = $derived(table && (grand ? 104 : 68));
   // Callers rebuild equal lists of seats. A new layout would redraw the scenery, and Svelte repeats a computation that gave
   // the same result whenever any of its sources is written, as a clock is on every tick.
   const sides = $derived(JSON.stringify({ far, near }));
-  const layout = $derived({ ...(JSON.parse(sides) as Layout), grand, width: width || 390, height: height || 240 });
+  const layout = $derived({
+    ...(JSON.parse(sides) as Layout),
+    grand,
+    gutter,
+    width: width || 390,
+    height: height || 240,
+  });
   /** The width that each camp has to itself. */
-  const room = $derived(layout.width / Math.max(far.length, near.length));
+  const room = $derived((layout.width - (gutter ?? 0)) / Math.max(far.length, near.length));
+  const ridge = $derived(ridgeOf(layout));
+  /** Armies need the valley's floor for their charge. In the fog, the table may cover it. */
+  const tableRoom = $derived(
+    height === 0 ? Infinity : height - (fog ? 1.7 * ridge : 2 * ridge + 0.5 * floorOf(layout).depth),
+  );
+  /** Letters stop at the foot of the table. */
+  const reach = $derived(table ? Math.max(0.05, 1 - (tableHeight + 28) / (layout.height - 2 * ridge)) : 1);
   const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;
   const margin = $derived((apart?.width ?? 0) / 2);
 </script>
 
 {#snippet camps(seats: readonly Seat[])}
-  {@const many = layout.width / seats.length < CROWDED}
-  <ul class="row camps" class:many class:named={seats.some((seat) => cast.player(seat) !== null)}>
+  {@const many = (table ? room * 1.25 : layout.width / seats.length) < CROWDED}
+  <ul class="row camps" class:many class:named={!table && seats.some((seat) => cast.player(seat) !== null)}>
     {#each seats as seat (seat)}
-      {@const name = cast.player(seat)}
+      {@const name = seat === you ? m.board_you() : cast.player(seat)}
       {@const absence = name === null ? null : absenceOf(seat)}
       <li class:down={down.includes(seat)} data-seat={seat} style:--sender={colourOf(seat)}>
         <p class="name" data-cuts>
           <Badge {seat} />
           <span class:hidden={(many || compact) && name === null}>
             <b class:capital={name === null}>
-              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{cast.label(seat)}
+              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{name ?? cast.label(seat)}
             </b>
             {#if absence !== null}
-              <small class="absence" class:hidden={many}>
+              <small class="absence" class:hidden={many || table}>
                 {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
               </small>
-            {:else if name !== null}<small>{cast.seat(seat)}</small>{/if}
+            {:else if name !== null && !table}<small>{cast.seat(seat)}</small>{/if}
           </span>
           {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
           {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
@@ -129,6 +149,7 @@
       fog,
       compact,
       grand,
+      tabled: table,
       wide: room >= WIDE,
       narrow: compact || room < NARROW,
       crowded: room < CROWDED,
@@ -136,7 +157,8 @@
     },
   ]}
   style:--camps={Math.max(far.length, near.length)}
-  style:--ridge="{ridgeOf(layout)}px"
+  style:--ridge="{ridge}px"
+  style:--gutter="{gutter ?? 0}px"
 >
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
@@ -145,14 +167,14 @@
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
       <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
-        {#each near as from (from)}
+        {#each table && !fog ? [] : near as from (from)}
           {#each far as to (to)}<path d={roadOf(layout, from, to)} />{/each}
         {/each}
       </g>
       {@render ground?.(layout)}
     </Landscape>
     {#each apart === undefined ? letters : keepApart(layout, letters, apart) as flight (flight.key)}
-      {@const { x, y } = pointOn(layout, flight.from, flight.to, flight.progress)}
+      {@const { x, y } = pointOn(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
       {@const start = pointOn(layout, flight.from, flight.to, 0)}
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
       <div
@@ -166,7 +188,9 @@
       </div>
     {/each}
     <div class="over" class:queued={queue}>
-      {@render gates(far)}
+      {#if table}
+        <div class="table" bind:clientHeight={tableHeight}>{@render table(tableRoom)}</div>
+      {:else}{@render gates(far)}{/if}
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
       {#if queue}<div class="row gates queues">
@@ -174,7 +198,7 @@
         </div>{/if}
     </div>
   </div>
-  {#if !fog && near.length > 0}{@render camps(near)}{/if}
+  {#if !fog && !table && near.length > 0}{@render camps(near)}{/if}
 </div>
 
 <style>
@@ -205,6 +229,20 @@
   }
   .packed .row > * {
     padding-inline: 1px;
+  }
+  .camps:first-child {
+    padding-left: var(--gutter);
+  }
+  .tabled {
+    --camp-width: 0px;
+  }
+  .table {
+    flex: none;
+    margin-top: var(--ridge);
+    pointer-events: auto;
+  }
+  .tabled .valley {
+    contain: size;
   }
   .camps > li {
     position: relative;
@@ -315,10 +353,22 @@
       --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
     }
   }
+  /* A table is read against the night, so there the day shows only on the horizon. */
+  .tabled:is(.sunrise, .overcast) {
+    --valley: inherit;
+    --valley-deep: inherit;
+    --red-on-valley: inherit;
+  }
+  .tabled.sunrise .valley {
+    background: linear-gradient(to top, #e9bd86, #8d7f93 5.5rem, #3b4c78 8rem, var(--valley));
+  }
+  .tabled.overcast .valley {
+    background: linear-gradient(to top, #5a3340, var(--valley-deep) 9rem);
+  }
   .fog .valley {
     background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
   }
-  .grand .valley {
+  .grand.fog .valley {
     background: linear-gradient(rgb(185 196 218 / 0.14), transparent 50%) var(--valley);
   }
   .roads {

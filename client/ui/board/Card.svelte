@@ -92,7 +92,7 @@
     background: var(--sender);
   }
   :global(.grand:not(.narrow)) .face:not(.blank) b {
-    font-size: calc(var(--text-2) + 0.125 * var(--card-growth, 2) * var(--grow));
+    font-size: var(--text-4);
   }
   :global(.crowded) .face {
     padding-inline: 0;
@@ -105,7 +105,7 @@
   }
   :global(.packed) .face :is(b, small) {
     font-family: var(--font-body);
-    font-size: min(0.75rem, 22vw / var(--camps));
+    font-size: min(var(--text-1), 22vw / var(--camps));
     font-weight: 400;
     letter-spacing: -0.06em;
     overflow-wrap: anywhere;

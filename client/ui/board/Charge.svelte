@@ -2,7 +2,7 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { castHere } from '../parts/cast.ts';
   import type { Battle } from './battle.ts';
-  import { gateOf, type Layout } from './layout.ts';
+  import { floorOf, gateOf, type Layout } from './layout.ts';
 
   /**
    * The battle, on the valley's floor: each army that attacks runs at the red camp. Once they are no longer `charging`,
@@ -26,9 +26,10 @@
   const uid = $props.id();
   const cast = castHere();
 
-  const red = $derived({ x: layout.width / 2, y: layout.height / 2 });
+  const floor = $derived(floorOf(layout));
+  const red = $derived({ x: layout.width / 2, y: floor.y });
   /** Armies shrink in a low valley, so that they don't cover each other. */
-  const size = $derived(Math.min(1, layout.height / 260));
+  const size = $derived(Math.min(1, Math.max(0.7, floor.depth / 260), layout.height / 260));
   const rays = $derived.by(() => {
     const far = layout.width + layout.height;
     const corner = (step: number) =>
@@ -40,7 +41,7 @@
   function attackFrom(seat: Seat) {
     const { x, y } = gateOf(layout, seat);
     const [dx, dy] = [red.x - x, red.y - y];
-    const tip = Math.max(HEAD + 6, Math.hypot(dx, dy) - Math.min(46, layout.height / 7));
+    const tip = Math.max(HEAD + 6, Math.hypot(dx, dy) - Math.min(46, floor.depth / 7));
     const [neck, bend] = [tip - HEAD, (Math.sign(dx) * tip) / 9];
     const along = Math.max(0, tip - 38 * size) / (Math.hypot(dx, dy) || 1);
     return {
@@ -54,7 +55,13 @@
 </script>
 
 {#if battle.won && !charging}
-  <radialGradient id="{uid}-sun" gradientUnits="userSpaceOnUse" cx="0" cy="0" r={Math.max(red.x, red.y)}>
+  <radialGradient
+    id="{uid}-sun"
+    gradientUnits="userSpaceOnUse"
+    cx="0"
+    cy="0"
+    r={Math.min(floor.depth, Math.max(red.x, red.y))}
+  >
     <stop offset="0.12" stop-opacity="0" /><stop offset="0.25" /><stop offset="1" stop-opacity="0" />
   </radialGradient>
   <path class="rays" d={rays} transform="translate({red.x} {red.y})" fill="url(#{uid}-sun)" />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { armyOf, proposerOf, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
@@ -15,7 +15,9 @@
     seat: Seat;
     far: readonly Seat[];
     /** A seat's letters, newest first. The newest is under the name, and the others hang in the fog below it. */
-    pins: (from: Seat) => readonly Pin[];
+    pins?: ((from: Seat) => readonly Pin[]) | undefined;
+    /** Takes the place of the pins. */
+    table?: Snippet<[room: number]> | undefined;
     walkers?: readonly Walker[];
     queue?: Snippet<[Seat]> | undefined;
     /** Seats that the viewer is told have fallen. */
@@ -31,7 +33,8 @@
   let {
     seat,
     far,
-    pins,
+    pins = () => [],
+    table,
     walkers = [],
     queue,
     down = [],
@@ -44,17 +47,20 @@
   const cast = castHere();
 
   /** On a large board, the red camp stands between two roads, clear of the letters and messengers on them. */
-  const redAt = $derived(grand && far.length % 2 === 1 ? 0.5 + 0.5 / Math.max(3, far.length) : 0.5);
+  const redAt = $derived(grand && !table && far.length % 2 === 1 ? 0.5 + 0.5 / Math.max(3, far.length) : 0.5);
+
+  /** A general with a column in the table still sits at their army's camp on the near edge. */
+  const home = $derived(far.includes(seat) ? proposerOf(armyOf(seat)) : seat);
 
   /** Errands on one road stand in a line, with the oldest deepest in the fog. */
   const letters = $derived(
     walkers.map((one, i) => {
       const ahead = walkers.slice(0, i).filter((other) => other.seat === one.seat && other.way === 'errand').length;
       // Large letters hang over the far end of the road, and would hide what a messenger carries.
-      const reach = grand && !partial && one.carries !== undefined ? 0.52 : 0.78;
+      const reach = grand && !partial && !table && one.carries !== undefined ? 0.52 : 0.78;
       return {
         ...one,
-        from: seat,
+        from: home,
         to: one.seat,
         progress: Math.max(0.1, reach - (one.way === 'errand' ? 0.24 * ahead : 0)),
       };
@@ -66,11 +72,11 @@
   {#each some as { key, ...card } (key)}<Card {...card} />{/each}
 {/snippet}
 
-<Board {far} near={[seat]} fog {down} {letters} {queue} {grand} {redAt}>
+<Board {far} near={[home]} you={seat} fog {down} {letters} {queue} {table} {grand} {redAt}>
   {#snippet ground(layout)}{#if cunning}<Pickets {layout} {redAt} />{/if}{/snippet}
   {#snippet camp(from)}
     {@const [newest = { key: '', title: m.board_no_word(), look: 'blank' } as const] = pins(from)}
-    {#if !partial || newest.look !== 'blank'}{@render cards([newest])}{/if}
+    {#if !table && (!partial || newest.look !== 'blank')}{@render cards([newest])}{/if}
   {/snippet}
   {#snippet gate(from)}{@render cards(pins(from).slice(1))}{/snippet}
   {#snippet letter({ way, label, carries, to })}

@@ -5,7 +5,7 @@
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';
   import { wood, type Point } from './hill.ts';
-  import { gateOf, ridgeOf, type Layout } from './layout.ts';
+  import { floorOf, gateOf, ridgeOf, type Layout } from './layout.ts';
   import RedCamp from './RedCamp.svelte';
 
   /** The river, the red camp, and the two hills with their camps. */
@@ -41,16 +41,20 @@
   const farCamps = $derived(layout.far.length);
   const nearCamps = $derived(layout.near.length);
   const ridge = $derived(ridgeOf(layout));
-  const isLabelled = $derived(layout.grand === true && height >= 280);
+  const gutter = $derived(layout.gutter ?? 0);
+  const floor = $derived(floorOf(layout));
+  const isLabelled = $derived(layout.grand === true && height >= 280 && gutter === 0);
   const scale = $derived(ridge / DEPTH);
 
   /** The outline of a range along the top edge, clockwise. It has a spur for each camp. */
-  function rangeOf(camps: number): readonly Point[] {
+  function rangeOf(camps: number, inset: number): readonly Point[] {
     const long = width / scale;
     const steps = 2 * camps * Math.max(2, Math.round(long / camps / 260));
     const foot = Array.from({ length: steps + 1 }, (_, i) => ({
       x: long * (1 - i / steps),
-      y: DEPTH * (0.74 - 0.28 * Math.cos((2 * Math.PI * camps * i) / steps)) + 6 * Math.sin(2.3 * i),
+      y:
+        DEPTH * (0.74 - 0.28 * Math.cos((2 * Math.PI * camps * i) / steps / (1 - inset / width))) +
+        6 * Math.sin(2.3 * i),
     }));
     const [left, right] = [-OUTSIDE, long + OUTSIDE];
     return [
@@ -61,13 +65,15 @@
       { x: left, y: DEPTH / 2 },
     ];
   }
+  /** The height of a place, given as a fraction of the floor. */
+  const down = (y: number): number => floor.y + (y - 0.5) * floor.depth;
   const river = $derived(
-    `M-9 ${height * 0.56}Q${width * 0.14} ${height * 0.52} ${width * 0.3} ${height * 0.6}T${width * 0.66} ${height * 0.62}T${width + 9} ${height * 0.5}`,
+    `M-9 ${down(0.56)}Q${width * 0.14} ${down(0.52)} ${width * 0.3} ${down(0.6)}T${width * 0.66} ${down(0.62)}T${width + 9} ${down(0.5)}`,
   );
 </script>
 
-{#snippet hills(camps: number, seed: number)}
-  <Hill corners={rangeOf(camps)} {seed} low />
+{#snippet hills(camps: number, seed: number, inset: number)}
+  <Hill corners={rangeOf(camps, inset)} {seed} low />
   <rect y="-2" width={width / scale} height={DEPTH * 0.42} fill="url(#{uid})" />
 {/snippet}
 
@@ -81,19 +87,19 @@
     <path
       class="wood"
       transform="scale({size})"
-      d={wood({ x: (x * width) / size, y: (y * height) / size }, layout.grand ? 19 : 5, i)}
+      d={wood({ x: (x * width) / size, y: down(y) / size }, layout.grand ? 19 : 5, i)}
     />
   {/each}
   {#if isLabelled}<text x={0.86 * width} y={height - ridge - 4}>{m.map_valley()}</text>{/if}
   {@render children()}
   {#if ridge > 20}
-    <g transform="translate({width * redAt} {height / 2}) scale({1.6 * scale})">
+    <g transform="translate({width * redAt} {floor.y}) scale({1.6 * scale})">
       <RedCamp x={0} y={0} label={isLabelled ? m.map_red_army() : ''} {fallen} />
     </g>
   {/if}
-  <g transform="scale({scale})">{@render hills(farCamps, 7)}</g>
+  <g transform="scale({scale})">{@render hills(farCamps, 7, gutter)}</g>
   {#if nearCamps > 0}
-    <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21)}</g>
+    <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21, 0)}</g>
   {/if}
   {#if ridge > 20}
     {#each [...layout.far, ...layout.near] as seat (seat)}
@@ -125,7 +131,7 @@
   }
   text {
     fill: var(--on-valley-2);
-    font: var(--slanted) 1.125rem var(--font-display);
+    font: var(--text-3) var(--font-body);
     letter-spacing: 0.3em;
     text-anchor: middle;
   }

@@ -94,9 +94,14 @@
   }
   dd {
     margin-left: auto;
-    font-size: calc(var(--text-3) + 0.5 * var(--grow));
+    font-size: var(--text-3);
     line-height: 1.4;
     white-space: nowrap;
+  }
+  @media (min-width: 62rem) {
+    dd {
+      font-size: var(--text-5);
+    }
   }
   .entry {
     display: inline-block;

@@ -60,10 +60,10 @@
     fill: var(--red-on-valley);
   }
   .label {
-    font: var(--slanted) 13px var(--font-display);
+    font: var(--text-1) var(--font-body);
     text-anchor: middle;
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     .label {
       display: none;
     }

@@ -4,20 +4,17 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
-  import Term from '../parts/Term.svelte';
 
-  /** The letter that lies open on a desk. `kind` names it as the protocol does, and `words` say what it asks. */
+  /** The letter that lies open on a desk. `words` are what it says, and `kind` names it as the protocol does. */
   interface Props {
     from: Seat;
     kind: string;
     words: string;
-    /** The textbook's name for the letter. */
-    term?: string | undefined;
     /** The writer, if it isn't the seat's player. */
     sender?: string | undefined;
     children?: Snippet;
   }
-  let { from, kind, words, term, sender, children }: Props = $props();
+  let { from, kind, words, sender, children }: Props = $props();
 
   const cast = castHere();
 </script>
@@ -32,9 +29,9 @@
     >
       {sender ?? cast.label(from)}
     </b>
-    {#if term !== undefined}<span class="phase"><Term of={term} below always /></span>{/if}
+    <span class="kind muted">{kind}</span>
   </p>
-  <p class="words"><b>{kind}:</b> {words}</p>
+  <p class="words">{words}</p>
   {@render children?.()}
 </article>
 
@@ -62,7 +59,7 @@
     width: calc(1.5rem + var(--grow));
     height: calc(1.5rem + var(--grow));
   }
-  .phase {
+  .kind {
     flex: none;
     margin-left: auto;
   }
@@ -73,15 +70,12 @@
   }
   .words {
     flex: 1;
-    line-height: 1.25;
+    font: 600 var(--text-3) / 1.2 var(--font-display);
   }
   @media (min-width: 62rem) {
     .words {
-      font-size: calc(1em + 0.25 * var(--grow));
+      font-size: var(--text-4);
     }
-  }
-  .words b {
-    font-family: var(--font-display);
   }
   @keyframes arrive {
     from {

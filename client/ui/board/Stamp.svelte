@@ -36,20 +36,22 @@
     display: grid;
     flex: 1 1 0;
     align-content: center;
-    min-width: min-content;
-    min-height: 3rem;
+    min-width: 3.5rem;
+    min-height: 3.25rem;
     padding: 2px var(--s-1);
     border: 2px solid var(--action);
     border-radius: var(--r-control);
     background: var(--raised);
     cursor: pointer;
+    overflow-wrap: anywhere;
   }
   button:active {
     box-shadow: inset 0 0 0 2px var(--action);
   }
   b {
-    font: 700 var(--text-3) / 1.15 var(--font-display);
-    font-variant-numeric: lining-nums;
+    font-size: var(--text-3);
+    font-weight: 600;
+    line-height: 1.1;
   }
   small {
     font-size: var(--text-1);

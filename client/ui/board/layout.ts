@@ -19,6 +19,16 @@ export interface Layout {
   readonly height: number;
   /** The board of a seat on a laptop, whose hills and pieces are larger. */
   readonly grand?: boolean;
+  /** Set if a table hangs in the valley. Its rows' names take this much room to the left of the far camps. */
+  readonly gutter?: number | undefined;
+}
+
+/** The middle and the depth of the valley's floor, where the river and the red camp are. It lies below a table. */
+export function floorOf(layout: Layout): { readonly y: number; readonly depth: number } {
+  const { height, grand, gutter } = layout;
+  if (gutter === undefined) return { y: height / 2, depth: height };
+  const depth = grand === true ? 190 : 120;
+  return { y: height - ridgeOf(layout) - 0.42 * depth, depth };
 }
 
 /** The two edges for someone without a seat: the generals far, and the officers near. */
@@ -38,16 +48,17 @@ export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number
 }
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
-export function ridgeOf({ height, grand }: Pick<Layout, 'height' | 'grand'>): number {
+export function ridgeOf({ height, grand, gutter }: Pick<Layout, 'height' | 'grand' | 'gutter'>): number {
+  if (gutter !== undefined) return grand === true ? 44 : 26;
   if (grand === true && height >= 170) return height < 240 ? 38 : height < 380 ? 54 : 72;
   return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
 }
 
 /** Where a seat's messengers leave and arrive. */
 export function gateOf(layout: Layout, seat: Seat): Point {
-  const { far, near, width, height } = layout;
-  const [row, y] = far.includes(seat) ? [far, ridgeOf(layout)] : [near, height - ridgeOf(layout)];
-  return { x: (width * (row.indexOf(seat) + 0.5)) / row.length, y };
+  const { far, near, width, height, gutter = 0 } = layout;
+  const [row, left, y] = far.includes(seat) ? [far, gutter, ridgeOf(layout)] : [near, 0, height - ridgeOf(layout)];
+  return { x: left + ((width - left) * (row.indexOf(seat) + 0.5)) / row.length, y };
 }
 
 /**

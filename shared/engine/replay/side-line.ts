@@ -49,6 +49,4 @@ export type Action =
   | { readonly type: 'move'; readonly seat: Seat; readonly move: Move }
   | { readonly type: 'deliver-all' | 'answer-all' }
   /** Correct players go on to the end. They keep to the game that it is `like` after `from` events, as far as they can. */
-  | { readonly type: 'finish'; readonly like?: { readonly events: readonly RecordEvent[]; readonly from: number } }
-  /** Acts out the protocol's events of a line that was prepared without messengers. */
-  | { readonly type: 'follow'; readonly events: readonly RecordEvent[] };
+  | { readonly type: 'finish'; readonly like?: { readonly events: readonly RecordEvent[]; readonly from: number } };

@@ -157,7 +157,7 @@
     }
   }
   h2 {
-    font: var(--slanted) 400 var(--text-3) / 1.3 var(--font-display);
+    font: var(--text-3) / 1.3 var(--font-body);
   }
   .total {
     color: var(--lantern);
@@ -203,9 +203,6 @@
     from {
       opacity: 0;
     }
-  }
-  .honour {
-    font-style: var(--slanted);
   }
   .again {
     text-align: center;

@@ -74,7 +74,7 @@
     grid-column: 1;
   }
   .label {
-    font: var(--slanted) 400 var(--text-3) / 1.2 var(--font-display);
+    font: var(--text-3) / 1.2 var(--font-body);
     color: var(--on-valley-2);
   }
   .room-code {

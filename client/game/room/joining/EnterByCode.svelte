@@ -175,7 +175,7 @@
         {#if backoff.again !== null}
           <JoinRetryNotice again={backoff.again} />
         {:else if !mustAsk}
-          <button class="button" class:primary={!needsSignIn} aria-disabled={backoff.busy}>
+          <button class="button main-button" class:primary={!needsSignIn} aria-disabled={backoff.busy}>
             {backoff.busy ? m.join_joining() : words.button()}
           </button>
           {#if !needsSignIn}<p class="quiet small">{words.then()}</p>{/if}
@@ -210,9 +210,6 @@
   .button,
   section > :global(.button) {
     min-height: 3rem;
-  }
-  form .button {
-    font: 700 var(--text-4) / 1 var(--font-display);
   }
   .state {
     font: 600 var(--text-4) / 1.35 var(--font-display);

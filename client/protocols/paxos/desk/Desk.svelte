@@ -1,83 +1,90 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
+  import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
   import { isRequest, type Letter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
   import { dutifully } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+  import { hintsOn, retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-  import Note from '../../../ui/board/Note.svelte';
-  import Stamp from '../../../ui/board/Stamp.svelte';
-  import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
-  import Later from '../../../ui/parts/Later.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
-  import { BRIEFING_MS } from '../../../game/seat/Briefing.svelte';
-  import Countdown from '../../../game/seat/Countdown.svelte';
+  import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
+  import LessonQuestion from '../../../compat/lessons/LessonQuestion.svelte';
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../game/seat/drafts.svelte.ts';
-  import type { Drawer } from '../../../game/seat/Drawers.svelte';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
-  import Knowledge from '../../../game/seat/Knowledge.svelte';
-  import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
-  import Row from '../../../game/seat/Row.svelte';
-  import { SimpleDesk } from '../../../game/seat/simple-desk.svelte.ts';
   import type { Offer } from '../../../game/seat/offer.ts';
+  import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
   import Stamps from '../../../game/seat/Stamps.svelte';
-  import Steps from '../../../game/seat/Steps.svelte';
   import { Submission } from '../../../game/seat/submission.svelte.ts';
+  import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
+  import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { absenceHere } from '../../../ui/board/absence.ts';
+  import Slip from '../../../ui/board/Slip.svelte';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import Fold from '../../../ui/parts/Fold.svelte';
+  import Later from '../../../ui/parts/Later.svelte';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { sceneTitle } from '../../../ui/words/story.ts';
-  import { rightWords } from '../lessons/decision-words.ts';
+  import RoundTable, { type Press } from '../boards/RoundTable.svelte';
+  import { slip } from '../experience.ts';
+  import { helpWords, rightWords } from '../lessons/decision-words.ts';
+  import GlossaryTable from '../lessons/GlossaryTable.svelte';
   import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
-  import LessonQuestion from '../../../compat/lessons/LessonQuestion.svelte';
-  import { taskWords } from '../lessons/next-step.ts';
+  import { secretOrderWords, taskWords } from '../lessons/next-step.ts';
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
-  import SecretOrder from '../lessons/SecretOrder.svelte';
+  import { kindWords, letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
-  import { agendaOf, hasTimedOut, isLockedAt, stepFor, stepToFollow, stepToOpen, turnKey } from './agenda.ts';
-  import { explainedHints, isBattle } from './battle.ts';
-  import { choicesOf } from './choices.ts';
+  import { agendaOf, isBattle, stepFor } from './agenda.ts';
+  import { Asides } from './asides.svelte.ts';
+  import { generalProgress, replyOffers } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
-  import { knowledgeWords } from './knowledge.ts';
-  import { notesFor, retryCountdown, standingOrder } from './notes.ts';
-  import { cardsOf, dawnOffers, freeDraft, orderOffers, tellOffers } from './offers.ts';
-  import OfficerDesk from './OfficerDesk.svelte';
-  import { OpenStep } from './open-step.svelte.ts';
-  import { generalProgress, namedSteps, stepOf } from './steps.ts';
+  import { announcementTo, lettersOf, pinOf, roundWarnedOf } from './letters.ts';
+  import { lineOf, standingOrder } from './line.ts';
+  import { dawnOffers, freeDraft, orderOffers, tellOffers } from './offers.ts';
+  import { stepOffers, turnOf } from './officer.ts';
+  import Rules from './Rules.svelte';
   import WriteFreely from './WriteFreely.svelte';
 
-  /** A seat in a game of Paxos. It holds what the player has tapped, and draws what `agenda.ts` decides. */
+  /** A seat in a game of Paxos. It holds what the player has tapped, and draws what the files beside it decide. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
 
+  /** For how long a general who has been told the time leaves the order to a person who is their officer. */
+  const OFFICERS_ORDER_MS = 15_000;
+
   const cast = castHere();
+  const absenceOf = absenceHere();
   // Another game makes another desk.
   const { play, room = null, past = null } = untrack(() => desk);
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
   const isPaxos = header.letters !== 'announcements';
   const inBattle = isBattle(header);
+  const generals = acceptorsOf(header.armies);
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
-  const simple = new SimpleDesk(() => desk, lessons, cast.outline);
   const drafts = new Drafts(play, past === null);
+  const asides = new Asides(() => agenda);
   const inbox = new Inbox<Letter>({
     drafts,
     view: () => play.view,
     past: () => desk.past,
     isDue: isRequest,
     isTaken: (): boolean => agenda.isUrgent,
-    displaces: (): boolean => agenda.offersOrders || agenda.offersDawn || play.view.order !== lastOrder,
+    displaces: (): boolean => agenda.offersOrders || agenda.offersDawn,
   });
   const submission = new Submission({
     props: () => desk,
-    hintsOn: explainedHints,
-    onobjected: practice.missed,
+    hintsOn,
+    onobjected(command, rule) {
+      practice.missed(command);
+      if (inBattle) slip(header.id, rule);
+    },
     onsent,
   });
   const clock = new Ticking(() => desk.now());
@@ -86,47 +93,77 @@
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
-  /** The army's order as of the player's last move. An order from the army's other seat mustn't rearrange this desk. */
-  let lastOrder = $state(play.view.order);
+  /** The request whose wait has run out. A reply that comes later doesn't take back the offer to ask again. */
+  let overdue = -1;
 
   // Only these two read the clock, so a tick that changes neither goes no further.
-  const isEarly = $derived(clock.now < BRIEFING_MS);
-  const isTimedOut = $derived(hasTimedOut(play.view, here.company, clock.now));
+  const isTimedOut = $derived.by(() => {
+    const { view } = play;
+    if (isGeneral || view.proposer.highest === 0) return false;
+    const request = view.proposer.prepared.size + view.proposer.accepts.size;
+    if (Math.max(clock.now, view.at) >= retryAt(view, here.company)) overdue = request;
+    return overdue === request;
+  });
+  const defersOrder = $derived.by(() => {
+    const [officer, told] = [proposerOf(armyOf(seat)), announcementTo(play.view)];
+    const hasOfficer = inBattle && isGeneral && cast.player(officer) !== null && absenceOf(officer) === null;
+    if (!hasOfficer || told === null || play.view.ends !== null || play.view.order !== undefined) return false;
+    return clock.now < told.firstAt + OFFICERS_ORDER_MS;
+  });
 
   const agenda = $derived(
     agendaOf({
-      view: play.view,
-      here,
-      cast,
+      ...{ view: play.view, here, cast, isTimedOut, defersOrder },
       isLesson: Boolean(desk.lesson),
+      isMarked: Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
       isReplay: past !== null,
       mayCallDawn: Boolean(desk.ondawn),
-      isTimedOut,
     }),
   );
   const letter = $derived(inbox.open as Request | null);
   const step = $derived(letter === null ? agenda.idle : stepFor(agenda, letter));
-  const progress = $derived(isGeneral && agenda.showsSteps ? generalProgress(play.view, letter, drafts) : null);
-
-  const ownMoves = (): string => [play.view.sent.length, play.view.claims.length, submission.made].join(' ');
-  const turn = new OpenStep(
-    () => `${ownMoves()} ${turnKey(agenda)}`,
-    () => stepToOpen(agenda, lastOrder !== undefined),
-    () => stepToFollow(agenda),
+  /** A lesson that is played alone explains its own steps, and an exam explains none. */
+  const explainsSteps = !inBattle && past === null && header.level !== 'exam';
+  const progress = $derived(
+    explainsSteps && (!desk.lesson || here.company) ? generalProgress(play.view, letter, drafts) : null,
   );
-  const situation = $derived(isGeneral ? `${letter?.id} ${ownMoves()}` : turn.layout);
+
+  const ownTaps = $derived([play.view.sent.length, play.view.claims.length, submission.made, asides.taps].join(' '));
+  const situation = $derived([ownTaps, letter?.id, agenda.asked?.type].join(' '));
   const shown = $derived(shownIn === `${situation} ${step.move?.type}` ? step.move : null);
 
-  const orders = (): readonly Offer[] => orderOffers(agenda, shown, submission);
-  const dawn = (): readonly Offer[] => dawnOffers(agenda, (done) => desk.ondawn?.(done));
   /** Changes when a letter arrives, and when the desk asks for something else. */
   const moment = (): string => [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
+  const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
+  const line = $derived((letter === null && asides.line) || lineOf(agenda, { letter, progress, praise }));
+
+  /** A move that is too early gets the same hints as one that is due, or the button would tell them apart. */
+  const hints = $derived.by(() => {
+    if (step.help !== null || isGeneral || !isPaxos || header.level === 'exam') return step.help;
+    const { steps } = turnOf(agenda);
+    return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
+  });
+
+  const dawn = (): readonly Offer[] => dawnOffers(agenda, (done) => desk.ondawn?.(done));
+  const offers = $derived.by((): readonly Offer[] => {
+    const { scripted } = step;
+    if (scripted !== undefined)
+      return [
+        { key: 'script', title: m.desk_scripted(), hinted: shown !== null, onpress: () => submission.submit(scripted) },
+      ];
+    if (letter !== null) return inBattle ? replyOffers(play.view, letter, shown, submission) : [];
+    if (isPaxos && !isGeneral) {
+      const isDone = turnOf(agenda).steps.every((one) => one === 'order');
+      return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
+    }
+    return agenda.offersOrders ? orderOffers(agenda, shown, submission) : [...asides.answers, ...dawn()];
+  });
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
     drafts.clear();
-    lastOrder = command.type === 'order' ? command.value : play.view.order;
+    asides.clear();
     if (command.type === 'answer') inbox.putAside(command.re);
     // A retried move has replaced this desk by now, and its page gives the result.
     if (past?.retried === true) return;
@@ -136,98 +173,117 @@
   }
 
   function show(move: PlayerCommand, isSent: boolean): void {
-    if (!isGeneral) turn.open(stepOf(move));
     shownIn = `${situation} ${move.type}`;
     if (isSent) return;
     practice.shown();
     noteShown(lessons, here.decisions, header.id, play.view, move);
   }
 
-  const drawers = (): readonly Drawer[] => [
-    { name: m.lesson_rules(), icon: 'rules', content: rules, news: newRules(play.view) },
-    { name: m.desk_order(), icon: 'attack', content: orderDrawer, isAdvanced: true, isFolded: header.battle === true },
-    { name: m.free_title(), icon: 'write', content: freely, isAdvanced: true, isFolded: header.battle === true },
-  ];
+  function press(row: Row, cell: Cell): Press | undefined {
+    const { request } = cell;
+    if (request === undefined) return asides.supposing(row, cell);
+    const onpress = request === letter || play.view.ended ? undefined : inbox.opener(request);
+    const label = m.board_letter_from({ who: cast.label(request.from), letter: letterWords(request) });
+    return onpress && { label, onpress };
+  }
+
+  function matters(row: Row): boolean {
+    const { proposer, notebook } = play.view;
+    return [proposer.highest, notebook.promised, notebook.accepted?.n].includes(row.n) || asides.isReported(row);
+  }
+
+  function task(): string | null {
+    if (here.part?.breaks) return secretOrderWords(here.part.breaks as RuleId, play.view, cast);
+    if (desk.lesson) return taskWords(desk.lesson, play.view);
+    return header.story === undefined ? null : sceneTitle(header.story);
+  }
 </script>
 
-{#snippet rules()}<RuleCard {play} />{/snippet}
-{#snippet freely()}<WriteFreely {play} {submission} draft={freeDraft(agenda, letter)} />{/snippet}
-{#snippet orderDrawer()}
-  <p>{standingOrder(play.view)}</p>
-  <Stamps label={m.order_heading()} offers={orders()} room={3} />
+{#snippet table(height: number)}
+  {@const { objection } = submission}
+  {@const pointed = objection === null ? (letter?.n ?? null) : roundWarnedOf(objection)}
+  <RoundTable table={asides.table} {generals} you={seat} room={height} {matters} {pointed} live {press} />
 {/snippet}
-{#snippet scripted()}
-  {#if step.scripted !== undefined}
-    {@const move = step.scripted}
-    <Row label={m.desk_scripted()} bare>
-      <Stamp title={m.desk_scripted()} hinted={shown !== null} onpress={() => submission.submit(move)} />
-    </Row>
+
+{#snippet ownRules(explains: boolean)}
+  {#if desk.lesson || !isPaxos}<RuleCard {play} />
+  {:else}<Rules {agenda} warned={submission.objection?.rule} {explains} />{/if}
+{/snippet}
+{#snippet rules()}
+  {@render ownRules(true)}
+  {#if header.level !== 'exam' && isPaxos}
+    <label class="option tap-line">
+      <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
+    </label>
   {/if}
+  <Fold heading={m.glossary_title()}><GlossaryTable /></Fold>
 {/snippet}
-{#snippet knowledge()}<Knowledge {...knowledgeWords(play.view, cast)} />{/snippet}
-{#snippet resting(forward: readonly Offer[])}
-  {@render knowledge()}
-  {#if agenda.offersOrders || agenda.offersDawn || forward.length > 0}{@render closing(forward)}{/if}
+{#snippet aside()}
+  <h2 class="heading-4">{m.desk_rules()}</h2>
+  {@render ownRules(false)}
 {/snippet}
-{#snippet closing(forward: readonly Offer[])}
-  {#if step.scripted !== undefined}
-    {@render scripted()}
-  {:else}
-    {@const offers = [...(agenda.offersOrders ? orders() : dawn()), ...forward]}
-    {#key `${ownMoves()} ${offers.length > 0}`}
-      <Stamps label={m.order_heading()} {offers} room={agenda.offersOrders && !desk.lesson ? header.armies + 1 : 3} />
-    {/key}
-  {/if}
+
+{#snippet more()}
+  {@const steps = isPaxos && !isGeneral && !agenda.isLed ? (['ask', 'resend', 'propose', 'announce'] as const) : []}
+  {@const silence = letter && { key: 'silence', title: m.stamp_silence(), onpress: () => inbox.putAside(letter.id) }}
+  {@const rows = [...steps.map((one) => stepOffers(agenda, one, null, submission, true)), silence ? [silence] : dawn()]}
+  {#each rows as row, i (i)}
+    {#if row.length > 0}<Stamps label={m.desk_moves()} offers={row} hasKeys={false} />{/if}
+  {/each}
+  <p class="muted">{standingOrder(play.view)}</p>
+  <Stamps label={m.order_heading()} offers={orderOffers(agenda, null, submission, true)} hasKeys={false} />
+  <Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeDraft(agenda, letter)} /></Fold>
+{/snippet}
+
+{#snippet announcement()}
+  {@const told = announcementTo(play.view)?.letter}
+  {#if told !== undefined}
+    {#key told.id}<Slip from={told.from} kind={kindWords(told.kind)} words={m.letter_announce_means(told)} />{/key}
+  {:else if isGeneral}<div class="vacant"></div>{/if}
+{/snippet}
+
+{#snippet stamps()}
+  {#key ownTaps}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/key}
 {/snippet}
 
 <PlayerBoard
   {desk}
   {submission}
   {inbox}
-  {simple}
-  task={desk.lesson
-    ? taskWords(desk.lesson, here, play.view)
-    : header.story === undefined
-      ? null
-      : sceneTitle(header.story)}
+  task={task()}
   {words}
-  far={agenda.far}
-  pins={isGeneral && past === null ? null : (from: Seat) => cardsOf(agenda, from, submission)}
-  prompt={agenda.due?.words ?? step.words}
+  far={isPaxos ? generals : proposersOf(header.armies).filter((one) => one !== seat)}
+  table={isPaxos ? table : undefined}
+  pins={isPaxos
+    ? undefined
+    : (from: Seat) =>
+        lettersOf(play.view)
+          .filter((one) => one.from === from)
+          .slice(-1)
+          .map((one) => pinOf(one, cast.label(from)))}
+  prompt={cast.sentence(line)}
   {situation}
-  help={step.help && {
-    steps: step.help,
+  help={hints && {
+    steps: hints,
     show:
       header.level === 'guided' && step.move !== null
         ? (isSent: boolean) => step.move && show(step.move, isSent)
         : null,
   }}
-  knowledge={knowledgeWords(play.view, cast)}
   waits={step.waits}
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
-  drawers={drawers()}
+  {rules}
+  {aside}
+  news={desk.lesson ? newRules(play.view) : undefined}
+  {more}
 >
-  {#snippet notes()}
-    {@const praise = praised?.moment === moment() ? praised.words : ''}
-    {@const retry = retryCountdown(agenda)}
-    {#if here.part?.breaks}<SecretOrder rule={here.part.breaks as RuleId} {play} />{/if}
-    {#each notesFor(agenda, { letter, progress, open: turn.step, praise, isEarly }) as note (note)}<Note>
-        {note}
-      </Note>{/each}
-    {#if retry !== null}
-      <Note>
-        {here.company ? m.desk_retry_busy() : m.desk_retry_in()}
-        <span aria-live="off"><Countdown ends={retry} now={desk.now} /></span>
-      </Note>
-    {/if}
-    {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
-      <Later part={() => import('./PseudocodeLine.svelte')}>
-        {#snippet children(Line)}
-          <Line {play} due={letter === null ? step.move : dutifully(play.view, letter)} decisions={here.decisions} />
-        {/snippet}
-      </Later>
-    {/if}
-  {/snippet}
+  {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
+    <Later part={() => import('./PseudocodeLine.svelte')}>
+      {#snippet children(Line)}
+        <Line {play} due={letter === null ? step.move : dutifully(play.view, letter)} decisions={here.decisions} />
+      {/snippet}
+    </Later>
+  {/if}
   {#if isGeneral}
     <GeneralDesk
       {play}
@@ -235,43 +291,23 @@
       {submission}
       {drafts}
       {inBattle}
-      offersSilence={!inBattle && (!simple.isOn || (step.move?.type === 'answer' && step.move.reply === null))}
+      offersSilence={step.move?.type === 'answer' && step.move.reply === null}
       {shown}
       {progress}
       onaside={(id: string) => inbox.putAside(id)}
-      instead={knowledge}
-    >
-      {@render closing([])}
-    </GeneralDesk>
-    {#if letter !== null}{@render scripted()}{/if}
-    {#if progress !== null && !inBattle}<Steps steps={namedSteps(progress.steps)} open={progress.current} />{/if}
-  {:else if past !== null && past.retried !== true}
-    {@render knowledge()}
-  {:else if !agenda.mayWrite}
-    {@render resting([])}
-  {:else if isPaxos}
-    {@const isLocked = isLockedAt(agenda, turn.step, simple.isOn)}
-    <OfficerDesk
-      view={() => play.view}
-      choices={choicesOf(agenda, shown, submission)}
-      orders={[
-        ...orderOffers(agenda, shown, submission, turn.isFollowing),
-        ...(turn.isFollowing && agenda.due?.step ? [] : dawn()),
-      ]}
-      isQuiet={agenda.isQuiet}
-      {turn}
-      due={agenda.due?.step}
-      lead={stepToFollow(agenda)}
-      {isLocked}
-      hidesSteps={isLocked && !agenda.showsSteps}
-      {shown}
-      instead={!agenda.isLed && lastOrder !== undefined && turn.laidOut === 'attack' ? resting : undefined}
+      instead={announcement}
+      children={stamps}
     />
+    {#if letter !== null && !inBattle && offers.length > 0}{@render stamps()}{/if}
+  {:else if isPaxos}
+    {@render announcement()}
+    {@render stamps()}
   {:else}
-    {#if agenda.offersOrders || agenda.offersDawn}{@render closing([])}{/if}
-    {#if step.move?.type !== 'order'}
-      {#key ownMoves()}
-        <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} room={header.armies} />
+    {@const tells = agenda.mayWrite && step.move?.type !== 'order'}
+    {#if offers.length > 0 || !tells}{@render stamps()}{/if}
+    {#if tells}
+      {#key ownTaps}
+        <Stamps label={m.desk_tell()} offers={tellOffers(agenda, shown, submission)} hasKeys={offers.length === 0} />
       {/key}
     {/if}
   {/if}
@@ -279,3 +315,10 @@
 {#if room?.view && desk.lesson?.questions !== undefined}
   <LessonQuestion model={room} view={room.view} session={header.id} />
 {/if}
+
+<style>
+  .vacant {
+    border: 1px dashed var(--line);
+    border-radius: var(--r-paper);
+  }
+</style>

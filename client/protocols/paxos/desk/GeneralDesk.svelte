@@ -8,13 +8,12 @@
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { terms } from '../../../platform/i18n/terms.svelte.ts';
   import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import Panels from '../../../game/seat/Panels.svelte';
   import Row from '../../../game/seat/Row.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
-  import { ballotLabel, kindWords, pairSign } from '../words/letters.ts';
-  import { rowStep, sheetFor, type Progress } from './steps.ts';
+  import { ballotLabel, kindWords, pairSign, requestWords } from '../words/letters.ts';
+  import { REPORT_KEYS, reportsOf, reportWords, rowStep, sheetFor, type Progress, type Report } from './general.ts';
 
   /** A general's open letter beside the notebook. What is written counts once the answer is stamped. */
   interface Props {
@@ -22,7 +21,7 @@
     letter: Request | null;
     submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
     drafts: Drafts;
-    /** In a battle, an answer takes two taps at most: one writes the letter down, and the reply carries its report. */
+    /** A battle's stamps write and reply at once, so they are the caller's `children`. */
     inBattle?: boolean;
     /** Whether the letter can be left without a reply. */
     offersSilence: boolean;
@@ -55,48 +54,20 @@
     children,
   }: Props = $props();
 
-  const PHASES = { prepare: m.terms_phase_prepare, accept: m.terms_phase_accept };
-
-  const REPORT_KEYS = { accepted: 'R', remembered: undefined, nothing: 'N' };
-
-  interface Report {
-    readonly source: keyof typeof REPORT_KEYS;
-    readonly report: Pair | null;
-  }
-
   /** The letter that the player has tried to promise without a report. */
   let unreported = $state<string>();
 
   const notebook = $derived(play.view.notebook);
-  /** After a slip in the notebook, this is the report that the rules still require. */
-  const remembered = $derived(play.view.acceptor.accepted);
   const sheet = $derived(sheetFor(drafts, play.view, letter));
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
   const due = $derived(enter(notebook, right?.entry ?? {}));
   const written = $derived(enter(notebook, sheet.entry));
   /** An accept's number needs writing by itself only if it raises the promise. */
   const fillsBoth = $derived(letter?.kind === 'accept' && letter.n > notebook.promised);
-  /** What a promise can report. Empty if there is no choice to make. */
-  const reports = $derived.by((): readonly Report[] => {
-    const { accepted } = notebook;
-    if (letter?.kind !== 'prepare' || (accepted ?? remembered) === null) return [];
-    return [
-      ...(accepted === null ? [] : [{ source: 'accepted', report: accepted } as const]),
-      ...(remembered === null || samePair(remembered, accepted)
-        ? []
-        : [{ source: 'remembered', report: remembered } as const]),
-      { source: 'nothing', report: null },
-    ];
-  });
+  const reports = $derived(reportsOf(play.view));
 
-  const reportWords = (report: Pair | null): string => (report === null ? m.desk_nothing() : pairSign(report));
   const isRight = (report: Pair | null): boolean =>
     right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report);
-
-  function meaningOf(request: Request): string {
-    if (request.kind === 'prepare') return m.letter_prepare_means();
-    return inBattle ? m.desk_accept_stakes({ value: request.value }) : m.letter_accept_means();
-  }
 
   function lineOf(label: string, read: (page: Page) => string): Line {
     const entry = read(written);
@@ -109,22 +80,14 @@
     drafts.set({ [`${letter?.id} ${part}`]: value });
   }
 
-  function write(line: keyof Page, value: string | undefined): void {
-    draft(line, value);
-    if (inBattle && fillsBoth) draft('promised', value);
-  }
-
   function answer({ id }: Request, reply: ReplyDraft | null, entry = sheet.entry): void {
     if (submission.pending) return;
     if (reply === null && Object.keys(entry).length === 0) onaside(id);
     else submission.submit({ type: 'answer', re: id, entry, reply });
   }
 
-  function grant(request: Request, report = sheet.report): void {
-    // With no referee to stop it, a forgotten tap would count as a broken rule.
-    if (inBattle && play.view.header.level === 'exam' && progress?.current === 'write')
-      submission.remind(() => m.desk_how_agree({ n: request.n }));
-    else if (request.kind === 'accept') answer(request, { kind: 'accepted' });
+  function grant(request: Request, { report } = sheet): void {
+    if (request.kind === 'accept') answer(request, { kind: 'accepted' });
     else if (report === undefined) {
       if (progress?.current !== 'write') unreported = request.id;
       submission.remind(
@@ -143,13 +106,12 @@
 {#snippet token(line: keyof Page, title: string, hinted: boolean)}
   {@const isWritten = sheet.entry[line] !== undefined}
   <Stamp
-    {title}
-    detail={isWritten ? m.desk_written() : m.desk_write()}
+    title={isWritten ? m.desk_written({ entry: title }) : m.desk_write({ entry: title })}
     label={(line === 'promised' ? m.desk_write_promised : m.desk_write_accepted)({ entry: title })}
     aria-keyshortcuts={line === 'promised' && letter?.kind === 'accept' ? 'Q' : 'W'}
     pressed={isWritten}
     {hinted}
-    onpress={() => write(line, isWritten ? undefined : 'written')}
+    onpress={() => draft(line, isWritten ? undefined : 'written')}
   />
 {/snippet}
 
@@ -157,9 +119,7 @@
   {@const title = reportWords(report)}
   {@const isEnclosed = sheet.report !== undefined && samePair(sheet.report, report)}
   <Stamp
-    {title}
-    detail={isEnclosed ? m.desk_enclosed() : m.desk_enclose()}
-    label={m.desk_enclose_label({ entry: title })}
+    title={m.desk_enclose_label({ entry: title })}
     aria-keyshortcuts={REPORT_KEYS[source]}
     pressed={isEnclosed}
     hinted={isRight(report)}
@@ -167,29 +127,25 @@
   />
 {/snippet}
 
-<Panels tall>
+<Panels tall={!inBattle}>
   {#if letter === null}
     {@render instead()}
   {:else}
     {#key letter.id}
-      <Slip
-        from={letter.from}
-        {sender}
-        kind={kindWords(letter.kind)}
-        term={inBattle && !terms.textbook ? undefined : PHASES[letter.kind]()}
-        words={meaningOf(letter)}
-      >
-        <!-- Once there is a promise to compare with, a marked row would suggest writing. -->
-        <Row label={m.desk_write()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
-          {#if letter.kind === 'prepare' || (fillsBoth && !inBattle)}
-            {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
-            {@render token('promised', ballotLabel(letter.n), isDue)}
-          {/if}
-          {#if letter.kind === 'accept'}
-            {@const pair = { n: letter.n, value: letter.value }}
-            {@render token('accepted', pairSign(pair), !samePair(due.accepted, notebook.accepted))}
-          {/if}
-        </Row>
+      <Slip from={letter.from} {sender} kind={kindWords(letter.kind)} words={requestWords(letter)}>
+        {#if !inBattle}
+          <!-- Once there is a promise to compare with, a marked row would suggest writing. -->
+          <Row label={m.desk_write_row()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
+            {#if letter.kind === 'prepare' || fillsBoth}
+              {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
+              {@render token('promised', ballotLabel(letter.n), isDue)}
+            {/if}
+            {#if letter.kind === 'accept'}
+              {@const pair = { n: letter.n, value: letter.value }}
+              {@render token('accepted', pairSign(pair), !samePair(due.accepted, notebook.accepted))}
+            {/if}
+          </Row>
+        {/if}
       </Slip>
     {/key}
   {/if}
@@ -200,9 +156,7 @@
       lineOf(m.notebook_accepted(), ({ accepted }) => (accepted === null ? '' : pairSign(accepted))),
     ]}
   >
-    {#if letter?.kind === 'prepare' && reports.length === 0}
-      <p class="small muted">{m.desk_no_report()}</p>
-    {:else if letter?.kind === 'prepare' && !inBattle}
+    {#if letter?.kind === 'prepare' && reports.length > 1 && !inBattle}
       <Row
         label={m.desk_enclose()}
         step={unreported === letter.id && sheet.report === undefined ? 'missed' : rowStep(progress, 'report')}
@@ -213,36 +167,18 @@
     {/if}
   </Notebook>
 </Panels>
-{#if letter === null}
+{#if letter === null || inBattle}
   {@render children()}
 {:else}
   {@const kind = right === null ? '' : (right.reply?.kind ?? null)}
-  {@const promises = inBattle ? reports : []}
-  {@const grants = Math.max(1, promises.length)}
-  <Row
-    label={m.desk_reply()}
-    step={rowStep(progress, 'reply')}
-    columns={grants + 1 + Number(offersSilence) + Number(post !== undefined)}
-    bare
-  >
+  <Row label={m.desk_reply()} step={rowStep(progress, 'reply')} bare>
     {@render post?.()}
-    {#each promises as { source, report } (source)}
-      <Stamp
-        title={m.stamp_promise()}
-        detail={report === null ? m.face_no_report() : m.face_report({ pair: pairSign(report) })}
-        label={m.desk_promise_label({ entry: reportWords(report) })}
-        aria-keyshortcuts={REPORT_KEYS[source]}
-        hinted={isRight(report)}
-        onpress={() => grant(letter, report)}
-      />
-    {:else}
-      <Stamp
-        title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
-        aria-keyshortcuts="1"
-        hinted={kind === 'promise' || kind === 'accepted'}
-        onpress={() => grant(letter)}
-      />
-    {/each}
+    <Stamp
+      title={letter.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}
+      aria-keyshortcuts="1"
+      hinted={kind === 'promise' || kind === 'accepted'}
+      onpress={() => grant(letter)}
+    />
     <Stamp title={m.stamp_refuse()} aria-keyshortcuts="2" hinted={kind === 'reject'} onpress={() => refuse(letter)} />
     {#if offersSilence}
       <Stamp

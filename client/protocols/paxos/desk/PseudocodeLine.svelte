@@ -6,7 +6,6 @@
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-  import Note from '../../../ui/board/Note.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { PlayerGame } from '../player-game.ts';
   import Pseudocode from '../Pseudocode.svelte';
@@ -40,7 +39,7 @@
 </script>
 
 {#if step === 'withheld'}
-  <Note>{m.line_withheld()}</Note>
+  <p class="muted small">{m.line_withheld()}</p>
 {:else}
-  <div class="note card"><Pseudocode plan={PAXOS} active={linesOf(step).active} folded /></div>
+  <div class="card"><Pseudocode plan={PAXOS} active={linesOf(step).active} folded /></div>
 {/if}

@@ -10,7 +10,7 @@
   import Ticks from '../../../game/seat/Ticks.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
   import { letterLabel } from '../words/letters.ts';
-  import { lettersOf } from './pins.ts';
+  import { lettersOf } from './letters.ts';
 
   /** Any move that the protocol can express, with any number, time and recipients. It starts from `draft`. */
   let { play, submission, draft }: { play: PlayerGame; submission: Submission; draft: PlayerCommand } = $props();

@@ -53,11 +53,6 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
         seats: [rival.officer, ballot.officer],
       };
     }
-    case 'refused':
-      return {
-        words: m.dawn_kept_promise({ who: who(point.seat, seq), pair: pairSign(point.pair) }),
-        seats: [point.seat],
-      };
     case 'minority':
       return {
         words: m.dawn_minority({ who: all(point.votes), pair: pairSign(point.pair) }),
@@ -71,7 +66,8 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
       const isAgain = telling.account.chosen.some((one) => one.seq < seq);
       return point.before === null
         ? { words: (isAgain ? m.dawn_chosen_again : m.dawn_chosen)(params), seats, tone: 'chosen' }
-        : { words: m.dawn_conflict({ ...params, before: point.before }), seats, tone: 'warning' };
+        : // Those who accepted it may have kept every rule, so they aren't named.
+          { words: m.dawn_conflict({ pair: params.pair, before: point.before }), seats: [], tone: 'warning' };
     }
     case 'proved': {
       const { officer, pair } = point.proof;
@@ -178,19 +174,18 @@ export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Te
   if (rule === 'G3' && letter?.kind === 'accepted') return m.dawn_slip_lower({ who: by, n: letter.n });
   if (value === undefined) return broke(mistake);
   const params = { who: by, value };
-  const copy = copied === undefined ? null : { ...params, general: nameOf(copied) };
   switch (rule) {
     case 'O1':
-      return copy === null ? m.dawn_slip_early(params) : m.dawn_slip_copy(copy);
+      return copied === undefined ? m.dawn_slip_early(params) : m.dawn_slip_copy(params);
     case 'O3':
     case 'O4': {
       if (ignored === undefined) return broke(mistake);
-      const told = { ...params, general: nameOf(ignored.seat, ignored.seq), reported: ignored.pair.value };
+      const told = { ...params, reported: pairSign(ignored.pair) };
       return rule === 'O3' ? m.dawn_slip_own(told) : m.dawn_slip_older(told);
     }
     case 'O7':
     case 'O8':
-      if (copy !== null) return m.dawn_slip_counted(copy);
+      if (copied !== undefined) return m.dawn_slip_counted(params);
       if (account.chosen.some((pair) => pair.value === value)) return m.dawn_slip_unproven(params);
       return m.dawn_false_news(params);
     case 'X1':

@@ -1,5 +1,5 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, armyOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { acceptorOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Deed } from '../../../../shared/protocols/paxos/account/credits.ts';
@@ -11,7 +11,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Fact, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
-import { pairSign } from '../words/letters.ts';
+import { generalsWords, pairSign } from '../words/letters.ts';
 import { beatOf, mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
 import { fortPlace } from '../words/forts.ts';
 
@@ -181,7 +181,7 @@ function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
   }
 }
 
-function armiesWords(armies: readonly Army[]): string {
+export function armiesWords(armies: readonly Army[]): string {
   const [army = 0, ...more] = armies.map((one) => one.army);
   return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }
@@ -189,7 +189,7 @@ function armiesWords(armies: readonly Army[]): string {
 type Orders = Pick<Account, 'armies' | 'attacked'>;
 
 /** Armies that attack without a majority are lost. */
-export function lossWords({ armies, attacked }: Orders): readonly string[] {
+function lossWords({ armies, attacked }: Orders): readonly string[] {
   return [...new Set(armies.flatMap(({ value }) => (value === null || value === attacked ? [] : value)))].map(
     (value) => {
       const lost = armies.filter((one) => one.value === value);
@@ -235,7 +235,7 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
 }
 
 /** The sun rises only if the armies won, and not whenever the orders happen to match. */
-function battleOf({ armies, attacked }: Account, won: boolean): Battle {
+export function battleOf({ armies, attacked }: Account, won: boolean): Battle {
   return {
     won,
     orders: armies.map(({ army, value, by }) => ({
@@ -298,10 +298,7 @@ function plainCause({ account: { armies, attacked, lastLetter }, who }: Telling)
 }
 
 function insightWords(insight: Insight, cast: NamedCast): string {
-  const generals = (some: readonly Acceptor[]): string =>
-    some.length > 1 && some.every((one) => cast.player(one) === null)
-      ? m.lesson_generals({ numbers: listed(some.map(armyOf)) })
-      : listed(some.map(cast.label));
+  const generals = (some: readonly Acceptor[]): string => generalsWords(some, cast);
   switch (insight.type) {
     case 'knew':
       return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generals(insight.by) });

@@ -1,16 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Term from '../../../ui/parts/Term.svelte';
-  import Fold from '../../../ui/parts/Fold.svelte';
-  import GlossaryTable from './GlossaryTable.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { rulesMet } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
 
-  /** The rule card of this seat. It shows only the rules that the player has met so far. */
+  /** The rule card of a lesson. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();
 
   const met = $derived(rulesMet(play.view));
@@ -23,7 +20,6 @@
   });
 </script>
 
-{#if play.header.cunning}<p>{m.card_red_army()}</p>{/if}
 {#if met.length === 0}<p>{m.lesson_rules_none()}</p>{/if}
 <ul class="stack-2">
   {#each met as { ids, name, term, words } (ids[0])}
@@ -40,12 +36,6 @@
     </li>
   {/each}
 </ul>
-{#if play.header.level !== 'exam' && play.header.letters !== 'announcements'}
-  <label class="option tap-line">
-    <input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />{m.line_show()}
-  </label>
-{/if}
-<Fold heading={m.glossary_title()}><GlossaryTable /></Fold>
 
 <style>
   h3 {

@@ -13,6 +13,8 @@ import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.t
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import { ruleWords } from '../../../ui/words/by-id.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { progress } from '../../../learning/progress/progress.svelte.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
@@ -56,16 +58,33 @@ export function nextStepFor(
 }
 
 /** What this player is trying to achieve in a lesson. It holds from start to finish, and never gives the outcome away. */
-export function taskWords({ goals }: LessonForPlayers, { part }: LessonContext, { seat, header }: PlayerView): string {
+export function taskWords({ goals }: LessonForPlayers, { seat, header }: PlayerView): string {
   const wants = (kind: Goal['kind']): boolean => goals.some((goal) => goal.kind === kind);
   if (header.letters === 'announcements') return m.task_two_armies();
-  if (part?.breaks) return isAcceptor(seat) ? m.task_saboteur_general() : m.task_saboteur_officer();
   if (isAcceptor(seat)) return wants('consensus') ? m.task_general_choose() : m.task_general();
   if (header.officers?.some((officer) => officer === seat) === false) return m.task_watch();
   return wants('know') ? m.task_prove() : m.task_officer();
 }
 
-/** Whether the order belongs on the desk now. It can be given at any other time from its drawer. `isLed`: the lesson says whose turn it is. */
+/** A saboteur's task. It names the exact action, as far as the player can see what it contradicts. */
+export function secretOrderWords(
+  rule: RuleId,
+  { header: { wish }, received, proposer }: PlayerView,
+  cast: Cast,
+): string {
+  if (wish === null || (rule !== 'O3' && rule !== 'O4')) return m.lesson_secret_order({ name: ruleWords(rule) });
+  const reports = [...received.values()].flatMap(({ letter }) =>
+    letter.kind === 'promise' && letter.n === proposer.highest && letter.accepted !== null
+      ? [{ who: cast.label(letter.from), ...letter.accepted }]
+      : [],
+  );
+  const [highest] = reports.sort((one, other) => other.n - one.n);
+  return highest === undefined || highest.value === wish
+    ? m.lesson_secret_wish({ value: wish })
+    : m.lesson_secret_send({ value: wish, who: highest.who, other: highest.value });
+}
+
+/** Whether the order belongs on the desk now. At any other time it is under More. `isLed`: the lesson says whose turn it is. */
 export function isOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep): boolean {
   if (view.down || view.order !== undefined) return move?.type === 'order';
   if (move?.type === 'order' || view.ends !== null) return true;

@@ -3,14 +3,14 @@ import type { Held, MoveSource } from '../../../../shared/class/model/evidence.t
 import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import type { Letter, Reply } from '../../../../shared/protocols/paxos/letters.ts';
+import { isRequest, type Letter, type Reply } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import type { Option, PosedQuestion, Position, Prompt } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { Line } from '../../../ui/board/Notebook.svelte';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
-import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
+import { ballotLabel, faceOf, kindWords, pairSign, requestWords } from '../words/letters.ts';
 import { questionWords } from './words.ts';
 
 type Form = Prompt['form'];
@@ -90,10 +90,8 @@ function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly E
 }
 
 function slipOf(letter: Letter | undefined): Picture['open'] {
-  if (letter === undefined) return null;
-  const { title, detail = '' } = faceOf(letter);
-  const words = letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means();
-  return { from: letter.from, kind: `${title} ${detail}`, words };
+  if (letter === undefined || !isRequest(letter)) return null;
+  return { from: letter.from, kind: kindWords(letter.kind), words: requestWords(letter) };
 }
 
 function notebookLines({ promised, accepted }: Notebook): readonly Line[] {

@@ -1,7 +1,10 @@
 /** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
-import type { Letter, LetterKind, Pair } from '../../../../shared/protocols/paxos/letters.ts';
+import { armyOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import type { Letter, LetterKind, Pair, Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import type { NamedCast } from '../../../ui/words/named-cast.ts';
+import { listed } from '../../../ui/words/text.ts';
 import type { Face } from '../../../ui/words/protocol-words.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */
@@ -35,6 +38,10 @@ export function letterWords(letter: Letter): string {
       return m.letter_announce({ value: letter.value });
   }
 }
+
+/** What a request asks of the general who opens it. */
+export const requestWords = (request: Request): string =>
+  request.kind === 'prepare' ? m.letter_prepare_means(request) : m.letter_accept_means(request);
 
 /** The short text, for a list or an envelope. */
 export function letterLabel(letter: Letter): string {
@@ -102,4 +109,12 @@ export function notebookWords({ promised, accepted }: Notebook): string {
   return accepted === null
     ? m.watch_notebook_nothing({ promised })
     : m.watch_notebook({ promised, n: accepted.n, value: accepted.value });
+}
+
+/** "generals 1 and 3", or their players' names. */
+export function generalsWords(generals: readonly Acceptor[], cast: NamedCast): string {
+  const sorted = [...generals].sort();
+  return sorted.length > 1 && sorted.every((one) => cast.player(one) === null)
+    ? m.lesson_generals({ numbers: listed(sorted.map(armyOf)) })
+    : listed(sorted.map(cast.label));
 }

@@ -12,7 +12,7 @@
   } from '../../../../shared/protocols/two-phase-commit/letters.ts';
   import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
   import type { Pin } from '../../../ui/board/pieces.ts';
-  import Note from '../../../ui/board/Note.svelte';
+  import { sentences } from '../../../ui/words/text.ts';
   import Notebook from '../../../ui/board/Notebook.svelte';
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
@@ -22,11 +22,10 @@
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
-  import Knowledge from '../../../game/seat/Knowledge.svelte';
+  import Knowledge from './Knowledge.svelte';
   import Panels from '../../../game/seat/Panels.svelte';
   import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
   import Row from '../../../game/seat/Row.svelte';
-  import { SimpleDesk } from '../../../game/seat/simple-desk.svelte.ts';
   import { Submission } from '../../../game/seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import words, { glossWords, meansWords, stateWords } from '../words.ts';
@@ -48,7 +47,6 @@
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
 
-  const simple = new SimpleDesk(() => desk, lessons, cast.outline);
   const drafts = new Drafts(play, past === null);
   const inbox = new Inbox<Letter>({
     drafts,
@@ -80,7 +78,7 @@
   const directed = $derived(Boolean(desk.lesson) && play.view.cue?.task !== 'play');
   const task = $derived(taskOf(play.view, directed));
   const allStamps = $derived(stampsOf(play.view, letter, task, directed));
-  const stamps = $derived(simple.isOn && directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
+  const stamps = $derived(desk.lesson && directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
   const mayFinish = $derived(Boolean(desk.ondawn) && !directed && task === null && play.view.sent.length > 0);
   const situation = $derived([letter?.id, task, play.view.notebook.state, allStamps.states, allStamps.kinds].join(' '));
   const knowledge = $derived(knowledgeWords(play.view, cast));
@@ -92,7 +90,9 @@
   const prompt = $derived.by(() => {
     if (play.view.down) return m.tpc_waiting_raided();
     if (letter !== null) return answerPrompt(play.view, letter);
-    if (task !== null) return movePrompt(play.view, task);
+    if (past === null && play.view.ends !== null) return m.tpc_dawn();
+    const isAgain = play.view.cue?.again === true && task === 'time-out';
+    if (task !== null) return sentences([isAgain && m.tpc_again_ask(), movePrompt(play.view, task)]);
     return directed && unanswered(play.view).length > 0 ? m.desk_letter_aside() : waitPrompt(play.view);
   });
 
@@ -172,7 +172,6 @@
   {desk}
   {submission}
   {inbox}
-  {simple}
   task={desk.lesson ? (isGeneral ? m.tpc_task_general : m.tpc_task_officer)() : null}
   {words}
   {far}
@@ -180,19 +179,12 @@
   {prompt}
   {situation}
   help={advice && { steps: [], show: () => (shownIn = situation) }}
-  {knowledge}
   waits={letter === null && task === null}
   job={isGeneral ? m.tpc_class_now_general() : m.tpc_class_now_officer()}
   forgotten={play.view.sentBeforeRaid ?? 0}
-  drawers={[
-    { name: m.lesson_rules(), icon: 'rules', content: rules },
-    { name: m.free_title(), icon: 'write', content: freely, isAdvanced: true },
-  ]}
+  {rules}
+  more={freely}
 >
-  {#snippet notes()}
-    {#if play.view.cue?.again === true && task === 'time-out'}<Note>{m.tpc_again_ask()}</Note>{/if}
-    {#if past === null && play.view.ends !== null}<Note>{m.tpc_dawn()}</Note>{/if}
-  {/snippet}
   <Panels>
     {#if letter === null}
       <Knowledge {...knowledge} />
@@ -225,7 +217,7 @@
       </Row>
       {#if letter !== null && replies.length > 0}
         <Row label={m.desk_reply()}>
-          {#each simple.isOn ? replies : [...replies, null] as kind (kind)}
+          {#each desk.lesson ? replies : [...replies, null] as kind (kind)}
             <Stamp
               title={kind ?? m.stamp_silence()}
               detail={kind === null ? '' : glossWords(kind)}

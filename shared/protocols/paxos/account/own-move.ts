@@ -4,11 +4,11 @@ import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } fr
 import { isMistake } from '../../../engine/game/verdict.ts';
 import { toReply } from '../answer.ts';
 import type { Answered, ProtocolAct, ProtocolEvent } from '../events.ts';
-import { asPlayed, repair } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { voteIn, type AcceptLetter, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
-import { advance, agreementHolds, findings, newReferee, officerIn, type Referee } from '../referee.ts';
+import { advance, findings, newReferee, officerIn, type Referee } from '../referee.ts';
+import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { wishOf } from './ballots.ts';
 import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
@@ -25,19 +25,37 @@ import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
  *  waited    waited for more promises         proposing at once
  *  unproven  waited for proof                 announcing at once
  */
-const KINDS = [
-  ...['refused', 'reported', 'highest', 'adopted', 'copy', 'stale', 'waited', 'unproven'],
-  ...['accepted', 'promised', 'asked'],
-] as const;
+const KINDS = ['refused', 'reported', 'highest', 'adopted', 'copy', 'stale', 'waited', 'unproven'] as const;
+export type Kind = (typeof KINDS)[number];
+
+/** The rules that each alternative breaks. */
+const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
+  refused: ['G1', 'G3'],
+  reported: ['G4', 'G5'],
+  highest: ['O4'],
+  adopted: ['O3'],
+  copy: ['O1'],
+  stale: ['O2'],
+  waited: ['O1'],
+  unproven: ['O7', 'O8', 'X1'],
+};
+
+/** What a player has been through. */
+export interface Experience {
+  /** The rules about which the referee warned them in this game. */
+  readonly slips: readonly string[];
+  /** The kinds of move that earlier dawns have shown them, the latest last. */
+  readonly shown: readonly string[];
+}
 
 interface Choice {
-  readonly kind: (typeof KINDS)[number];
+  readonly kind: Kind;
   /** The number and the time that the real move was about. The time is empty if it had none. */
   readonly n: number;
   readonly value: string;
   /** The time that the wrong move would have proposed. */
   readonly instead?: string;
-  readonly wrong?: readonly ProtocolAct[];
+  readonly wrong: readonly ProtocolAct[];
 }
 
 export interface OwnMove extends Omit<Choice, 'wrong'> {
@@ -45,11 +63,8 @@ export interface OwnMove extends Omit<Choice, 'wrong'> {
   readonly seq: number;
   /** Null unless the judge confirms that the wrong move could have left an army alone. */
   readonly sideLine: LoneAttack | null;
-}
-
-export interface Correction {
-  readonly move: ProtocolEvent | undefined;
-  readonly agrees: boolean;
+  /** The player made it only after a warning. */
+  readonly hasSlipped: boolean;
 }
 
 /** A shorter wait leaves a person no time to be tempted. */
@@ -58,38 +73,40 @@ const LEAST_WAIT_MS = 3000;
 /** Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame. */
 const [MOST_EVENTS, MOST_MISTAKES, MOST_OF_A_KIND, MOST_SEARCHES] = [1500, 3, 3, 8];
 
-/** `isOwn` says whether the player had the seat at an event. Null if they made no correct move with a letter. */
+/**
+ * Prefers the rule on which the player slipped, and then the one that has gone longest without being shown. `isOwn` says
+ * whether the player had the seat at an event. Null if none of their correct moves had a tempting alternative.
+ */
 export function ownMoveIn(
   record: SessionRecord,
   verdict: Verdict,
   seat: Seat,
   isOwn: (seq: number) => boolean,
+  { slips, shown }: Experience = { slips: [], shown: [] },
 ): OwnMove | null {
   const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
   const choices = choicesIn(record, seat).filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq));
-  const ranked = KINDS.flatMap((kind) => choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND));
+  const hasSlipped = (kind: Kind): boolean => RULES[kind].some((rule) => slips.includes(rule));
+  const ranked = KINDS.toSorted((a, b) => shown.indexOf(a) - shown.indexOf(b)).flatMap((kind) =>
+    choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND),
+  );
+  const slipped = ranked.filter(({ kind }) => hasSlipped(kind));
+  const wanted = slipped.length > 0 ? slipped : ranked;
   const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): OwnMove => ({
-    ...{ kind, n, value, seq, sideLine },
+    ...{ kind, n, value, seq, sideLine, hasSlipped: hasSlipped(kind) },
     ...(instead !== undefined && { instead }),
   });
-  for (const choice of ranked.slice(0, MOST_SEARCHES)) {
-    const sideLine = choice.wrong && branch(record, verdict, seat, choice.from, choice.wrong);
+  for (const choice of wanted.slice(0, MOST_SEARCHES)) {
+    const sideLine = branch(record, verdict, seat, choice.from, choice.wrong);
     if (sideLine) return told(choice, sideLine);
   }
-  return ranked[0] === undefined ? null : told(ranked[0], null);
+  return wanted[0] === undefined ? null : told(wanted[0], null);
 }
 
 /** What a mistake that was really made could have led to. */
 export function riskOf(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): LoneAttack | null {
   const wrong = record.events.filter(isProtocolEvent).filter((event) => event.seq === seq);
   return branch(record, verdict, seat, seq, wrong);
-}
-
-/** The move that the judge puts in place of a mistake, if any, and whether that alone gives agreement. */
-export function correctionOf({ header, events }: SessionRecord, seq: number): Correction {
-  const played = events.filter(isProtocolEvent);
-  const repaired = repair(header, played, asPlayed(header, played), new Set([seq]));
-  return { move: repaired.events.find((event) => event.seq === seq), agrees: agreementHolds(repaired.referee) };
 }
 
 /** A seat's own wish, and the times in the letters that it wrote or received. */
@@ -130,50 +147,41 @@ function choicesIn({ header, events }: SessionRecord, seat: Seat): readonly Plac
   const wish = isProposer(seat) ? wishOf(header, seat) : null;
   const choices: Placed[] = [];
   let waits: (Omit<Placed, 'seq'> & { readonly since: number })[] = [];
-  const isWrong = (acts: readonly ProtocolAct[] = []): boolean =>
-    acts.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
-  const place = (from: number) => (choice: Choice) => {
-    const { wrong, ...right } = choice;
-    return { ...(isWrong(wrong) ? choice : right), from };
-  };
+  const isWrong = ({ wrong }: Choice): boolean =>
+    wrong.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
   for (const event of events.filter(isProtocolEvent)) {
     const { seq, at } = event;
     const isLong = ({ since }: { readonly since: number }): boolean => at - since >= LEAST_WAIT_MS;
     if ((event.type === 'sent' ? event.letter.from : 'by' in event && event.by) === seat) {
-      const made = [...waits.splice(0).filter(isLong), ...choicesAt(referee, event, wish).map(place(seq))];
-      choices.push(...made.map((one) => ({ ...one, seq })));
+      const made = [...waits.splice(0).filter(isLong), ...choicesAt(referee, event, wish).filter(isWrong)];
+      choices.push(...made.map((one) => ({ from: seq, ...one, seq })));
     }
     const letter = event.type === 'delivered' ? letterOf(referee.messages, event.letter) : null;
     const held = isProposer(seat) ? promisesOf(referee, seat).size : 0;
     advance(referee, event);
     if (isProposer(seat) && (letter?.to === seat || letter?.from === seat))
-      waits.push(...waitsAfter(referee, letter, held, wish).map((one) => ({ ...place(seq + 1)(one), since: at })));
+      waits.push(...waitsAfter(referee, letter, held, wish).map((one) => ({ ...one, from: seq + 1, since: at })));
     // A wait is over once the move is allowed, however long the player then takes.
-    waits = waits.filter((one) => isLong(one) || isWrong(one.wrong));
+    waits = waits.filter((one) => isLong(one) || isWrong(one));
   }
   return choices;
 }
 
 function choicesAt(referee: Referee, event: ProtocolEvent, wish: string | null): readonly Choice[] {
   if (event.type === 'answered') return answerChoices(referee, event);
-  if (event.type !== 'sent' || event.letter.kind === 'announce') return [];
-  const { letter } = event;
-  return letter.kind === 'accept'
-    ? proposalChoices(referee, letter, wish)
-    : [{ kind: 'asked', n: letter.n, value: '' }];
+  return event.type === 'sent' && event.letter.kind === 'accept' ? proposalChoices(referee, event.letter, wish) : [];
 }
 
 function answerChoices({ messages }: Referee, { type, by, re, notebook, reply }: Answered): readonly Choice[] {
   const request = letterOf(messages, re);
   if (reply?.kind === 'promise') {
-    if (reply.accepted === null) return [{ kind: 'promised', n: reply.n, value: '' }];
+    if (reply.accepted === null) return [];
     const wrong = [{ type, by, re, notebook, reply: { ...reply, accepted: null } }];
     return [{ kind: 'reported', ...reply.accepted, wrong }];
   }
   if (reply === null || request?.kind !== 'accept') return [];
   const pair = { n: request.n, value: request.value };
-  if (reply.kind === 'accepted') return [{ kind: 'accepted', ...pair }];
-  if (pair.n >= notebook.promised) return [];
+  if (reply.kind === 'accepted' || pair.n >= notebook.promised) return [];
   // A higher entry stays, or the general's later reports would be wrong too.
   const written = (notebook.accepted?.n ?? 0) > pair.n ? notebook : { ...notebook, accepted: pair };
   const wrong = [{ type, by, re, notebook: written, reply: toReply({ kind: 'accepted' }, request, reply.id) }];

@@ -16,8 +16,6 @@ export type Point = { readonly seq: number; readonly letters: readonly Letter[];
   | { readonly type: 'asked'; readonly ballot: Ballot }
   | { readonly type: 'proposed'; readonly ballot: Ballot; readonly value: string }
   | { readonly type: 'outbid'; readonly outbid: Outbid }
-  /** A general kept a promise, and turned this proposal down. */
-  | { readonly type: 'refused'; readonly seat: Seat; readonly pair: Pair }
   /** Only these generals, too few, ever accepted the pair. */
   | { readonly type: 'minority'; readonly pair: Pair; readonly votes: readonly Move[] }
   /** `before`: another time, which was chosen already. */
@@ -127,36 +125,6 @@ export function momentsIn(
   // A failure begins with its weightiest reason, and a success is told in order.
   if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
   return { cause: [...settled, ...chosen, ...troubles].slice(-2).sort((a, b) => a.seq - b.seq), points };
-}
-
-const REVEALED_POINTS = 3;
-
-/** What a battle's players couldn't see: each choice, and the mistake that lost the battle or the moves that saved it. */
-export function revealIn(game: Game, mistakes: readonly Mistake[], reader: Seat | null): readonly Point[] {
-  const { verdict, ballots } = game;
-  const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
-  const decisive = [...choices.map((pair) => choice(game, pair)), ...mistakes.slice(0, 1).map(erred)];
-  const [first] = choices;
-  if (first === undefined || decisive.length > 1) return turningPoints(decisive, []);
-  const yielded = ballots.find((one) => one.gaveUp !== null && one.proposal?.value === first.value);
-  const saves = [
-    ...proposal(yielded ?? ballotFor(game, first)),
-    ...lateRefusal(game, first, reader),
-    ...minority(game),
-  ];
-  return turningPoints(decisive, saves, REVEALED_POINTS);
-}
-
-/** The first refusal of a proposal for another time than the chosen one, by the reader if they made one. */
-function lateRefusal({ trails }: Game, chosen: Pair, reader: Seat | null): readonly Point[] {
-  const own = trails.filter(({ letter }) => letter.from === reader);
-  for (const { letter, sent } of [...own, ...trails]) {
-    if (letter.kind !== 'reject' || letter.promised <= letter.n) continue;
-    const request = trails.find((one) => one.letter.id === letter.re)?.letter;
-    if (request?.kind === 'accept' && request.value !== chosen.value)
-      return [{ type: 'refused', seq: sent, letters: [letter], seat: letter.from, pair: request }];
-  }
-  return [];
 }
 
 /** Far more than a scene has, unless its players write letters of their own. */

@@ -72,6 +72,9 @@ export function adviceForOfficer(view: PlayerView, now: number, company = false)
   return officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience: advisedPatience(view, company) }, now);
 }
 
+/** The game time from which an officer is advised to ask again, unless their letters allow another move. */
+export const retryAt = (view: PlayerView, company: boolean): number => view.lastSentAt + advisedPatience(view, company);
+
 function advisedPatience(view: PlayerView, company: boolean): number {
   const { level, mission, battle } = view.header;
   if (battle) return patienceInBattle(view, company);

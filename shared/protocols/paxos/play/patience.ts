@@ -38,10 +38,19 @@ function patienceInMission(view: PlayerView): number {
 
 /** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */
 export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
-  if (view.header.cunning) return untilLastLetter(view) + patienceWithCunning(view);
-  if (!isRefused(view)) return untilLastLetter(view) + SILENCE;
+  const start = lastProgressAt(view) - view.lastSentAt;
+  if (view.header.cunning) return start + patienceWithCunning(view);
+  if (!isRefused(view)) return start + SILENCE;
   const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
-  return hasRivalPerson ? untilLastLetter(view) + BACKOFF * turns : 0;
+  return hasRivalPerson ? start + BACKOFF * turns : 0;
+}
+
+/** A resend doesn't restart the wait, and nor does a letter of an older round, or one that comes after the round has failed. */
+function lastProgressAt(view: PlayerView): number {
+  const replies = [...view.received.values()].filter(
+    ({ letter }) => 're' in letter && letter.n === view.proposer.highest,
+  );
+  return Math.max(view.askedAt, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
 }
 
 /** How long to wait for the other replies after one refusal, and after none. */
@@ -71,10 +80,13 @@ function isUnanswered({ received, proposer }: PlayerView): boolean {
 }
 
 /** True if so many generals rejected the last ballot number that it cannot reach a quorum. */
-export function isRefused({ received, proposer, header }: PlayerView): boolean {
+export const isRefused = (view: PlayerView): boolean => refusedAt(view) !== null;
+
+function refusedAt({ received, proposer, header }: PlayerView): number | null {
   const refusing = new Set<number>();
-  for (const { letter } of received.values()) {
+  for (const { letter, firstAt } of received.values()) {
     if (letter.kind === 'reject' && letter.n === proposer.highest) refusing.add(armyOf(letter.from));
+    if (refusing.size > header.armies - quorumOf(header.armies)) return firstAt;
   }
-  return refusing.size > header.armies - quorumOf(header.armies);
+  return null;
 }

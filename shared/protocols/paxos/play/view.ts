@@ -5,7 +5,7 @@ import { blankView, followInView, noteMove } from '../../../engine/game/view.ts'
 import { castVote, dutyByNotebook, grant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
 import { voteOf } from '../general-rules.ts';
 import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts';
-import { highestIn, type Letter, type Pair } from '../letters.ts';
+import { highestIn, isRequest, type Letter, type Pair, type Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../proposer-state.ts';
 import type { PlayerHeader } from './header.ts';
@@ -15,6 +15,8 @@ import type { Cue } from './scene/scene.ts';
 export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Notebook, Cue> {
   /** The highest number seen in any letter. */
   highestSeen: number;
+  /** The game time of the officer's latest request. Sending one again doesn't count. */
+  askedAt: number;
   /** What the general remembers having granted. It forgets this if the world erases its notebook. */
   acceptor: AcceptorState;
   readonly proposer: ProposerState;
@@ -30,6 +32,7 @@ export function newView(header: PlayerHeader, seat: Seat): PlayerView {
   return {
     ...blankView<Letter, PlayerHeader, Notebook, Cue>(header, seat, EMPTY_NOTEBOOK),
     highestSeen: 0,
+    askedAt: 0,
     acceptor: newAcceptorState(),
     proposer: newProposerState(),
     knowledge: newKnowledge(),
@@ -43,8 +46,7 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
   followInView(view, event);
   switch (event.type) {
     case 'sent':
-      if (event.letter.kind === 'prepare') notePrepare(view.proposer, event.letter.n);
-      if (event.letter.kind === 'accept') noteAccept(view.proposer, event.letter.n, event.letter.value);
+      if (isRequest(event.letter)) noteRequest(view, event.letter);
       break;
     case 'delivered':
       read(view, event.letter);
@@ -77,6 +79,13 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
     default:
   }
   return view;
+}
+
+function noteRequest(view: PlayerView, request: Request): void {
+  const { proposer } = view;
+  if (!(request.kind === 'prepare' ? proposer.prepared : proposer.accepts).has(request.n)) view.askedAt = view.at;
+  if (request.kind === 'prepare') notePrepare(proposer, request.n);
+  else noteAccept(proposer, request.n, request.value);
 }
 
 function read(view: PlayerView, letter: Letter): void {

@@ -5,13 +5,12 @@ import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { acceptorsOf, armyOf, type Seat } from '../../../engine/game/seats.ts';
 import type { Action } from '../../../engine/replay/side-line.ts';
-import { isSameAct } from '../../../engine/replay/steps.ts';
 import { isRequest } from '../letters.ts';
 import { EMPTY_NOTEBOOK } from '../notebook.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 import type { SessionRecord } from '../play/record.ts';
-import { add, boardAfter, deliver, HELD, messengerOf, passTime, play, run, type Board } from './analysis-board.ts';
+import { add, boardAfter, deliver, messengerOf, play, run, type Board } from './analysis-board.ts';
 import { finish, keepToGame, makeDueMoves } from './correct-players.ts';
 
 /** The game's events after an action at the event `seq`. A letter that has landed by then is first put back on its way. */
@@ -68,23 +67,10 @@ function carryOut(board: Board, action: Action): Refusal | null {
       return null;
     case 'move':
       return play(board, action.seat, action.move as PlayerCommand);
-    case 'follow':
-      return follow(board, action.events as readonly GameEvent[]);
     case 'finish':
       if (action.like) keepToGame(board, action.like.events as readonly GameEvent[], action.like.from);
       return finish(board);
   }
-}
-
-function follow(board: Board, events: readonly GameEvent[]): null {
-  for (const [i, event] of events.entries()) {
-    if (event.type === 'delivered') carryOut(board, { type: 'deliver', letter: event.letter });
-    else add(board, event);
-    const sent = letterSentBy(event);
-    if (sent !== null) add(board, { type: 'departed', letter: sent.id, copy: 1, ...HELD });
-    if (!isSameAct(event, events[i + 1] ?? null)) passTime(board);
-  }
-  return null;
 }
 
 export const moveBy = (seat: Seat, move: PlayerCommand): Action => ({ type: 'move', seat, move });

@@ -78,10 +78,9 @@
 <div class="long">
   <Panels tall>
     <Slip from={letter.from} kind={kindWords('prepare')} words={m.march_forts({ count: pages.length })}>
-      <Row label={m.desk_write()} bare>
+      <Row label={m.desk_write_row()} bare>
         <Stamp
-          title={ballotLabel(n)}
-          detail={isWritten ? m.desk_written() : m.desk_write()}
+          title={(isWritten ? m.desk_written : m.desk_write)({ entry: ballotLabel(n) })}
           label={m.desk_write_promised({ entry: ballotLabel(n) })}
           aria-keyshortcuts="W"
           pressed={isWritten}
@@ -116,7 +115,7 @@
     </Notebook>
   </Panels>
 </div>
-<Row label={m.desk_reply()} columns={4} bare>
+<Row label={m.desk_reply()} bare>
   {@render horse()}
   <Stamp title={m.stamp_promise()} aria-keyshortcuts="1" onpress={grant} />
   <Stamp title={m.stamp_refuse()} aria-keyshortcuts="2" onpress={() => onanswer(rows.map(refusal))} />

@@ -7,7 +7,7 @@
   import { atFort, HERALDS_MS, RAID_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
   import { ARRESTED, floodedAt, isTooLate, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import Note from '../../../../ui/board/Note.svelte';
+  import { held } from '../../../../game/seat/places.svelte.ts';
   import Stamp from '../../../../ui/board/Stamp.svelte';
   import Ambush from '../../../../compat/march/Ambush.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -23,8 +23,8 @@
   import { comingHome } from '../../../../game/seat/walkers.ts';
   import { nightBriefing } from '../../../../ui/words/nights.ts';
   import GeneralDesk from '../../desk/GeneralDesk.svelte';
-  import OfficerDesk from '../../desk/OfficerDesk.svelte';
-  import { generalProgress } from '../../desk/steps.ts';
+  import OfficerDesk from './OfficerDesk.svelte';
+  import { generalProgress } from '../../desk/general.ts';
   import { faceOf } from '../../words/letters.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import Road from '../Road.svelte';
@@ -51,7 +51,6 @@
     walkersOf,
   } from './reading.ts';
   import RefereeBadge from './RefereeBadge.svelte';
-  import RefereeNote from './RefereeNote.svelte';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
@@ -61,7 +60,7 @@
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
 
-  /** For how long a line of news stays in the valley, and the night's briefing. */
+  /** For how long the desk's line gives a piece of news, and the night's briefing. */
   const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
 
   const cast = castHere();
@@ -142,7 +141,6 @@
 
   const prompt = $derived.by(() => {
     if (isDawn) return play.view.councilAt === null ? m.march_closed() : m.march_vote_soon();
-    if (play.view.down) return m.march_prompt_raided();
     if (officer === null) {
       if (letter === null && !isAwaited) return m.lesson_wait_letters();
       if (letter === null) return page.order === null ? m.march_which_first() : m.march_prompt_moot({ fort: name });
@@ -199,6 +197,25 @@
       (hasMoved && letter === null && officer?.stage !== 'propose'),
   );
   const flooded = $derived(floodedAt(play.view, at.now));
+
+  /** The line says that the referee has come or gone, until the player's next move. */
+  const refereeMovedAt = held(
+    () => String(isWatched),
+    () => play.view.lastSentAt,
+  );
+  let hasRefereeCome = $state(wasWatched);
+  $effect(() => {
+    if (isWatched) hasRefereeCome = true;
+  });
+  const referee = $derived(
+    hasRefereeCome && play.view.lastSentAt === refereeMovedAt.value && !isFirstNight && !isDawn
+      ? (isWatched ? m.march_guide_watched : m.march_guide_alone)()
+      : null,
+  );
+  const showsFlood = $derived(
+    flooded === play.seat ||
+      (officer !== null && (guide === null || (!isNew && at.now < (play.view.flood?.at ?? 0) + NEWS_MS))),
+  );
 
   const secondsTo = (time: number): number => Math.max(0, Math.ceil((time - at.now) / 1000));
 
@@ -269,40 +286,26 @@
     partial={officer === null}
     waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
     walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
-    {prompt}
     situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
     {isClosed}
     {drawers}
   >
     {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
-    {#snippet notes()}
+    {#snippet line()}
       <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
-      <div class="line">
-        <RefereeNote
-          {isWatched}
-          {wasWatched}
-          lastSentAt={play.view.lastSentAt}
-          isHidden={isFirstNight || isDawn || play.view.down}
-        />
-        {#if play.view.down}
-          {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
-          <Note tone="warning">
-            {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">
-                {m.march_seconds({ seconds })}
-              </b>{/if}
-          </Note>
-        {:else if headline !== undefined && showsNews}
-          <div class="bold breaks" aria-hidden="true"><Note>{cast.sentence(headline.words)}</Note></div>
-        {:else if flooded === play.seat || (flooded !== null && officer !== null && (guide === null || (!isNew && at.now < (play.view.flood?.at ?? 0) + NEWS_MS)))}
-          <Note>
-            {flooded === play.seat
-              ? m.march_news_flooded()
-              : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
-              {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
-            </b>
-          </Note>
-        {:else if guide !== null}<Note>{cast.sentence(guide)}</Note>{/if}
-      </div>
+      {#if play.view.down}
+        {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
+        {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
+      {:else if isDawn}{prompt}
+      {:else if headline !== undefined && showsNews}
+        <span class="hidden">{prompt}</span><span aria-hidden="true">{cast.sentence(headline.words)}</span>
+      {:else if flooded !== null && showsFlood}
+        {flooded === play.seat
+          ? m.march_news_flooded()
+          : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
+          {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
+        </b>
+      {:else}{sentences([referee, cast.sentence(guide ?? prompt)])}{/if}
     {/snippet}
     {#snippet beside()}
       {#if isWatched && !isFirstNight && !isClosed}<RefereeBadge />{/if}
@@ -348,7 +351,7 @@
             {#if isAwaited}{m.march_tap_letter()}{:else if hasMoved && !isFirstNight && !isDawn}{m.march_inbox_empty()}{/if}
           </p>
         {/snippet}
-        <Row label={m.desk_reply()} columns={hasHorse ? 2 : 1} bare>
+        <Row label={m.desk_reply()} bare>
           {#if last !== null}
             {#if hasHorse}{@render horse()}{/if}
             <Stamp
@@ -363,20 +366,12 @@
     {:else if isAmbusher}<Ambush {at} />
     {:else if page.order !== null}<p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
     {:else if officer !== null}
-      <OfficerDesk
-        view={() => page.view}
-        choices={officer.choices}
-        turn={officer.turn}
-        due={isClosed ? null : officer.due}
-      />
+      <OfficerDesk view={() => page.view} {officer} due={isClosed ? null : officer.due} />
     {/if}
   </SeatScreen>
 {/if}
 
 <style>
-  .line {
-    text-align: center;
-  }
   .idle {
     display: grid;
     place-content: center;
@@ -388,10 +383,5 @@
   }
   .taken {
     height: 6.125rem;
-  }
-  @media (max-width: 36rem) {
-    .line {
-      font-size: var(--text-1);
-    }
   }
 </style>

@@ -13,14 +13,26 @@ import {
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { Pin } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Choices } from '../../desk/choices.ts';
-import { OpenStep } from '../../desk/open-step.svelte.ts';
-import { pinOf, proofsIn, sendingPin, timesIn, type Proof } from '../../desk/pins.ts';
-import type { OfficerStep } from '../../desk/steps.ts';
+import { pinOf, proofsIn, timesIn, type Proof } from '../../desk/letters.ts';
+import { letterLabel } from '../../words/letters.ts';
+import { OpenStep, type OfficerStep } from './open-step.svelte.ts';
 import { fortName } from '../../words/forts.ts';
 import type { AtDesk } from './at-desk.svelte.ts';
 import { stageAt, type Stage } from './reading.ts';
 import { sentences } from '../../../../ui/words/text.ts';
+
+/** What an officer can choose from at each step, and how the choice is sent. */
+interface Choices {
+  readonly numbers: readonly number[];
+  readonly ask: (n: number) => void;
+  /** The forts that one prepare may cover. Each has a stamp for every number. */
+  readonly reaches: readonly { readonly title: string; readonly ask: (n: number) => void }[] | undefined;
+  readonly times: readonly string[];
+  readonly proposed: string | undefined;
+  readonly propose: (time: string) => void;
+  readonly proofs: readonly Proof[];
+  readonly prove: (proof: Proof) => void;
+}
 
 const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
   ask: 'ask',
@@ -58,12 +70,11 @@ export class MarchOfficer {
       numbers: this.#isPlain || isLong ? [n] : [n, n + armies, n + 3 * armies],
       ask: (number) => this.#ask(number, () => false),
       reaches: isLong ? this.#reaches : undefined,
-      rounds: ballot === null ? [] : [ballot.n],
+      proposed: proposal?.value,
       times: ballot === null ? [] : proposal ? [proposal.value] : timesIn(view, replies),
       propose: (time) => this.#propose(time),
       proofs: proofsIn(replies, proposal),
       prove: (proof) => this.#attack(proof),
-      room: proposal ? 2 : Math.min(5, armies + 1),
     };
   });
 
@@ -118,7 +129,7 @@ export class MarchOfficer {
     const { play, fort, now } = this.#at;
     const { ballot, view } = this.#page;
     const letter = this.#replies.find(({ from }) => from === general);
-    const reply = letter && pinOf({ key: letter.id, letter, isCopy: false }, who);
+    const reply = letter && pinOf(letter, who);
     if (this.turn.step === 'ask' && !this.#isPlain && !isClosed) {
       const picked = this.#to.includes(general);
       const { title, detail } = reply ?? {
@@ -158,7 +169,9 @@ export class MarchOfficer {
       this.#send(
         value === null ? prepareFor(askedWith(play.view, this.#page), n, to) : { type: 'accept', fort, n, to, value },
       );
-    return [{ ...sendingPin(request, who, errand ? caption : '', send), caption }];
+    const title = errand ? m.desk_resend() : m.desk_send();
+    const label = m.desk_send_label({ action: title, letter: letterLabel(request), who });
+    return [{ key: `send ${request.kind} ${request.n}`, look: 'blank', title, caption, label, onpress: send }];
   }
 
   /** A new number would end a round that is going well. */

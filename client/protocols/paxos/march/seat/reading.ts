@@ -25,7 +25,7 @@ import type { Walker } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import { uncapitalised } from '../../../../ui/words/text.ts';
-import type { OfficerStep } from '../../desk/steps.ts';
+import type { OfficerStep } from './open-step.svelte.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
 import type { Tile } from '../tiles.ts';
 import { fortName } from '../../words/forts.ts';

@@ -5,7 +5,6 @@
   import type { Refused } from '../../../../../shared/wire/refusal.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { seatLabel } from '../../../../ui/words/seats.ts';
-  import Hint from '../../../../game/seat/Hint.svelte';
   import { adviceWords } from '../../words/advice.ts';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../../../ui/words/events.ts';
@@ -13,7 +12,7 @@
   import AnswerAdvice from './AnswerAdvice.svelte';
   import { playBefore, RetrySession, type Task } from './retry-session.svelte.ts';
   import { uncapitalised } from '../../../../ui/words/text.ts';
-  import { ruleWords } from '../../../../ui/words/by-id.ts';
+  import { hintWords, ruleWords } from '../../../../ui/words/by-id.ts';
 
   let { tasks }: { tasks: readonly Task[] } = $props();
 
@@ -99,7 +98,7 @@
     {#if rehearsal.hinted}
       <div class="note stack-3" role="note" aria-label={m.retry_hint()}>
         {#each task.mistake.remarks as hint (hint.sentence)}
-          <Hint {hint} />
+          <p class="bold">{hintWords(hint)}</p>
           <p>{m.letter_right({ right: uncapitalised(ruleWords(hint.rule, 'right')) })}</p>
         {/each}
       </div>
@@ -124,7 +123,7 @@
           {/each}
         {:else}
           {#each trial.remarks as hint (hint.sentence)}
-            <Hint {hint} />
+            <p class="bold">{hintWords(hint)}</p>
           {:else}
             <p>{asked === null ? m.retry_missed() : m.retry_missed_letter()}</p>
           {/each}

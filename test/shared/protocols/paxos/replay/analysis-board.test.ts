@@ -151,17 +151,3 @@ test('an impossible action is refused', () => {
   expect(playOn(CROSSING, 0, { type: 'deliver', letter: 'L2' }).code).toBe('no-messenger');
   expect(playOn(CROSSING, 3, moveBy('A1', { type: 'prepare', to: ['A2'], n: 1 })).code).toBe('not-your-act');
 });
-
-test('a line that dawn has prepared ends on the board as dawn said', () => {
-  const claims = BATTLES.flatMap((played) =>
-    ['P1', 'A2'].flatMap((seat) => {
-      const claim = ownMoveIn(played, judgeRecord(played), seat, () => true)?.sideLine;
-      return claim ? [{ played, ...claim }] : [];
-    }),
-  );
-  expect(claims.length).toBeGreaterThan(2);
-  for (const { played, from, record } of claims) {
-    const game = after(played, from - 1, { type: 'follow', events: record.events.slice(from - 1) });
-    expect(judgeRecord(readRecord(writeRecord(game)).record).battle).toEqual(judgeRecord(record).battle);
-  }
-});

@@ -1,32 +1,30 @@
-<script lang="ts" generics="Step extends string">
-  import { m } from '../../platform/i18n/generated/messages.js';
+<script lang="ts">
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import type { OfficerStep } from './open-step.svelte.ts';
 
-  /** The order of a seat's steps. With `onopen` each can be opened at any time, so that a mistake stays possible. */
+  /** The order of an officer's steps. Each can be opened at any time, so that a mistake stays possible. */
   interface Props {
-    steps: readonly { readonly step: Step; readonly name: string; readonly key?: string }[];
-    open: Step | null;
+    steps: readonly { readonly step: OfficerStep; readonly name: () => string; readonly key: string }[];
+    open: OfficerStep;
     /** The step that the player's letters call for. */
-    due?: Step | null;
-    onopen?: ((step: Step) => void) | undefined;
+    due: OfficerStep | null;
+    onopen: (step: OfficerStep) => void;
   }
-  let { steps, open, due = null, onopen }: Props = $props();
+  let { steps, open, due, onopen }: Props = $props();
 </script>
 
 <ol class="small" aria-label={m.desk_steps()}>
   {#each steps as { step, name, key } (step)}
-    {@const current = step === open ? 'true' : undefined}
     <li class:due={step === due && step !== open}>
-      {#if onopen}
-        <button
-          class="bare-button"
-          type="button"
-          aria-current={current}
-          aria-keyshortcuts={key}
-          onclick={() => onopen(step)}
-        >
-          <i aria-hidden="true"></i>{name}
-        </button>
-      {:else}<span aria-current={current}><i aria-hidden="true"></i>{name}</span>{/if}
+      <button
+        class="bare-button"
+        type="button"
+        aria-current={step === open ? 'true' : undefined}
+        aria-keyshortcuts={key}
+        onclick={() => onopen(step)}
+      >
+        <i aria-hidden="true"></i>{name()}
+      </button>
     </li>
   {/each}
 </ol>
@@ -63,7 +61,7 @@
     width: 1.0625rem;
     border: 1px solid;
     border-radius: 50%;
-    font: 700 0.75rem / 0.9375rem var(--font-body);
+    font: 700 var(--text-1) / 0.9375rem var(--font-body);
     text-align: center;
   }
   i::before {

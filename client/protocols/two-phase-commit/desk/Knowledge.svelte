@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
+  import { m } from '../../../platform/i18n/generated/messages.js';
 
   /** What a player knows, and what the player cannot know. Either may be empty. */
   let { known, unknown }: { known: string; unknown: string } = $props();

@@ -1,0 +1,225 @@
+<script lang="ts">
+  import { armyOf } from '../../../../shared/engine/game/seats.ts';
+  import type { Cell } from '../../../../shared/protocols/paxos/table/table.ts';
+  import Messenger from '../../../ui/board/Messenger.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import type { Press } from './RoundTable.svelte';
+  import { cellFace } from './table-words.ts';
+
+  /** One general in one round. What is known is paper, and what isn't is fog. */
+  let {
+    cell,
+    live,
+    showsPromise,
+    press,
+  }: { cell: Cell; live: boolean; showsPromise: boolean; press: Press | undefined } = $props();
+
+  const { state, request, arrivals = 0, broke, isLink } = $derived(cell);
+  const { icon, title, label, detail, brief } = $derived(cellFace(cell, showsPromise));
+  const look = $derived(['cell', state, { broke, link: isLink, copied: arrivals > 1, hinted: press?.hinted }]);
+  const isLetter = $derived(['accepted', 'promised', 'refused'].includes(state) && cell.shutBy === undefined);
+</script>
+
+{#snippet face()}
+  {#if label !== undefined}<span class="hidden">{label}</span>{/if}
+  <b aria-hidden={label !== undefined}>
+    {#if request !== undefined}<svg class="envelope" viewBox="-15 -11 30 22" aria-hidden="true">
+        <Messenger army={armyOf(request.from)} x={0} y={0} />
+      </svg>
+    {:else if icon}<Icon name={icon} />{/if}<span class={{ word: icon }}>
+      {press?.title ?? title}
+    </span>{#if arrivals > 1}
+      ×{arrivals}{/if}
+  </b>
+  {#if detail !== ''}<small class="full">{detail}</small><small class="brief" aria-hidden="true">{brief}</small>{/if}
+{/snippet}
+
+{#if press}
+  <button class={look} type="button" aria-label={press.label} aria-pressed={press.pressed} onclick={press.onpress}>
+    {@render face()}
+  </button>
+{:else}
+  {#key `${state} ${arrivals}`}
+    <div class={[look, 'turns']}>{@render face()}</div>
+    {#if live && isLetter}
+      <svg class="landing" viewBox="-24 -24 48 48" aria-hidden="true">
+        <Messenger army={armyOf(cell.general)} x={0} y={0} />
+      </svg>
+    {/if}
+  {/key}
+{/if}
+
+<style>
+  .cell {
+    display: grid;
+    place-content: center;
+    min-width: 0;
+    min-height: var(--cell, var(--touch));
+    padding: 0;
+    border: 0;
+    border-radius: var(--r-paper);
+    background: var(--valley-deep);
+    color: var(--on-valley-2);
+    text-align: center;
+  }
+  button {
+    cursor: pointer;
+  }
+  b {
+    font-size: var(--text-2);
+    font-weight: 400;
+  }
+  small {
+    font-size: var(--text-1);
+  }
+  .brief {
+    display: none;
+  }
+  b :global(.icon) {
+    width: 0.95em;
+    height: 0.95em;
+    margin-right: 2px;
+    vertical-align: -0.12em;
+  }
+  .envelope {
+    display: block;
+    width: 1.875rem;
+    margin: auto;
+    overflow: visible;
+  }
+  .unknown {
+    border: 1px dashed #7486ad;
+  }
+  button.unknown b {
+    color: var(--on-valley);
+    font-weight: 600;
+    text-decoration: underline dotted;
+    text-underline-offset: 3px;
+  }
+  .unasked {
+    background: none;
+    color: inherit;
+  }
+  .accepted {
+    background: #fffdf7;
+    box-shadow: 0 2px 0 rgb(0 0 0 / 0.3);
+    color: var(--on-gold);
+  }
+  .accepted b {
+    font-weight: 700;
+  }
+  .promised {
+    background: #d5dcea;
+    color: var(--on-gold);
+  }
+  .refused,
+  .passed {
+    background: repeating-linear-gradient(135deg, #46537a 0 5px, #3c4869 5px 10px);
+    color: var(--on-valley);
+  }
+  .delayed,
+  .captured,
+  .burnt {
+    color: var(--red-on-valley);
+  }
+  .supposed {
+    border: 2px dashed var(--chosen);
+    color: var(--lantern);
+  }
+  .copied {
+    box-shadow: 3px 3px 0 #9aa5bd;
+  }
+  .link {
+    box-shadow:
+      inset 0 0 0 3px var(--valley-deep),
+      0 0 0 2px var(--on-valley);
+  }
+  .broke {
+    background: var(--fault-soft);
+    box-shadow: inset 0 0 0 3px var(--fault);
+    color: var(--fault);
+  }
+  .landing {
+    position: absolute;
+    inset: 0;
+    width: 3rem;
+    margin: auto;
+    opacity: 0;
+    pointer-events: none;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    .turns {
+      animation: turn var(--t-seal) var(--ease);
+    }
+    .landing {
+      animation: land var(--t-mark) ease-out;
+    }
+    .envelope {
+      animation: drop var(--t-seal) var(--ease);
+    }
+  }
+  @keyframes turn {
+    from {
+      transform: scaleY(0);
+    }
+  }
+  @keyframes land {
+    from {
+      opacity: 1;
+      transform: translateY(-4rem);
+    }
+    60% {
+      opacity: 1;
+      transform: none;
+    }
+  }
+  @keyframes drop {
+    from {
+      transform: translateX(-6rem);
+    }
+  }
+  /* A phone's narrow columns have room for the word or the sign, but not for both. */
+  @media (max-width: 36rem) {
+    :global(.many) b {
+      font-size: var(--text-1);
+      letter-spacing: -0.02em;
+    }
+    :global(.many:not(.packed)) b :global(.icon),
+    :global(.packed) .brief {
+      display: none;
+    }
+    :global(.many:not(.packed)) .brief {
+      display: block;
+      letter-spacing: -0.03em;
+    }
+    :global(.many) .full,
+    :global(.packed) .word {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  @media (min-width: 62rem) {
+    b {
+      font-size: var(--text-3);
+    }
+    small {
+      font-size: var(--text-2);
+    }
+  }
+  @media (forced-colors: active) {
+    .cell {
+      border: 1px dashed;
+    }
+    .accepted,
+    .promised {
+      border-style: solid;
+    }
+    .link,
+    .broke {
+      border-width: 3px;
+    }
+  }
+</style>

@@ -1,0 +1,323 @@
+<script lang="ts" module>
+  /** What pressing a cell does. */
+  export interface Press {
+    /** For screen readers. */
+    readonly label: string;
+    /** Replaces what the cell says. */
+    readonly title?: string | undefined;
+    readonly pressed?: boolean;
+    readonly hinted?: boolean;
+    readonly onpress: () => void;
+  }
+</script>
+
+<script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Acceptor, Seat } from '../../../../shared/engine/game/seats.ts';
+  import { fold, rowKey, type Cell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../ui/parts/Badge.svelte';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { ballotLabel } from '../words/letters.ts';
+  import RoundCell from './RoundCell.svelte';
+  import { foldWords, officerFaultWords, verdictWords } from './table-words.ts';
+
+  /** The table of rounds, drawn on the valley. A board shows the generals' names above it, unless it is `headed`. */
+  interface Props {
+    table: Table;
+    generals: readonly Acceptor[];
+    you?: Seat | null;
+    headed?: boolean;
+    /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
+    room?: number;
+    matters?: (row: Row) => boolean;
+    /** The number whose row the desk is speaking of. */
+    pointed?: number | null;
+    /** Letters are arriving, so an envelope lands in each cell that changes. */
+    live?: boolean;
+    press?: (row: Row, cell: Cell) => Press | undefined;
+  }
+  let {
+    table,
+    generals,
+    you = null,
+    headed = false,
+    room = Infinity,
+    matters = () => false,
+    pointed = null,
+    live = false,
+    press,
+  }: Props = $props();
+
+  const cast = castHere();
+  const laptop = new MediaQuery('(min-width: 62rem)');
+
+  let isUnfolded = $state(false);
+
+  const rowHeight = $derived(laptop.current ? 62 : 50);
+  const lines = $derived(
+    fold(table, isUnfolded ? Infinity : room / rowHeight, (row) => row.n === pointed || matters(row)),
+  );
+  /** Promises matter again after a choice, because they are how a later round hears of it. */
+  const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
+  /** If the table has to scroll, this row stays in sight. */
+  const focus = $derived(pointed ?? table.findLast((row) => matters(row) || row.verdict !== undefined)?.n);
+
+  const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
+
+  /** An observer reports after layout, so this forces none. */
+  function inSight(row: HTMLElement): () => void {
+    const box = row.closest('.rounds');
+    const observer = new IntersectionObserver(
+      ([entry]) => {
+        observer.disconnect();
+        if (entry?.rootBounds && entry.intersectionRatio < 1)
+          box?.scrollBy(0, entry.boundingClientRect.bottom - entry.rootBounds.bottom + 4);
+      },
+      { root: box },
+    );
+    observer.observe(row);
+    return () => observer.disconnect();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if its rows outgrow the valley) -->
+<div
+  class={['rounds', { headed, many: generals.length > 3, packed: generals.length > 5 }]}
+  style:--generals={generals.length}
+  style:max-height={room < Infinity ? `${Math.max(room, rowHeight)}px` : undefined}
+  role="group"
+  aria-label={m.rounds_label()}
+  tabindex={table.length * rowHeight > room || isUnfolded ? 0 : undefined}
+>
+  <!-- The roles are spelt out because some browsers drop them from a table that is laid out as a grid. -->
+  <!-- svelte-ignore a11y_no_redundant_roles -->
+  <table role="table" aria-label={m.rounds_label()} hidden={table.length === 0}>
+    <thead role="rowgroup" class:hidden={!headed}>
+      <tr role="row">
+        <th role="columnheader" scope="col"><span class="hidden">{m.rounds_round()}</span></th>
+        {#each generals as general (general)}
+          <th role="columnheader" scope="col">
+            {#if headed}<Badge seat={general} />{/if}<span class="hidden">{nameOf(general) ?? cast.seat(general)}</span>
+          </th>
+        {/each}
+        <th role="columnheader" scope="col" class="hidden">{m.rounds_result()}</th>
+      </tr>
+    </thead>
+    <tbody role="rowgroup">
+      {#each lines as line, i ('row' in line ? rowKey(line.row) : i)}
+        {#if 'row' in line}
+          {@const { row } = line}
+          {@const { n, value, officer, verdict, broke } = row}
+          {@const above = table[table.indexOf(row) - 1]}
+          {@const tag = verdictWords(row, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
+          <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
+            <th role="rowheader" scope="row" class:broke>
+              <span class="whose" data-cuts>
+                {ballotLabel(n)}
+                {#if officer !== null}
+                  {#if nameOf(officer) === null}<Badge seat={officer} />{/if}
+                  <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
+                {/if}
+              </span>
+              <b aria-hidden={value === null}>{value ?? '…'}</b>
+            </th>
+            {#each row.cells as cell, column (cell.general)}
+              <td role="cell" class:shuts={cell.shutBy === undefined && above?.cells[column]?.shutBy !== undefined}>
+                <RoundCell {cell} {live} showsPromise={n > firstChoice} press={press?.(row, cell)} />
+              </td>
+            {/each}
+            <td role="cell" class={tag === '' && broke === undefined ? 'hidden' : 'tag'}>
+              {#if tag !== ''}<span>
+                  {#if verdict !== 'short' && verdict !== 'ruled-out'}<svg aria-hidden="true">
+                      <use href="#lozenge" />
+                    </svg>{/if}{tag}
+                </span>{/if}
+              {#if broke !== undefined}<span class="broke"><Icon name="warn" />{officerFaultWords(broke)}</span>{/if}
+            </td>
+          </tr>
+        {:else}
+          <tr role="row" class="folded">
+            <td role="cell" colspan={generals.length + 2}>
+              <button class="bare-button" type="button" onclick={() => (isUnfolded = true)}>
+                {foldWords(line.folded)}<Icon name="down" />
+              </button>
+            </td>
+          </tr>
+        {/if}
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .rounds {
+    --focus: var(--on-valley);
+    /* Paper and gold keep their colours on the valley, which is dark in both themes. */
+    --on-gold: #241d14;
+    --fault: #a3101b;
+    --fault-soft: #f8dcd5;
+    position: relative;
+    padding: 2px;
+    overflow: hidden auto;
+    color: var(--on-valley);
+    line-height: 1.1;
+    outline-offset: -3px;
+  }
+  .headed {
+    --gutter: 3.75rem;
+    --cell: 2rem;
+    padding: var(--s-1);
+    border-radius: var(--r-control);
+    background: var(--valley);
+  }
+  .rounds :global(*) {
+    line-height: inherit;
+  }
+  table:not([hidden]),
+  thead,
+  tbody {
+    display: block;
+  }
+  tr {
+    display: grid;
+    grid-template-columns: calc(var(--gutter) - 7px) repeat(var(--generals), minmax(0, 1fr));
+    gap: 2px var(--s-1);
+    padding: 3px;
+    border-radius: var(--r-control);
+  }
+  th,
+  td {
+    display: grid;
+    min-width: 0;
+    padding: 0;
+  }
+  thead th {
+    place-items: center;
+  }
+  tbody th {
+    align-content: center;
+    padding-left: 2px;
+    border-radius: var(--r-paper);
+    text-align: start;
+  }
+  .whose {
+    overflow: hidden;
+    font-size: var(--text-1);
+    font-weight: 400;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .whose :global(.badge) {
+    width: 1rem;
+    height: 1rem;
+    vertical-align: -0.2rem;
+  }
+  th b {
+    overflow: hidden;
+    font: 600 var(--text-4) / 1.1 var(--font-display);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  td {
+    position: relative;
+  }
+  /* A promise bars the lower numbers in this general's column alone. */
+  .shuts::before {
+    content: '';
+    position: absolute;
+    inset: -5px -2px auto;
+    border-top: 4px solid var(--on-valley);
+  }
+  .tag {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 1 / -1;
+    gap: 2px var(--s-2);
+    font-size: var(--text-1);
+    font-weight: 600;
+  }
+  .tag span {
+    padding: 1px 2px;
+    border-radius: var(--r-paper);
+  }
+  .tag :global(svg) {
+    width: 1em;
+    height: 1em;
+    margin-right: 0.25em;
+    vertical-align: -0.15em;
+  }
+  .chosen,
+  .clash {
+    background: var(--chosen);
+    color: var(--on-gold);
+  }
+  .chosen + .chosen,
+  .chosen + .clash,
+  .clash + tr {
+    margin-top: 2px;
+  }
+  .would-be {
+    outline: 2px dashed var(--chosen);
+    outline-offset: -1px;
+  }
+  .would-be .tag {
+    color: var(--lantern);
+  }
+  .pointed {
+    outline: 2px solid var(--on-valley);
+    outline-offset: -1px;
+  }
+  .broke {
+    background: var(--fault-soft);
+    box-shadow: 0 0 0 2px var(--fault);
+    color: var(--fault);
+  }
+  .folded {
+    display: block;
+    padding: 0 3px;
+  }
+  .folded button {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    min-height: 1.625rem;
+    padding: 0 2px;
+    color: var(--on-valley-2);
+    font-size: var(--text-1);
+  }
+  .folded :global(.icon) {
+    width: 1em;
+    height: 1em;
+  }
+  @media (min-width: 62rem) {
+    .rounds {
+      --cell: 3.5rem;
+      padding-inline: var(--s-2);
+    }
+    .headed {
+      --gutter: 5rem;
+      --cell: 2.75rem;
+    }
+    .whose,
+    .tag {
+      font-size: var(--text-2);
+    }
+    th b {
+      font-size: var(--text-5);
+    }
+  }
+  @media (forced-colors: active) {
+    .rounds {
+      background: Canvas;
+    }
+    .chosen,
+    .clash {
+      border: 4px double;
+    }
+    .broke {
+      outline: 3px dashed;
+    }
+  }
+</style>

@@ -1,0 +1,98 @@
+/** What the table of rounds says. Each call reads the current language, so callers redraw. */
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
+import type { Cell, CellState, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { IconName } from '../../../ui/parts/drawings.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { ballotLabel, pairSign } from '../words/letters.ts';
+
+interface CellFace {
+  readonly icon: IconName | undefined;
+  readonly title: string;
+  /** For screen readers, if the title is only a sign. */
+  readonly label?: string;
+  readonly detail: string;
+  /** The detail for a narrow column. */
+  readonly brief: string;
+}
+
+const STATES: Readonly<Record<Exclude<CellState, 'unknown' | 'unasked'>, readonly [IconName, () => string]>> = {
+  accepted: ['check', m.cell_accepted],
+  promised: ['write', m.cell_promised],
+  refused: ['close', m.cell_refused],
+  passed: ['close', m.cell_passed],
+  supposed: ['check', m.cell_supposed],
+  unread: ['slip', m.cell_unread],
+  delayed: ['wait', m.cell_delayed],
+  captured: ['attack', m.cell_captured],
+  burnt: ['attack', m.cell_burnt],
+};
+
+export function cellFace(cell: Cell, showsPromise: boolean): CellFace {
+  const { state, request } = cell;
+  const [detail, brief = detail] = detailOf(cell, showsPromise);
+  if (state === 'unknown') return { icon: undefined, title: '?', label: m.cell_unknown(), detail, brief };
+  if (state === 'unasked') return { icon: undefined, title: '–', label: m.cell_unasked(), detail, brief };
+  const [icon, title] = STATES[state];
+  if (request !== undefined) return { icon, title: '', label: m.cell_waiting(), detail: '', brief: '' };
+  return { icon, title: title(), detail, brief };
+}
+
+function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, brief?: string] {
+  const { state, promise, reply, broke, shutBy, isLink } = cell;
+  const report = promise?.report;
+  if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
+  if (reply !== undefined && !(isLink && showsPromise))
+    return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
+  if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy })];
+  if (state === 'promised' && report) return [m.cell_reports({ pair: pairSign(report) }), pairSign(report)];
+  if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
+  if (promise === undefined || state === 'supposed') return [''];
+  if (report) return [m.cell_reported({ n: report.n })];
+  return [state === 'unknown' || showsPromise ? m.cell_promised() : ''];
+}
+
+const GENERALS_FAULTS: Partial<Record<RuleId, () => string>> = {
+  G1: m.fault_promise,
+  G3: m.fault_promise,
+  G4: m.fault_hid,
+  G5: m.fault_report,
+  G6: m.fault_report,
+};
+
+const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
+  O1: m.fault_early,
+  O2: m.fault_early,
+  O3: m.fault_ignored,
+  O4: m.fault_ignored,
+  O5: m.fault_two_times,
+  O6: m.fault_number,
+};
+
+export const officerFaultWords = (rule: RuleId): string => (OFFICERS_FAULTS[rule] ?? m.fault_other)();
+
+/** Empty for a row without a verdict. */
+export function verdictWords({ verdict, value, provers }: Row, nameOf: (seat: Seat) => string): string {
+  switch (verdict) {
+    case undefined:
+      return '';
+    case 'chosen':
+      if (provers === undefined) return m.round_chosen();
+      return provers.length === 0 ? m.round_unseen() : m.round_proved({ who: listed(provers.map(nameOf)) });
+    case 'clash':
+      return m.round_clash();
+    case 'would-be':
+      return m.round_would_be({ value: value ?? '' });
+    case 'short':
+      return m.round_short();
+    case 'ruled-out':
+      return m.round_ruled_out();
+  }
+}
+
+export function foldWords(rows: Table): string {
+  const [first = 0, last = first] = [rows[0]?.n, rows.at(-1)?.n];
+  const numbers = first === last ? ballotLabel(first) : `${ballotLabel(first)}–${ballotLabel(last)}`;
+  return m.rounds_folded({ numbers, count: rows.length });
+}

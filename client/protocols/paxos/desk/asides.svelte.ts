@@ -1,0 +1,146 @@
+/** What a player does at a desk without sending anything: supposing, choosing to wait, and answering its one question. */
+import { SvelteSet } from 'svelte/reactivity';
+import { quorumOf } from '../../../../shared/engine/game/seats.ts';
+import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { maySuppose, seenTable } from '../../../../shared/protocols/paxos/table/seen.ts';
+import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
+import type { Offer } from '../../../game/seat/offer.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Press } from '../boards/RoundTable.svelte';
+import { hasMet, meet } from '../experience.ts';
+import { generalsWords } from '../words/letters.ts';
+import { isBattle, type Agenda } from './agenda.ts';
+import { openQuestion } from './general.ts';
+import { silentGenerals } from './letters.ts';
+import { hasMajority, stepOffers, turnOf } from './officer.ts';
+import type { Sender } from './offers.ts';
+
+const ANSWERS = [
+  ['yes', m.desk_quiz_yes, m.desk_quiz_not_yes],
+  ['no', m.desk_quiz_no, m.desk_quiz_not_no],
+  ['unknown', m.desk_quiz_unknown, m.desk_quiz_right],
+] as const;
+
+export class Asides {
+  /** Counts the taps that changed the stamps. */
+  taps = $state(0);
+  readonly #agenda: () => Agenda;
+  readonly #supposed = new SvelteSet<string>();
+  #hasSupposed = $state(hasMet('supposing'));
+  #hasAnswered = $state(hasMet('question'));
+  /** What the last tap led to. It lapses when the player's letters change. */
+  #last = $state.raw<{ moment: string; words: () => string; is?: 'waiting' | 'asking' } | null>(null);
+
+  readonly table = $derived.by(() => seenTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
+
+  readonly #moment = $derived.by(() => {
+    const { view, isTimedOut } = this.#agenda();
+    const arrivals = [...view.received.values()].reduce((sum, one) => sum + one.arrivals, 0);
+    return [view.sent.length, arrivals, view.order, view.ends, isTimedOut].join();
+  });
+  readonly #current = $derived(this.#last?.moment === this.#moment ? this.#last : null);
+  readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
+  readonly #isProposing = $derived.by(() => turnOf(this.#agenda()).steps.includes('propose'));
+
+  /** A first battle leads an officer to the “?” in the rows that their promises report. */
+  readonly #leadsTo = $derived.by((): readonly Row[] => {
+    const { view } = this.#agenda();
+    if (this.#hasSupposed || !this.#isCoached || !this.#isProposing || !hasMajority(view)) return [];
+    return this.table.filter((row) => this.isReported(row) && row.cells.some((cell) => maySuppose(view, row, cell)));
+  });
+
+  readonly #question = $derived.by(() =>
+    this.#hasAnswered || !this.#isCoached ? null : openQuestion(this.#agenda().view),
+  );
+
+  constructor(agenda: () => Agenda) {
+    this.#agenda = agenda;
+  }
+
+  get isWaiting(): boolean {
+    return this.#current?.is === 'waiting';
+  }
+
+  /** Takes the place of the desk's line while no letter is open. */
+  get line(): string | undefined {
+    if (this.#current !== null && this.#current.is !== 'asking') return this.#current.words();
+    if (this.#question !== null) return m.desk_quiz(this.#question);
+    if (this.#leadsTo.length > 0) return m.desk_suppose_lead();
+    const isSafeAsked =
+      this.#isCoached && this.#isProposing && this.table.some(({ verdict }) => verdict === 'would-be');
+    return isSafeAsked ? m.desk_suppose_safe() : this.#current?.words();
+  }
+
+  /** Whether a promise for the officer's latest number reports this row. */
+  isReported({ n, value }: Row): boolean {
+    const { promises, highest } = this.#agenda().view.proposer;
+    return [...(promises.get(highest)?.values() ?? [])].some((report) => report?.n === n && report.value === value);
+  }
+
+  /** A move puts an end to all supposing. */
+  clear(): void {
+    this.#supposed.clear();
+  }
+
+  supposing(row: Row, cell: Cell): Press | undefined {
+    const { view, cast, detail } = this.#agenda();
+    if (detail === 'letters' || !maySuppose(view, row, cell)) return undefined;
+    const key = cellKey(row, cell.general);
+    return {
+      label: m.desk_suppose({ who: cast.label(cell.general), n: row.n }),
+      pressed: cell.state === 'supposed',
+      hinted: this.#leadsTo.includes(row),
+      onpress: () => {
+        if (!this.#supposed.delete(key)) this.#supposed.add(key);
+        if (this.isWaiting || !this.isReported(row)) return;
+        this.#hasSupposed = true;
+        meet('supposing');
+      },
+    };
+  }
+
+  /** The stamps on an officer's desk. `shown` is the move that a hint points at. */
+  officersOffers(shown: PlayerCommand | null, sender: Sender): readonly Offer[] {
+    const agenda = this.#agenda();
+    const { steps, mayWait } = turnOf(agenda);
+    if (this.isWaiting && shown === null) return [];
+    const numbers = stepOffers(agenda, 'ask', shown, sender);
+    // Beside other moves, a choice of numbers is one tap further.
+    const isFolded = numbers.length > 1 && steps.length > 1;
+    if (isFolded && steps.includes('ask') && (this.#current?.is === 'asking' || shown?.type === 'prepare'))
+      return [...numbers, { key: 'back', title: m.desk_not_yet(), onpress: () => this.#say(null) }];
+    const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#say(m.decide_prepare, 'asking') };
+    return [
+      ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(agenda, step, shown, sender))),
+      ...(mayWait ? [{ key: 'wait', title: m.desk_not_yet(), onpress: () => this.#wait() }] : []),
+    ];
+  }
+
+  /** The answers to a general's question, while it is being asked. */
+  get answers(): readonly Offer[] {
+    return this.#question === null
+      ? []
+      : ANSWERS.map(([key, title, comment]) => ({
+          key,
+          title: title(),
+          onpress: () => {
+            this.#hasAnswered = true;
+            meet('question');
+            this.#say(comment);
+          },
+        }));
+  }
+
+  /** Waiting puts the stamps away until the next letter. With help, an officer who needn't wait is told so instead. */
+  #wait(): void {
+    const { view, cast, detail } = this.#agenda();
+    const isEnough = detail === 'verdicts' && (hasMajority(view) || view.knowledge.known.size > 0);
+    if (isEnough) this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
+    else this.#say(() => m.desk_waiting({ who: generalsWords(silentGenerals(view), cast) }), 'waiting');
+  }
+
+  #say(words: (() => string) | null, is?: 'waiting' | 'asking'): void {
+    this.#last = words && { moment: this.#moment, words, ...(is && { is }) };
+    this.taps += 1;
+  }
+}

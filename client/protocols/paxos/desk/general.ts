@@ -1,0 +1,124 @@
+/** How a general answers a letter: in one tap in a battle, and elsewhere by writing first. Neither says which answer is right. */
+import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
+import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
+import { enter, type NotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+import type { Offer } from '../../../game/seat/offer.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { pairSign } from '../words/letters.ts';
+import type { Sender } from './offers.ts';
+
+export const REPORT_KEYS = { nothing: 'N', accepted: 'R', remembered: undefined };
+
+export interface Report {
+  readonly source: keyof typeof REPORT_KEYS;
+  readonly report: Pair | null;
+}
+
+/** What a promise can report. After a slip in the notebook, that includes what the rules still require. */
+export function reportsOf({
+  notebook: { accepted },
+  acceptor: { accepted: remembered },
+}: PlayerView): readonly Report[] {
+  return [
+    { source: 'nothing', report: null },
+    ...(accepted === null ? [] : [{ source: 'accepted', report: accepted } as const]),
+    ...(remembered === null || samePair(remembered, accepted)
+      ? []
+      : [{ source: 'remembered', report: remembered } as const]),
+  ];
+}
+
+/** A battle's stamps, each of which writes and replies. `shown` is the move that a hint points at. */
+export function replyOffers(
+  view: PlayerView,
+  letter: Request,
+  shown: PlayerCommand | null,
+  sender: Sender,
+): readonly Offer[] {
+  const { id, n } = letter;
+  const { promised } = view.notebook;
+  const right = shown?.type === 'answer' && shown.re === id ? shown.reply : null;
+  const reportIn = (reply: ReplyDraft | null): Pair | null => (reply?.kind === 'promise' ? reply.accepted : null);
+  const offer = (name: string, title: string, entry: NotebookChange, reply: ReplyDraft): Offer => ({
+    key: `${name} ${id}`,
+    title,
+    hinted: right?.kind === reply.kind && samePair(reportIn(right), reportIn(reply)),
+    onpress: () => sender.submit({ type: 'answer', re: id, entry, reply }),
+  });
+  const refusal = offer('refuse', m.stamp_refuse(), {}, { kind: 'reject', promised });
+  if (letter.kind === 'accept') {
+    const entry = { promised: Math.max(n, promised), accepted: { n, value: letter.value } };
+    return [offer('accept', m.desk_write_accept(), entry, { kind: 'accepted' }), refusal];
+  }
+  const reports = reportsOf(view);
+  const promises = reports.map(({ source, report }) => ({
+    ...offer(`promise ${source}`, m.desk_write_promise({ n }), { promised: n }, { kind: 'promise', accepted: report }),
+    detail: reports.length === 1 ? '' : m.desk_enclose_label({ entry: reportWords(report) }),
+  }));
+  return [...promises, refusal];
+}
+
+export const reportWords = (report: Pair | null): string => (report === null ? m.desk_nothing() : pairSign(report));
+
+/** What a general has tapped towards an answer. `report` is undefined until they have chosen what to enclose. */
+interface Sheet {
+  readonly entry: NotebookChange;
+  readonly report?: Pair | null;
+}
+
+/** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
+export function sheetFor(drafts: Drafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
+  if (letter === null) return { entry: {} };
+  const { id, n } = letter;
+  const drafted = (part: keyof Notebook | 'report'): string | undefined => drafts.get(`${id} ${part}`);
+  const entry = {
+    ...(drafted('promised') && { promised: n }),
+    ...(drafted('accepted') && letter.kind === 'accept' && { accepted: { n, value: letter.value } }),
+  };
+  // A general who has never accepted anything has no report to choose.
+  const report = drafted('report') ?? ((notebook.accepted ?? acceptor.accepted) === null ? 'nothing' : undefined);
+  if (report === undefined) return { entry };
+  return { entry, report: report === 'nothing' ? null : (report === 'remembered' ? acceptor : notebook).accepted };
+}
+
+const STEPS = ['write', 'report', 'reply'] as const;
+
+export interface Progress {
+  readonly current: (typeof STEPS)[number];
+  /** How to take that step. */
+  readonly words: string;
+}
+
+/** It follows the player's taps, and is the same for a letter that should be refused. */
+export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress | null {
+  if (letter === null) return null;
+  const { entry, report } = sheetFor(drafts, view, letter);
+  const { promised, accepted } = enter(view.notebook, entry);
+  if (letter.kind === 'accept') {
+    if (!samePair(accepted, letter)) return { current: 'write', words: m.desk_how_write() };
+    if (promised < letter.n) return { current: 'write', words: m.desk_how_raise({ n: letter.n }) };
+  } else {
+    if (promised !== letter.n) return { current: 'write', words: m.desk_how_write() };
+    if (report === undefined) return { current: 'report', words: m.desk_enclose_first() };
+  }
+  return { current: 'reply', words: m.desk_how_reply() };
+}
+
+/** How the row of stamps for a step is marked. A reply never lies ahead, because a refusal needs no other step. */
+export function rowStep(progress: Progress | null, step: Progress['current']): 'current' | 'ahead' | undefined {
+  if (progress === null) return undefined;
+  if (progress.current === step) return 'current';
+  return step !== 'reply' && STEPS.indexOf(step) > STEPS.indexOf(progress.current) ? 'ahead' : undefined;
+}
+
+/** The accepted time of which the general can't know whether it is chosen. Null once something has settled that. */
+export function openQuestion({ notebook: { accepted }, knowledge, order, received, ends }: PlayerView): Pair | null {
+  if (accepted === null || order !== undefined || ends !== null) return null;
+  const isOvertaken = [...received.values()].some(
+    ({ letter }) => letter.kind === 'accept' && letter.n >= accepted.n && letter.value !== accepted.value,
+  );
+  return isOvertaken || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
+}

@@ -1,0 +1,84 @@
+/** What a Paxos player's letters offer them: numbers, times and proofs. */
+import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import type { Received } from '../../../../shared/engine/game/view.ts';
+import { isRequest, samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts';
+import type { AnnounceLetter, Letter, Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
+import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { Hint } from '../../../game/seat/submission.svelte.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import type { Pin } from '../../../ui/board/pieces.ts';
+import { faceOf, letterWords } from '../words/letters.ts';
+
+export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
+  [...received.values()].map(({ letter }) => letter);
+
+export const announcementTo = ({ received }: PlayerView): Received<AnnounceLetter> | null =>
+  [...received.values()].findLast((one): one is Received<AnnounceLetter> => one.letter.kind === 'announce') ?? null;
+
+/** The sendings of an officer's latest request. */
+function latestRequests({ sent }: PlayerView): readonly Letter[] {
+  const last = sent.findLast(isRequest);
+  return sent.filter((one) => one.kind === last?.kind && one.n === last.n);
+}
+
+/** The replies that have arrived since the officer first sent their latest request. Some may be for older ones. */
+export function repliesSince(view: PlayerView): readonly Reply[] {
+  const since = view.sent.indexOf(latestRequests(view)[0] as Letter);
+  return [...view.received.values()].flatMap(({ letter, after }) => ('re' in letter && after > since ? letter : []));
+}
+
+/** Those who haven't answered the officer's latest request. */
+export function silentGenerals(view: PlayerView): readonly Acceptor[] {
+  const ids = latestRequests(view).map(({ id }) => id);
+  const answered = repliesSince(view).flatMap(({ re, from }) => (ids.includes(re) ? from : []));
+  return acceptorsOf(view.header.armies).filter((general) => !answered.includes(general));
+}
+
+/** The number of the row that a warning is about. */
+export function roundWarnedOf({ rule, facts }: Hint): number | null {
+  const fact = { G1: 'promised', G3: 'promised', G4: 'accepted_n', G5: 'accepted_n', O3: 'highest_n', O4: 'highest_n' }[
+    rule
+  ];
+  const n = facts[fact ?? 'n'];
+  return typeof n === 'number' ? n : null;
+}
+
+/** The officer's own numbers around the highest one seen, so the player still has to find one that is high enough. */
+export function numbersFor(view: PlayerView): readonly number[] {
+  const { first, step } = ownNumbers(view.seat, view.header);
+  const highest = Math.max(view.highestSeen, view.proposer.highest);
+  const from = first + Math.max(0, Math.floor((highest - first) / step)) * step;
+  return [from, from + step, from + 2 * step];
+}
+
+/** The player's wish and the times in these letters, in the order of the clock, which gives nothing away. */
+export function timesIn(
+  { header }: PlayerView,
+  letters: readonly Letter[],
+  ...more: (string | null)[]
+): readonly string[] {
+  const carried = letters.map((letter) => ('value' in letter ? letter.value : (voteIn(letter)?.value ?? null)));
+  return [...new Set([header.wish, ...carried, ...more])].filter((time) => time !== null).sort();
+}
+
+export type Proof = Pair & { readonly evidence: readonly string[] };
+
+/** For each time that these letters vouch for, or that the officer has last proposed: the number with the most generals behind it. */
+export function proofsIn(letters: readonly Letter[], proposed: Pair | null): readonly Proof[] {
+  const proofs = [proposed, ...letters.map(voteIn)].flatMap((pair) => {
+    if (pair === null) return [];
+    const bySender = new Map(letters.filter((one) => samePair(voteIn(one), pair)).map(({ from, id }) => [from, id]));
+    return { n: pair.n, value: pair.value, evidence: [...bySender.values()] };
+  });
+  proofs.sort((a, b) => a.value.localeCompare(b.value) || b.evidence.length - a.evidence.length || b.n - a.n);
+  return proofs.filter(({ value }, i) => value !== proofs[i - 1]?.value);
+}
+
+/** A letter's card on its sender's hill, for a board without a table. */
+export const pinOf = (letter: Letter, who: string): Pin => ({
+  key: letter.id,
+  ...(letter.kind === 'reject' && { look: 'old', icon: 'close' }),
+  ...faceOf(letter),
+  label: m.board_letter_from({ who, letter: letterWords(letter) }),
+});

@@ -1,0 +1,141 @@
+/**
+ * The one line that a Paxos desk speaks, from the player's own view. It says what has happened, and leaves the decision to the
+ * player. Each call reads the current language, so callers redraw.
+ */
+import { armyOf, isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
+import { isRequest, samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { scenePremise } from '../../../ui/words/story.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
+import { againWords, doneWords } from '../lessons/next-step.ts';
+import { generalsWords } from '../words/letters.ts';
+import { ownNumbersWords } from '../words/own-numbers.ts';
+import { isBattle, stepFor, type Agenda } from './agenda.ts';
+import type { Progress } from './general.ts';
+import { announcementTo, repliesSince, silentGenerals } from './letters.ts';
+import { narrationOf } from './narration.ts';
+import { hasOrdered, turnOf } from './officer.ts';
+
+/** What the player has in front of them. */
+interface Focus {
+  readonly letter: Request | null;
+  readonly progress: Progress | null;
+  /** Why a lesson's last decision was right. */
+  readonly praise: string;
+}
+
+export function lineOf(agenda: Agenda, focus: Focus): string {
+  const { view, isLed, choosesStep } = agenda;
+  const { header, seat, ends, order } = view;
+  if (ends !== null && order === undefined) return m.order_dawn();
+  if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
+  const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
+  if (isAdvised || isAcceptor(seat)) return lessonsLine(agenda, focus);
+  return sentences([focus.praise, officersLine(agenda)]);
+}
+
+/** What has just happened, and then what the lesson, the story or the guide asks for. */
+function lessonsLine(agenda: Agenda, { letter, progress, praise }: Focus): string {
+  const { view, cast, isReplay } = agenda;
+  const { header, sent } = view;
+  const { words, waits } = stepFor(agenda, letter);
+  if (letter !== null) {
+    const how = view.narration === null ? progress?.words : undefined;
+    return sentences([praise !== '' && m.right_last_reply({ why: praise }), how ?? words]);
+  }
+  const premise = header.story !== undefined && sent.length === 0 ? scenePremise(header.story) : '';
+  const news = praise || (narrationOf(view, cast) ?? premise);
+  return sentences([news, !isReplay && againWords(view), (!waits || news === '') && words]);
+}
+
+function orderWords({ view, cast }: Agenda): string {
+  const { order, seat, orderedBy = seat } = view;
+  if (orderedBy === seat) return sentences([standingOrder(view), doneWords(view)]);
+  const who = cast.label(orderedBy);
+  return order ? m.order_other_attack({ who, value: order }) : m.order_other_hold({ who });
+}
+
+export function standingOrder({ order }: PlayerView): string {
+  if (order === undefined) return m.order_standing_none();
+  return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
+}
+
+function generalsLine(agenda: Agenda, letter: Request | null): string {
+  const { view, cast, defersOrder } = agenda;
+  const { header, sent, received, order, notebook } = view;
+  if (letter === null && order !== undefined) return orderWords(agenda);
+  if (letter === null && announcementTo(view) !== null) return defersOrder ? m.desk_officer_orders() : m.desk_told();
+  if (sent.length === 0)
+    return header.uncoached ? m.desk_uncoached() : m.desk_job_general({ quorum: quorumOf(header.armies) });
+  // A letter that was already waiting asks its own question, so the line stays with the reply before it.
+  const isNew = letter !== null && received.get(letter.id)?.after === sent.length;
+  const effect = isNew || header.level === 'exam' ? '' : replyWords(agenda);
+  if (effect !== '') return effect;
+  if (letter === null) return m.lesson_wait_letters();
+  const who = cast.label(letter.from);
+  if (letter.kind === 'accept') return m.desk_weigh_accept({ who });
+  return notebook.accepted === null ? m.desk_weigh_first({ who }) : m.desk_weigh_prepare({ who });
+}
+
+/** What a general's last reply did. Empty after a mistake. */
+function replyWords({ view, cast }: Agenda): string {
+  const { sent, acceptor, notebook } = view;
+  const reply = sent.at(-1);
+  const { promised, accepted } = acceptor;
+  if (reply === undefined || !('re' in reply)) return '';
+  if (notebook.promised !== promised || !samePair(notebook.accepted, accepted)) return '';
+  const [{ n }, who] = [reply, cast.label(reply.to)];
+  if (reply.kind === 'reject') return n < promised ? m.desk_kept_word({ n, promised }) : '';
+  if (n < promised) return '';
+  if (reply.kind === 'accepted') {
+    const before = sent.findLast((one) => one.kind === 'accepted' && one.n < n);
+    return before?.kind === 'accepted' && before.value !== reply.value
+      ? m.desk_replaced({ who, value: before.value })
+      : m.desk_kept_vote({ value: reply.value });
+  }
+  if (!samePair(reply.accepted, accepted)) return '';
+  return accepted === null ? m.desk_kept_promise({ who, n }) : m.desk_kept_report({ who, value: accepted.value });
+}
+
+function officersLine(agenda: Agenda): string {
+  const { view, cast, isTimedOut, isLesson, idle } = agenda;
+  const { header, seat, sent } = view;
+  const { steps } = turnOf(agenda);
+  if (steps.includes('order')) return announcementTo(view) === null ? m.desk_how_order() : m.desk_told();
+  if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
+  const last = sent.findLast(isRequest);
+  if (last === undefined && isLesson) return idle.words;
+  if (last === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
+  if (last === undefined)
+    return header.uncoached ? m.desk_uncoached() : m.desk_job_officer({ quorum: quorumOf(header.armies) });
+  const replies = repliesSince(view);
+  const from = (kind: Reply['kind']) => {
+    const generals = new Set(replies.flatMap((one) => (one.kind === kind && one.n === last.n ? one.from : [])));
+    return { who: generalsWords([...generals], cast), count: generals.size };
+  };
+  if (steps.includes('announce'))
+    return last.kind === 'accept' && from('accepted').count > 0
+      ? m.desk_accepted(from('accepted'))
+      : m.desk_how_proof();
+  if (isRefused(view)) return steps.length === 0 ? m.desk_how_back_off() : m.desk_refused(from('reject'));
+  if (steps.includes('propose')) return promiseWords(agenda, last.n, from('promise'));
+  if (from('reject').count > 0) return m.desk_refused(from('reject'));
+  if (isTimedOut) return m.desk_silent({ who: generalsWords(silentGenerals(view), cast) });
+  return view.proposer.prepared.size === 1 && last.kind === 'prepare'
+    ? m.desk_round_promise({ n: last.n })
+    : m.desk_crossing();
+}
+
+/** The same words for too few promises as for enough, and the reports in the order of the clock. */
+function promiseWords({ view, cast }: Agenda, n: number, promised: { who: string; count: number }): string {
+  const late = repliesSince(view).findLast((one) => one.kind === 'promise');
+  if (late !== undefined && late.n !== n && !view.proposer.promises.get(n)?.has(armyOf(late.from)))
+    return m.desk_promised_late({ who: cast.label(late.from), n: late.n });
+  const reports = [...(view.proposer.promises.get(n)?.values() ?? [])];
+  const times = [...new Set(reports.flatMap((report) => report?.value ?? []))].sort();
+  return times.length === 0
+    ? m.desk_promised(promised)
+    : m.desk_promised_reports({ ...promised, times: listed(times) });
+}

@@ -1,0 +1,198 @@
+/** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
+import { acceptorsOf, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
+import { isRequest, samePair } from '../../../../shared/protocols/paxos/letters.ts';
+import { nextNumber, roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
+import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
+import type { Offer } from '../../../game/seat/offer.ts';
+import { m } from '../../../platform/i18n/generated/messages.js';
+import { ballotLabel, generalsWords } from '../words/letters.ts';
+import { isBattle, type Agenda } from './agenda.ts';
+import { lettersOf, numbersFor, proofsIn, repliesSince, silentGenerals, timesIn, type Proof } from './letters.ts';
+import { orderOffers, type Sender } from './offers.ts';
+
+export type Step = 'ask' | 'resend' | 'propose' | 'announce' | 'order';
+
+export interface Turn {
+  readonly steps: readonly Step[];
+  /** These moves may be too early, so “Not yet” stands beside them. */
+  readonly mayWait: boolean;
+}
+
+const only = (...steps: readonly Step[]): Turn => ({ steps, mayWait: false });
+
+export const stepOf = ({ type }: PlayerCommand): Step =>
+  type === 'prepare' ? 'ask' : type === 'accept' ? 'propose' : type === 'order' ? 'order' : 'announce';
+
+/** An order from the army's general ends the officer's work only if the officer has been told the time too. */
+export const hasOrdered = ({ order, orderedBy, seat, knowledge }: PlayerView): boolean =>
+  order !== undefined && (orderedBy === seat || knowledge.told.size > 0);
+
+/** The kinds of move that lie on the desk. All others are under More. */
+export function turnOf(agenda: Agenda): Turn {
+  const { view, asked, mayWrite, isLed, choosesStep, offersOrders, detail } = agenda;
+  const { knowledge, sent, header } = view;
+  if (!mayWrite || view.ended) return only();
+  if (offersOrders && (isLed || view.ends !== null)) return only('order');
+  if (isLed) return asked === null ? only() : choosesStep ? openTurn(view, asked) : only(stepOf(asked));
+  const knows = knowledge.known.size > 0;
+  const hasAnnounced = sent.some(({ kind }) => kind === 'announce');
+  // Without help, a guess leads on to the order as a proof does, or the desk would tell them apart.
+  if (knowledge.told.size > 0 || (hasAnnounced && (knows || header.level === 'exam')))
+    return hasOrdered(view) ? only() : only('order');
+  if (hasOrdered(view)) return knows && untold(view).length > 0 ? only('announce') : only();
+  if (knows && detail === 'verdicts') return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 };
+  return roundTurn(agenda);
+}
+
+function openTurn(view: PlayerView, asked: PlayerCommand): Turn {
+  const last = view.sent.findLast(isRequest);
+  const next: readonly Step[] = last === undefined ? [] : [last.kind === 'prepare' ? 'propose' : 'announce'];
+  return only(...new Set([...next, ...(asked.type === 'prepare' ? [] : [stepOf(asked)]), 'ask' as const]));
+}
+
+/** The first yes brings the next step's stamps, so their arrival says nothing about a majority. */
+function roundTurn({ view, isTimedOut, choosesStep, isReplay }: Agenda): Turn {
+  const last = view.sent.findLast(isRequest);
+  if (last === undefined || view.mishap === 'raid') return only('ask');
+  const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
+  if (isRefused(view)) return only(...asks);
+  const [yes, next] = last.kind === 'prepare' ? (['promise', 'propose'] as const) : (['accepted', 'announce'] as const);
+  const hasYes = repliesSince(view).some(({ kind }) => kind === yes) || isReplay;
+  const isAwaited = silentGenerals(view).length > 0;
+  // Resending helps against a lost letter, but not against one that is being held.
+  const resends = isTimedOut && isAwaited && !hasYes && !view.header.cunning;
+  const steps: readonly Step[] = [...(hasYes ? [next] : []), ...(resends ? (['resend'] as const) : []), ...asks];
+  return { steps, mayWait: steps.length > 0 && isAwaited && !isReplay && (hasYes || isTimedOut) };
+}
+
+/** The stamps of one step. `shown` is the move that a hint points at. `isAll`: they are for More, so none is left out. */
+export function stepOffers(
+  agenda: Agenda,
+  step: Step,
+  shown: PlayerCommand | null,
+  sender: Sender,
+  isAll = false,
+): readonly Offer[] {
+  // This move's number and time are on the desk, whatever they are.
+  const hand = { agenda, shown, sender, given: agenda.isDictated ? agenda.asked : shown };
+  switch (step) {
+    case 'ask':
+      return asking(hand);
+    case 'resend':
+      return resending(hand);
+    case 'propose':
+      return proposing(hand);
+    case 'announce':
+      return announcing(hand, isAll);
+    case 'order':
+      return orderOffers(agenda, shown, sender, isAll);
+  }
+}
+
+interface Hand {
+  readonly agenda: Agenda;
+  readonly shown: PlayerCommand | null;
+  readonly given: PlayerCommand | null;
+  readonly sender: Sender;
+}
+
+const generalsFor = ({ asked, view }: Agenda, type: 'prepare' | 'accept'): readonly Acceptor[] =>
+  asked?.type === type ? asked.to : acceptorsOf(view.header.armies);
+
+/** Choosing a number is not the point of a battle, and the story has its own. */
+function numbersOf({ agenda: { view, asked }, given }: Hand): readonly number[] {
+  if (isBattle(view.header)) return [nextNumber(view)];
+  if (view.header.story !== undefined && asked?.type === 'prepare') return [asked.n];
+  return [...new Set([...numbersFor(view), ...(given?.type === 'prepare' ? [given.n] : [])])].sort((a, b) => a - b);
+}
+
+function asking(hand: Hand): readonly Offer[] {
+  const { agenda, shown, sender } = hand;
+  const { prepared } = agenda.view.proposer;
+  const numbers = numbersOf(hand);
+  return numbers.map((n) => {
+    const label = (prepared.size > 0 && isBattle(agenda.view.header) ? m.desk_ask_again_with : m.desk_ask_label)({ n });
+    return {
+      key: `ask ${n}`,
+      title: numbers.length === 1 ? label : ballotLabel(n),
+      detail: prepared.has(n) ? m.desk_used() : '',
+      label,
+      hinted: shown?.type === 'prepare' && shown.n === n,
+      onpress: () => sender.submit({ type: 'prepare', to: generalsFor(agenda, 'prepare'), n }),
+    };
+  });
+}
+
+function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Offer[] {
+  const [last, to] = [view.sent.findLast(isRequest), silentGenerals(view)];
+  if (last === undefined || to.length === 0 || isLed) return [];
+  const { n } = last;
+  const move: PlayerCommand =
+    last.kind === 'accept' ? { type: 'accept', to, n, value: last.value } : { type: 'prepare', to, n };
+  const detail = m.desk_resend_to({ who: generalsWords(to, cast) });
+  return [{ key: `resend ${last.kind} ${n}`, title: m.desk_resend(), detail, onpress: () => sender.submit(move) }];
+}
+
+function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
+  const { view, asked } = agenda;
+  const { proposer, header, sent } = view;
+  const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
+  if (n === 0) return [];
+  // Late promises may have completed an earlier round. In a battle that is common, and would crowd out the current one.
+  const earlier = isBattle(header) ? n : (roundInHand(view) ?? n);
+  const rounds = earlier === n || proposer.accepts.has(earlier) ? [n] : [n, earlier];
+  const proposal = sent.findLast((one) => one.kind === 'accept');
+  const more = [given?.type === 'accept' ? given.value : null, proposal?.n === n ? proposal.value : null];
+  return rounds.flatMap((round) =>
+    timesIn(view, lettersOf(view), ...more).map((value) => ({
+      key: `propose ${round} ${value}`,
+      title: m.desk_propose_label({ time: value }),
+      detail: rounds.length > 1 ? m.desk_with({ n: round }) : '',
+      hinted: shown?.type === 'accept' && shown.value === value && shown.n === round,
+      onpress: () => sender.submit({ type: 'accept', to: generalsFor(agenda, 'accept'), n: round, value }),
+    })),
+  );
+}
+
+/** In a battle, one tap shows the proof, announces the time and orders the attack. */
+function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
+  const { view, asked, isQuiet, detail } = agenda;
+  const { header, seat, sent, claims, knowledge } = view;
+  const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
+  const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
+  const proofs = proofsIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
+  const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
+  const time = (detail === 'verdicts' ? firstKnownAt(knowledge.known) : null)?.value ?? proposal?.value;
+  const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
+
+  function movesFor(proof: Proof): readonly PlayerCommand[] {
+    const { value } = proof;
+    const isClaimed = given?.type === 'announce' || claims.some((one) => samePair(one, proof));
+    return [
+      ...(isClaimed && !isQuiet ? [] : [{ type: 'claim', ...proof } as const]),
+      ...(isQuiet ? [] : [{ type: 'announce', to, value } as const]),
+      ...(attacks ? [{ type: 'order', value } as const] : []),
+    ];
+  }
+
+  return proofs
+    .filter(({ value }) => !attacks || value === time)
+    .map((proof) => ({
+      key: `prove ${proof.value}`,
+      title: (attacks ? m.desk_attack : isQuiet ? m.desk_declare : m.desk_announce)(proof),
+      detail: attacks ? m.desk_and_tell() : '',
+      hinted: (shown?.type === 'claim' || shown?.type === 'announce') && shown.value === proof.value,
+      onpress: () => sender.submit(...movesFor(proof)),
+    }));
+}
+
+/** Whether a majority has said yes to the officer's latest request. */
+export function hasMajority(view: PlayerView): boolean {
+  const last = view.sent.findLast(isRequest);
+  const yes = last?.kind === 'prepare' ? 'promise' : 'accepted';
+  const generals = repliesSince(view).flatMap(({ kind, n, from }) => (kind === yes && n === last?.n ? from : []));
+  return new Set(generals).size >= quorumOf(view.header.armies);
+}

@@ -1,0 +1,23 @@
+/** Which of an officer's steps is open at a fort. Only the player's own taps change it, and never a letter. */
+import { held } from '../../../../game/seat/places.svelte.ts';
+
+export type OfficerStep = 'ask' | 'propose' | 'attack';
+
+export class OpenStep {
+  readonly step: OfficerStep;
+  /** Changes whenever the stamps may be laid out afresh. */
+  readonly layout: string;
+  readonly #start: { readonly value: { readonly step: OfficerStep } };
+  #chosen = $state.raw<{ readonly start: object; readonly step: OfficerStep; readonly count: number } | null>(null);
+
+  /** `moment` changes with the player's moves, and the desk then opens at `next`. */
+  constructor(moment: () => string, next: () => OfficerStep) {
+    this.#start = held(moment, () => ({ step: next() }));
+    this.step = $derived((this.#chosen?.start === this.#start.value ? this.#chosen : this.#start.value).step);
+    this.layout = $derived(`${moment()} ${this.#chosen?.count ?? 0}`);
+  }
+
+  readonly open = (step: OfficerStep): void => {
+    this.#chosen = { start: this.#start.value, step, count: (this.#chosen?.count ?? 0) + 1 };
+  };
+}
