@@ -107,3 +107,18 @@ export const PARTS: readonly Run[] = Object.entries(AREAS).map(([name, patterns]
   files: testFiles(patterns, Object.values(AREAS).slice(0, i).flat()),
   env: { SEEDS: 'all' },
 }));
+
+/**
+ * Divides a command's arguments between the runners. Null: that runner isn't needed. Paths come first, and the options after
+ * them go to Playwright if it runs at all.
+ */
+export function splitByRunner(args: readonly string[]): Record<'inNode' | 'inBrowser', readonly string[] | null> {
+  const isForBrowser = (arg: string): boolean => /\be2e\b|\.spec\b/.test(arg);
+  if (!args.some(isForBrowser)) return { inNode: args, inBrowser: null };
+  const paths = args.slice(
+    0,
+    [...args, '-'].findIndex((arg) => arg.startsWith('-')),
+  );
+  const inNode = paths.filter((arg) => !isForBrowser(arg));
+  return { inNode: inNode.length > 0 ? inNode : null, inBrowser: args.filter((arg) => !inNode.includes(arg)) };
+}

@@ -1,6 +1,6 @@
 /**
  * npm test: the quick run of test-plan.ts, or with `--rest` the rest of CI's tests. Any other arguments select from all
- * tests: they go to Playwright if one names a browser test, and otherwise to Vitest.
+ * tests: paths of browser tests go to Playwright, and the others to Vitest.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { chromiumPath } from './chromium.ts';
 import { ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
 import { howToInstall, installWithApt, isInstalled, missingFor } from './programs.ts';
-import { CI_RUNS, isBrowserTest, type Run } from './test-plan.ts';
+import { CI_RUNS, isBrowserTest, splitByRunner, type Run } from './test-plan.ts';
 import { failure, playwrightResults, summaryOf, vitestResults, type TestResult } from './test-reports.ts';
 
 interface Runner extends Step {
@@ -88,9 +88,9 @@ export function conclude(results: readonly TestResult[]): void {
 
 function selected(args: readonly string[]): Promise<readonly TestResult[]> {
   const run = { name: 'selected', files: [] };
-  if (!args.some((arg) => /\be2e\b|\.spec\b/.test(arg))) return resultsOf(run, [vitest(run, args)]);
-  if (!isInstalled('Chromium')) installWithApt(['Chromium']);
-  return resultsOf(run, [playwright(run, args)]);
+  const { inNode, inBrowser } = splitByRunner(args);
+  if (inBrowser !== null && !isInstalled('Chromium')) installWithApt(['Chromium']);
+  return resultsOf(run, [...(inNode ? [vitest(run, inNode)] : []), ...(inBrowser ? [playwright(run, inBrowser)] : [])]);
 }
 
 if (import.meta.filename === process.argv[1]) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { testsFor } from '../../tools/check.ts';
-import { CI_RUNS, IN_NODE, PARTS, PATTERNS, testFiles } from '../../tools/test-plan.ts';
+import { CI_RUNS, IN_NODE, PARTS, PATTERNS, testFiles, splitByRunner } from '../../tools/test-plan.ts';
 
 const read = (file) => readFileSync(file, 'utf8');
 const workflow = (name) => parse(read(`.github/workflows/${name}.yml`));
@@ -49,4 +49,13 @@ test.each([
   const selected = testsFor([source]);
   expect(selected).toContain(`test/${name}.test.ts`);
   expect(selected.length).toBeLessThan(IN_NODE.length / 2);
+});
+
+test('a selection of both kinds of test goes to both runners', () => {
+  expect(splitByRunner(['shared/engine', 'e2e/seat', '-g', 'phone'])).toEqual({
+    inNode: ['shared/engine'],
+    inBrowser: ['e2e/seat', '-g', 'phone'],
+  });
+  expect(splitByRunner(['e2e/seat']).inNode).toBeNull();
+  expect(splitByRunner(['shared/engine', '-t', 'fog']).inBrowser).toBeNull();
 });
