@@ -27,7 +27,7 @@ export interface Layout {
 export function floorOf(layout: Layout): { readonly y: number; readonly depth: number } {
   const { height, grand, gutter } = layout;
   if (gutter === undefined) return { y: height / 2, depth: height };
-  const depth = grand === true ? 190 : 120;
+  const depth = grand === true ? Math.max(160, height / 2) : 120;
   return { y: height - ridgeOf(layout) - 0.42 * depth, depth };
 }
 

@@ -250,6 +250,7 @@
   }
   .chosen,
   .clash {
+    --ink: var(--on-gold);
     background: var(--chosen);
     color: var(--on-gold);
   }

@@ -124,7 +124,7 @@
   .dawn {
     display: grid;
     grid-template: 'banner' auto 'board' minmax(19rem, 1fr) 'desk' auto / minmax(0, 1fr);
-    min-height: calc(100dvh - 3.25rem);
+    min-height: calc(100dvh - 3.5rem);
   }
   .banner {
     display: grid;
@@ -167,7 +167,7 @@
   @media (min-width: 62rem) {
     .dawn {
       grid-template: 'board banner' auto 'board desk' minmax(0, 1fr) / minmax(0, 1fr) 24rem;
-      min-height: max(32rem, 100dvh - 3.25rem);
+      min-height: max(32rem, 100dvh - 3.5rem);
     }
     .banner,
     .desk {
