@@ -50,7 +50,8 @@ const BATTLE: Game = {
   // Without the cunning red army, so that every release plays the same battle.
   settings: asBattle(defaultSettings(paxos)),
   seconds: STORM.seconds / 2,
-  pastime: (turn) => `.controls li:nth-child(${1 + (turn % 3)}) button`,
+  // A “?” in the table of rounds or, before 0.8.0, one of the desk's steps.
+  pastime: (turn) => `.rounds [aria-pressed], .controls li:nth-child(${1 + (turn % 3)}) button`,
 };
 
 /** The wire version of 0.6.0, which later releases speak too. */
@@ -95,9 +96,10 @@ async function sit({ settings }: Game, seat: Seat): Promise<Page> {
   return page;
 }
 
-/** The step that the desk offers, or else the pastime. The player is hasty, and makes mistakes. */
+/** The step that the desk offers, or else the pastime. The player is hasty, and makes mistakes unless they are warned. */
 function nextControls({ pastime }: Game, turn: number): readonly string[] {
   const wanted = [
+    '.desk > .choice .primary',
     'article [aria-pressed=false]',
     '.controls section [role=group]:not(:has([aria-pressed=true])) .stamp',
     '.controls :not(.ahead) > [aria-keyshortcuts="1"]:enabled',
@@ -106,10 +108,14 @@ function nextControls({ pastime }: Game, turn: number): readonly string[] {
   return ['dialog[open] header button', ...(turn % 4 === 3 ? [] : wanted), pastime(turn)];
 }
 
-/** Taps the first of these controls that is there. Playwright's locators would run scripts in the page during the tap. */
+/**
+ * Taps the first of these controls that takes taps, which a stamp doesn't just after a letter has changed it. Playwright's
+ * locators would run scripts in the page during the tap.
+ */
 async function tapFirst(page: Page, selectors: readonly string[]): Promise<void> {
   const point = await page.evaluate<[x: number, y: number] | null>(`{
-    const box = ${JSON.stringify(selectors)}.map((one) => document.querySelector(one)).find(Boolean)?.getBoundingClientRect();
+    const controls = ${JSON.stringify(selectors)}.map((one) => document.querySelector(one));
+    const box = controls.find((one) => one && getComputedStyle(one).pointerEvents !== 'none')?.getBoundingClientRect();
     box ? [box.x + box.width / 2, box.y + box.height / 2] : null;
   }`);
   if (point !== null) await page.touchscreen.tap(...point);
