@@ -30,6 +30,8 @@ import { COMPAT } from '../../server/compat/api.ts';
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;
 const QUESTIONS_PER_DISCUSSION = 2;
+/** Pings run in real time, and none is answered while the students, who share the server's thread, solve a puzzle. */
+const PATIENT = JSON.stringify({ pongMs: 60 * 60_000 });
 
 /** One who `leaves` plays correctly, and goes home just before the exit ticket. */
 export type Behaviour = Habit | 'leaves';
@@ -70,7 +72,7 @@ async function startServer(seed: string) {
       compat: COMPAT,
       protocols: ALL_PROTOCOLS,
       page: '/nowhere',
-      config: configFrom({ HOST: '127.0.0.1' }, '/'),
+      config: configFrom({ HOST: '127.0.0.1', LIMITS: PATIENT }, '/'),
       store,
       judgeDesign: judgeDesignsInThread(),
       judge: (text) => Promise.resolve(judgeGame(PROTOCOLS, text)),
@@ -87,8 +89,14 @@ async function startServer(seed: string) {
   const portOf = (): number => (running.http.address() as AddressInfo).port;
   const origin = `http://127.0.0.1:${portOf()}`;
   const sockets: Socket[] = [];
+  let onDrop: (error: Error) => void;
+  /** A student whose connection drops would wait for an answer for ever, so the run fails instead. */
+  const dropped = new Promise<never>((_, reject) => (onDrop = reject));
   const connect = (): Socket => {
     const socket = io(origin, { auth: { version: WIRE_VERSION }, forceNew: true, transports: ['websocket'] });
+    socket.on('disconnect', (reason) => {
+      if (reason !== 'io client disconnect') onDrop(new Error(`a connection was dropped: ${reason}`));
+    });
     sockets.push(socket);
     return socket;
   };
@@ -103,12 +111,12 @@ async function startServer(seed: string) {
     running = await listen(port);
     for (const socket of connected) socket.connect();
   }
-  return { clock, connect, stop, restart, errors };
+  return { clock, connect, dropped, stop, restart, errors };
 }
 
 /** Opens a class with one simulated student for each habit. They arrive once time passes. */
 export async function openSimulatedClass(all: readonly Behaviour[], seed: string, minutes: 20 | 50) {
-  const { clock, connect, stop, restart, errors } = await startServer(seed);
+  const { clock, connect, dropped, stop, restart, errors } = await startServer(seed);
   const tokenOf = (who: string): string => createHash('sha256').update(`${seed} ${who}`).digest('hex').slice(0, 32);
   const desk = connect();
   async function ask<Name extends RequestName>(name: Name, request: Requests[Name]) {
@@ -151,7 +159,8 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       clock.advance(1000);
       // A commit, its frames and their delivery each take a turn of the event loop.
       for (let i = 0; i < 6; i += 1) await turn();
-      await Promise.all(students.filter((one) => !gone.has(one)).map(({ student }) => student.tick(clock.now())));
+      const ticks = students.filter((one) => !gone.has(one)).map(({ student }) => student.tick(clock.now()));
+      await Promise.race([Promise.all(ticks), dropped]);
       for (const { student, idle, moveless } of isMeasured ? students : []) {
         idle.count(student.doing === null);
         moveless.count(student.doing !== 'move');
