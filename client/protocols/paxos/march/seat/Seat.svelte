@@ -125,10 +125,15 @@
     if (latest === undefined) return;
     untrack(() => {
       const { spoken, cheer } = fresh.at(-1) ?? {};
-      if (officer !== null && (spoken || isClosed) && submission.obstacle?.kind === 'reminder') submission.dismiss();
+      if (officer !== null && spoken && submission.obstacle?.kind === 'reminder') submission.dismiss();
       submission.reconsider();
       soundIn(desk.room?.view)?.ring(spoken ? 'letter' : cheer === 'star' ? 'dawn' : 'turn');
     });
+  });
+
+  // A warning about a move that can no longer be made would hide the reason, and follow the player into the council.
+  $effect(() => {
+    if (isClosed) untrack(() => submission.dismiss());
   });
 
   // A reminder about messengers is out of date once one has come home.
@@ -198,7 +203,7 @@
   );
   const flooded = $derived(floodedAt(play.view, at.now));
 
-  /** The line says that the referee has come or gone, until the player's next move. */
+  /** The line says that the referee has gone, until the player's next move. A badge shows that it is here. */
   const refereeMovedAt = held(
     () => String(isWatched),
     () => play.view.lastSentAt,
@@ -207,10 +212,8 @@
   $effect(() => {
     if (isWatched) hasRefereeCome = true;
   });
-  const referee = $derived(
-    hasRefereeCome && play.view.lastSentAt === refereeMovedAt.value && !isFirstNight && !isDawn
-      ? (isWatched ? m.march_guide_watched : m.march_guide_alone)()
-      : null,
+  const hasRefereeLeft = $derived(
+    hasRefereeCome && !isWatched && !isFirstNight && play.view.lastSentAt === refereeMovedAt.value,
   );
   const showsFlood = $derived(
     flooded === play.seat ||
@@ -262,6 +265,19 @@
   {#if general !== null}<Horse rest={general.rest} bind:isSaddled={general.isSaddled} />{/if}
 {/snippet}
 
+{#snippet remark()}
+  <span class="remark">
+    {#if headline !== undefined && showsNews}<span aria-hidden="true">{cast.sentence(headline.words)}</span>
+    {:else if flooded !== null && showsFlood}
+      {flooded === play.seat
+        ? m.march_news_flooded()
+        : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
+        {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
+      </b>
+    {:else}{sentences([hasRefereeLeft && m.march_guide_alone(), guide && cast.sentence(guide)])}{/if}
+  </span>
+{/snippet}
+
 {#snippet top()}
   <div class="hidden" role="log" aria-label={m.march_news()}>
     {#each new Set(fresh.map(({ words }) => words)) as words (words)}<p>{words}</p>{/each}
@@ -292,20 +308,21 @@
   >
     {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
     {#snippet line()}
-      <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
-      {#if play.view.down}
-        {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
-        {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">{m.march_seconds({ seconds })}</b>{/if}
-      {:else if isDawn}{prompt}
-      {:else if headline !== undefined && showsNews}
-        <span class="hidden">{prompt}</span><span aria-hidden="true">{cast.sentence(headline.words)}</span>
-      {:else if flooded !== null && showsFlood}
-        {flooded === play.seat
-          ? m.march_news_flooded()
-          : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
-          {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
-        </b>
-      {:else}{sentences([referee, cast.sentence(guide ?? prompt)])}{/if}
+      <span class={['line', { steady: general !== null }]}>
+        <!-- Screen readers are spared the ticking seconds, and get the news from the log. -->
+        {#if play.view.down}
+          {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
+          <span>
+            {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">
+                {m.march_seconds({ seconds })}
+              </b>{/if}
+          </span>
+        {:else}
+          <!-- Only the prompt names the fort and its move, so news and advice never replace it. -->
+          <span>{prompt}</span>
+          {#if !isDawn}{@render remark()}{/if}
+        {/if}
+      </span>
     {/snippet}
     {#snippet beside()}
       {#if isWatched && !isFirstNight && !isClosed}<RefereeBadge />{/if}
@@ -372,6 +389,17 @@
 {/if}
 
 <style>
+  .line {
+    display: grid;
+    align-content: center;
+  }
+  /* The letters at the gate stand on the desk's edge, so there is always room for a remark. */
+  .steady {
+    min-height: 4.625rem;
+  }
+  .remark {
+    font: 400 var(--text-2) / 1.2 var(--font-body);
+  }
   .idle {
     display: grid;
     place-content: center;
@@ -383,5 +411,15 @@
   }
   .taken {
     height: 6.125rem;
+  }
+  @media (max-width: 36rem), (max-height: 500px) {
+    .remark {
+      font-size: var(--text-1);
+    }
+  }
+  @media (max-height: 500px) {
+    .steady {
+      min-height: 0;
+    }
   }
 </style>

@@ -1,4 +1,4 @@
-/** The one line of advice in the valley. It says what to weigh, and never which number, report or time is right. */
+/** The advice that follows the desk's prompt. It says what to weigh, and never which number, report or time is right. */
 import { quorumOf } from '../../../../../shared/engine/game/seats.ts';
 import { isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
 import { hasLongLetters, ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';

@@ -3,7 +3,7 @@ import { cleanup, screen } from '../../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
 import { Night } from '../../../../support/march.ts';
-import { page, tap, warning } from '../../../support/desk.ts';
+import { canTap, page, prompt, tap, warning } from '../../../support/desk.ts';
 import { sit } from '../../../support/march-seat.ts';
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
@@ -41,6 +41,30 @@ test('a fort that has been taken offers no moves', async () => {
   expect(document.querySelectorAll('.desk button')).toHaveLength(0);
 });
 
+test('advice, a flood and news each leave the fort and its move in sight', async () => {
+  const night = new Night('storm', { header: { floods: [{ seat: 'A3', at: 9000, until: 20_000 }] } });
+  const { wait } = sit(night, 'P1');
+  await tap(/^Ask with/);
+  expect(prompt()).toMatch(/^Ash: waiting for promises, 0 of 2 While you wait/);
+  await wait(9000);
+  expect(prompt()).toMatch(/^Ash: waiting for promises, 0 of 2 .* through the flood/);
+  night.act('P2', { type: 'signal', fort: 2, say: 'mine' });
+  await wait(3000);
+  expect(prompt()).toMatch(/^Ash: .* about Birch/);
+  expect(document.querySelector('.desk h2 .hidden')).toBeNull();
+});
+
+test('a warning goes when the night ends, and doesn’t follow the player into the council', async () => {
+  const night = new Night('turncoat', { level: 'coached', header: { turncoat: { seat: 'P2', at: 500 } } });
+  const { wait } = sit(night, 'A1');
+  night.act('P1', { type: 'prepare', fort: 1, n: 22, to: ['A1'] });
+  await wait(2000);
+  await tap('Refuse');
+  expect(canTap('Do it anyway')).toBe(true);
+  await wait(night.header.night.at + 4000);
+  expect([page(), warning()]).toEqual([expect.stringContaining('The army fell short'), '']);
+});
+
 test('loyal orders give the goal exactly, and the rules say what a raid is', async () => {
   const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } }), 'P1');
   await wait(2000);
@@ -50,13 +74,13 @@ test('loyal orders give the goal exactly, and the rules say what a raid is', asy
   expect(page()).toMatch(/A raid stops an officer for 8 seconds/);
 });
 
-test('the valley says when the referee comes, and when the referee goes', async () => {
+test('the desk says when the referee comes, and when the referee goes', async () => {
   const night = new Night('raids');
   const { wait } = sit(night, 'A1');
   expect(page()).not.toContain('Referee');
   night.act('P1', { type: 'accept', fort: 1, n: 22, value: '06:00', to: ['A1'] });
   await wait(2000);
-  expect(page()).toContain('Referee on: mistakes are stopped');
+  expect(page()).toContain('Referee on');
   await tap(/as promised$/, /as accepted$/, 'Accept');
   expect(page()).toContain('Referee off: mistakes now go through');
 });

@@ -97,7 +97,7 @@ test('a raid is announced, and takes the open letter off the desk', async () => 
   expect(screen.queryByRole('article')).not.toBeNull();
   await wait(2000);
   expect(screen.queryByRole('article')).toBeNull();
-  expect(document.querySelector('[role=status] .line').textContent).toMatch(/raid/i);
+  expect(prompt()).toMatch(/raid/i);
 });
 
 test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk back when unmasked', async () => {
@@ -221,7 +221,7 @@ test('the referee checks a night’s first accept that raises the promise, even 
   night.act('P1', { type: 'accept', fort: 1, n: 22, value: '06:00', to: ['A1'] });
   await wait(2000);
   const stamps = [...document.querySelectorAll('article button')].map((one) => one.textContent);
-  expect(stamps).toEqual([expect.stringMatching(/write\s*$/), expect.stringMatching(/write\s*$/)]);
+  expect(stamps).toEqual([expect.stringMatching(/^\s*Write #22\s*$/), expect.stringMatching(/^\s*Write #22.06:00/)]);
   expect(screen.queryByText('Referee on')).not.toBeNull();
   await tap(/as promised$/, 'Accept');
   expect(moves).toEqual([]);
@@ -269,7 +269,7 @@ test('a general writes a long letter’s number once, picks each report, and ref
   night.act('P1', { type: 'long-prepare', forts: [1, 2, 3], n: 4, to: ['A1'] });
   await wait(2000);
   await tap(/^Write down #4/, /^Ash: Report/, 'Promise');
-  expect([moves, warning()]).toEqual([[], expect.stringMatching(/Birch ·\s+Your promise reports nothing/)]);
+  expect([moves, warning()]).toEqual([[], expect.stringMatching(/Birch ·\s+You accepted #\d/)]);
   await tap(/^Birch: Report/, 'Promise');
   expect(moves[0].answers.map(({ reply }) => reply.kind)).toEqual(['promise', 'promise', 'reject']);
   expect(violationsIn(night)).toEqual([]);
@@ -337,7 +337,7 @@ test('no other letter takes the place of one whose fort is taken in the middle o
     await wait(1000);
   }
   for (let seconds = 0; seconds < 10; seconds += 1) await wait(1000);
-  expect([prompt(), stamps()]).toEqual(['Ash had its majority. Tap your next letter.', []]);
+  expect([prompt(), stamps()]).toEqual([expect.stringMatching(/^Ash had its majority. Tap your next letter./), []]);
 });
 
 test('a letter whose fort falls says so, and keeps its place from the next letter for a few seconds', async () => {
@@ -382,5 +382,5 @@ test('a turncoat’s night without a clock says how to end it, once it has dragg
   await wait(170_000);
   expect(page()).not.toContain('calls last orders');
   await wait(11_000);
-  expect(document.querySelector('[role=status] .line').textContent).toContain('the host calls last orders');
+  expect(prompt()).toContain('the host calls last orders');
 });
