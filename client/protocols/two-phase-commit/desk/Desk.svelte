@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-  import { adviceOn, hintsOn, unanswered } from '../../../../shared/protocols/two-phase-commit/help.ts';
+  import { adviceOn, hintsOn } from '../../../../shared/protocols/two-phase-commit/help.ts';
   import { lessons } from '../../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
   import {
     REPLIES,
@@ -12,7 +12,6 @@
   } from '../../../../shared/protocols/two-phase-commit/letters.ts';
   import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
   import type { Pin } from '../../../ui/board/pieces.ts';
-  import { sentences } from '../../../ui/words/text.ts';
   import Notebook from '../../../ui/board/Notebook.svelte';
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
@@ -34,6 +33,7 @@
   import WriteFreely from './WriteFreely.svelte';
   import { sentHintHere } from '../../../ui/parts/sent-hint.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
@@ -78,7 +78,7 @@
   const directed = $derived(Boolean(desk.lesson) && play.view.cue?.task !== 'play');
   const task = $derived(taskOf(play.view, directed));
   const allStamps = $derived(stampsOf(play.view, letter, task, directed));
-  const stamps = $derived(desk.lesson && directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
+  const stamps = $derived(directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
   const mayFinish = $derived(Boolean(desk.ondawn) && !directed && task === null && play.view.sent.length > 0);
   const situation = $derived([letter?.id, task, play.view.notebook.state, allStamps.states, allStamps.kinds].join(' '));
   const knowledge = $derived(knowledgeWords(play.view, cast));
@@ -88,12 +88,11 @@
   const entry = $derived(written ?? play.view.notebook.state);
 
   const prompt = $derived.by(() => {
-    if (play.view.down) return m.tpc_waiting_raided();
     if (letter !== null) return answerPrompt(play.view, letter);
-    if (past === null && play.view.ends !== null) return m.tpc_dawn();
+    const isEnding = past === null && play.view.ends !== null;
     const isAgain = play.view.cue?.again === true && task === 'time-out';
-    if (task !== null) return sentences([isAgain && m.tpc_again_ask(), movePrompt(play.view, task)]);
-    return directed && unanswered(play.view).length > 0 ? m.desk_letter_aside() : waitPrompt(play.view);
+    const remark = isEnding ? m.tpc_dawn() : isAgain && m.tpc_again_ask();
+    return sentences([remark, task === null ? waitPrompt(play.view) : movePrompt(play.view, task)]);
   });
 
   /** The correct move, if the game offers to show it. */
@@ -179,7 +178,7 @@
   {prompt}
   {situation}
   help={advice && { steps: [], show: () => (shownIn = situation) }}
-  waits={letter === null && task === null}
+  waits={play.view.down || (letter === null && task === null)}
   job={isGeneral ? m.tpc_class_now_general() : m.tpc_class_now_officer()}
   forgotten={play.view.sentBeforeRaid ?? 0}
   {rules}
@@ -217,7 +216,8 @@
       </Row>
       {#if letter !== null && replies.length > 0}
         <Row label={m.desk_reply()}>
-          {#each desk.lesson ? replies : [...replies, null] as kind (kind)}
+          <!-- Silence would only hold up a scene. -->
+          {#each directed ? replies : [...replies, null] as kind (kind)}
             <Stamp
               title={kind ?? m.stamp_silence()}
               detail={kind === null ? '' : glossWords(kind)}

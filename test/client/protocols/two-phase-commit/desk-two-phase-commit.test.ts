@@ -6,7 +6,19 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { storyOf } from '../../../../client/protocols/two-phase-commit/verdict/story.ts';
 import { accountOf } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { canTap, heard, notebook, page, prompt, settled, showMe, shown, stamps, tap } from '../../support/desk.ts';
+import {
+  canTap,
+  heard,
+  letters,
+  notebook,
+  page,
+  prompt,
+  settled,
+  showMe,
+  shown,
+  stamps,
+  tap,
+} from '../../support/desk.ts';
 import { castOf } from '../../support/render.ts';
 import { GENERALS, twoPhaseCommit } from '../../support/seated-game.ts';
 
@@ -39,6 +51,15 @@ describe('the officer', () => {
     expect(game.objections).toEqual([null, null, null]);
   });
 
+  test('is still asked for the decision once last orders are called', async () => {
+    const game = await polled('P1')
+      .answer(...GENERALS)
+      .sit();
+    game.play.take([{ at: game.play.view.at, type: 'dawn', ends: 60_000 }]);
+    await settled();
+    expect(prompt()).toBe(`${m.tpc_dawn()} ${m.tpc_prompt_decide()}`);
+  });
+
   test('sees that a copy is the same vote, and asks again only those who haven’t voted', async () => {
     const game = await polled('P1')
       .answer('A1')
@@ -61,15 +82,13 @@ describe('the officer', () => {
       .sit();
     game.by('red', { type: 'raid', seat: 'P1' });
     await settled();
-    expect([prompt(), notebook(), stamps()]).toEqual([
-      m.tpc_waiting_raided(),
-      expect.stringContaining('committed'),
-      [],
-    ]);
+    expect([prompt(), notebook(), stamps()]).toEqual([m.table_raided(), expect.stringContaining('committed'), []]);
     game.by('red', { type: 'recover', seat: 'P1' });
     await settled();
-    expect([prompt(), page()]).toEqual([m.tpc_prompt_tell(), expect.stringContaining(m.tpc_letters_burnt())]);
-    expect(page()).not.toContain('yes');
+    expect(prompt()).toContain(m.tpc_prompt_tell());
+    expect(page()).toContain(m.tpc_letters_burnt());
+    await tap('Letters');
+    expect([letters(), screen.getByRole('dialog').textContent]).toEqual([[], expect.not.stringContaining('yes')]);
   });
 });
 
@@ -132,12 +151,15 @@ describe('a general', () => {
     ]);
   });
 
-  test('in a scene is told that a letter put aside still needs its answer', async () => {
-    const game = await polled('A1').sit(IN_SCENE);
-    await tap('More', 'No reply');
-    expect([prompt(), game.moves]).toEqual([m.desk_letter_aside(), []]);
+  test('may put a letter aside and take it up again, except in a scene, which waits for the answer', async () => {
+    const game = await polled('A1').sit();
+    await tap('No reply');
+    expect([canTap(/^yes/), game.moves]).toEqual([false, []]);
     await tap('prepare, from the officer');
     expect(prompt()).toBe(m.tpc_prompt_vote_ready());
+    cleanup();
+    await polled('A1').sit(IN_SCENE);
+    expect([canTap(/^yes/), canTap('No reply')]).toEqual([true, false]);
   });
 
   test('in a scene moves only on a cue, and gets no help or warning in the lesson’s own decision', async () => {
@@ -148,8 +170,7 @@ describe('a general', () => {
       { at: 900, type: 'cued', cue: { step: 3, task: 'time-out', open: true } },
     ]);
     await settled();
-    expect(page()).toContain('The night wears on.');
-    expect([prompt(), canTap(m.help_show())]).toEqual([m.tpc_prompt_time_out(), false]);
+    expect([prompt(), canTap(m.help_show())]).toEqual([`The night wears on. ${m.tpc_prompt_time_out()}`, false]);
     await tap(entry('aborted'));
     expect(game.moves).toEqual([write('aborted')]);
   });
