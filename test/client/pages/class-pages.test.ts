@@ -9,7 +9,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { StudentView } from '../../../shared/wire/class-view.ts';
 import { seatedView, studentDiscussion, studentView } from '../support/classes.ts';
-import { canTap, stamps, tap } from '../support/desk.ts';
+import { canTap, prompt, stamps, tap } from '../support/desk.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { gameView, roomView } from '../support/rooms.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
@@ -180,7 +180,7 @@ describe('waiting and being seated', () => {
     await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
     expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
-    await tap('Ask with #4');
+    await tap('More', 'Ask with #4');
     line()
       .take('act')
       .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
@@ -287,7 +287,7 @@ describe('while a game is on', () => {
     await sit(inRoom({ seat: 'A1' }));
     line().send('nudged');
     await flush();
-    await tap('Order');
+    await tap('More');
     expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
     await tap('Stay in camp');
     await flush();
@@ -299,7 +299,7 @@ describe('while a game is on', () => {
     await sit(inRoom());
     expect(screen.queryByText('A hint from your instructor')).toBeNull();
     await show(seatedView(ROOM, { hint: 7 }));
-    expect(screen.getByText('A hint from your instructor').closest('[role=status]').textContent).toMatch(/1, 4, 7/);
+    expect(prompt()).toMatch(/^A hint from your instructor.*1, 4, 7/);
     expect(line().asked).toEqual([]);
     await tap('Ask with #1');
     await flush();
@@ -336,7 +336,7 @@ describe('while a game is on', () => {
     await sit({ ...room, seats }, { at: 0, type: 'delivered', letter });
     expect(screen.getByText(/You’re helping Bea/)).toBeTruthy();
     expect([button('Refuse').textContent.trim(), stamps()]).toEqual(['Refuse', []]);
-    await tap('Order');
+    await tap('More');
     await press(button('Stay in camp'));
     expect(line().asked).toEqual([]);
   });

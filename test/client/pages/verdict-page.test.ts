@@ -120,7 +120,7 @@ describe('the film', () => {
       await tick(1000);
     }
     expect([...new Set(captions)]).toEqual([
-      'The fog is lifting. What really happened?',
+      'The fog lifts',
       ...[...document.querySelectorAll('.ending ol li')].map((point) => point.textContent),
       'No army attacked.',
     ]);

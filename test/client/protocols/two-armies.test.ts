@@ -64,8 +64,8 @@ async function startGame() {
   return room;
 }
 
-async function play(clock: ReturnType<typeof fakeClock>) {
-  for (let second = 0; second < 30; second++) {
+async function play(clock: ReturnType<typeof fakeClock>, seconds = 30) {
+  for (let second = 0; second < seconds; second++) {
     clock.advance(1000);
     await quiet();
   }
@@ -119,9 +119,10 @@ test('the red army gets its table, and then the verdict', async () => {
   await (await join('Bo')).arrange({ type: 'command' });
   for (const type of ['fill', 'start'] as const) await model.arrange({ type });
   await screen.findByText(m.red_goal());
-  await play(clock);
+  // Two bots need more than half a minute to agree.
+  await play(clock, 45);
   await model.rule({ type: 'end' });
-  await screen.findAllByText('Decided');
+  await screen.findAllByText(m.dawn_red_lost());
 });
 
 test('a stored game opens at its replay address, and plays to the end', async () => {

@@ -7,12 +7,12 @@ import { forPlayers } from '../../../../shared/learning/lessons/for-players.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { PartView } from '../../../../shared/engine/room/hosting.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import { canTap, prompt, tap } from '../../support/desk.ts';
+import { canTap, page, prompt, tap } from '../../support/desk.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { lessonRoom, lessonView } from '../../support/lessons.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { tick } from 'svelte';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import LessonQuestion from '../../../../client/compat/lessons/LessonQuestion.svelte';
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import released from '../../../shared/learning/lessons/version-1/one-after-another.json' with { type: 'json' };
@@ -85,25 +85,18 @@ describe('the table of a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'answer', re: 'p', ...answer });
   });
 
-  test('O3: a secret order stands on its own seat’s table, with what Paxos makes of it', async () => {
+  test('O3: a secret order is the task of its own seat alone', async () => {
     const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
-    const order = screen.getByLabelText('Your secret order');
-    expect(order.textContent).toContain('send 06:00, no matter what the generals report');
-    expect(order.textContent).toContain('breaks the rule “Use a reported time, not your own”');
-    expect(order.textContent).toContain('The rules you’re playing by are called Paxos');
+    expect(page()).toContain('Your task: For your eyes only: send 06:00, no matter what the generals report');
     cleanup();
     await sit(room);
-    expect(screen.queryByLabelText('Your secret order')).toBeNull();
+    expect(page()).not.toContain('For your eyes only');
   });
 
-  test('before the first letter there is nothing to look up; then story and goal, and the rules', async () => {
+  test('the story and the goal can be looked up', async () => {
     await sit(lessonView());
-    expect(screen.getByRole('navigation', { name: 'Panels' }).textContent.trim()).toBe('More');
-    cleanup();
-    await sit(lessonView(), prepared);
-    await press('More');
     await press('Goal');
     const goal = screen.getByRole('dialog', { name: 'Goal' });
     expect(goal.textContent).toContain('Promises');
@@ -111,8 +104,9 @@ describe('the table of a lesson', () => {
   });
 
   test('the rule card has what was needed so far; what is new is new once', async () => {
+    // A laptop always shows the card, so only a phone has news of it.
+    vi.spyOn(window, 'matchMedia').mockReturnValue(Object.assign(new EventTarget(), { matches: false }));
     await sit(lessonView(), prepared);
-    await press('More');
     expect(screen.getByRole('button', { name: 'Rules' }).title).toContain('Never share a number');
     await press('Rules');
     const card = screen.getByRole('dialog', { name: 'Rules' });
@@ -129,7 +123,7 @@ describe('the table of a lesson', () => {
   test('without a lesson there is no goal to look up', async () => {
     await sit(lessonView({}, { lesson: null }), prepared);
     expect(screen.getByRole('button', { name: 'Rules' })).toBeTruthy();
-    expect([canTap('Goal'), canTap('More'), canTap('Write freely')]).toEqual([false, false, true]);
+    expect(canTap('Goal')).toBe(false);
   });
 
   test('a lesson that this page does not know leaves the table as it is', async () => {

@@ -64,7 +64,7 @@ test('a general has the letter open beside the notebook, and each move is a stam
   const [question] = FORMS.get('Paxos answer-accept');
   show(question);
   const [{ n, value }] = question.position.letters;
-  expect(all('.papers article').map(textOf)).toEqual([expect.stringContaining(`accept #${n} ${value}:`)]);
+  expect(all('.papers article').map(textOf)).toEqual([expect.stringContaining(`accept #${n}: attack at ${value}?`)]);
   expect(all('.stamp > b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
   expect(all('.stamp dl')).toHaveLength(4);
   expect(all('.stamp').map((stamp) => stamp.getAttribute('aria-label'))).toContainEqual(

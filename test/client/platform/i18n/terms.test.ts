@@ -89,7 +89,7 @@ describe('pseudocode at the table', () => {
   test('appears on request, and follows the open letter', async () => {
     await soloLesson('one-general', 'A2');
     expect(lines()).toBeNull();
-    await tap('More', /^Rules/);
+    await tap(/^Rules/);
     await tap(screen.getByRole('checkbox', { name: /line of the plan/ }));
     await tap('Close');
     await expect.poll(lines).toContain(m.pseudocode_promise());

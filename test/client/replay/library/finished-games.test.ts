@@ -10,7 +10,7 @@ import { library } from '../../../../client/replay/library/library.ts';
 import { keptOwn, keptRecord } from '../../../../client/replay/library/session-summary.ts';
 import SessionCard from '../../../../client/replay/viewer/SessionCard.svelte';
 import { countMistakes } from '../../../../client/replay/viewer/story.ts';
-import Hint from '../../../../client/game/seat/Hint.svelte';
+import Obstacle from '../../../../client/game/seat/Obstacle.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import { protocolField, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
@@ -186,9 +186,13 @@ describe('a safe move that differs from the textbook’s', () => {
     expect(mistakesIn(perspectiveOf(index, verdict.violations[0].by))).toEqual([]);
   });
 
-  test('gets advice at the desk, and no warning', () => {
-    const hint = { rule: 'L1', severity: 'slow', certain: true, sentence: 'L1', facts: { n: 1 } };
-    expect(render(Hint, { hint }).container.textContent).toContain('That’s safe, but the referee advises');
+  test.each([
+    ['L1', 'slow', false],
+    ['G1', 'unsafe', true],
+  ])('is not drawn as a fault at the desk: %s, which is %s', (rule, severity, isFault) => {
+    const objection = { rule, severity, certain: true, sentence: rule, facts: { n: 1, promised: 2 } };
+    const { getByRole } = render(Obstacle, { submission: { obstacle: {}, objection } });
+    expect(getByRole('alert').matches('.fault')).toBe(isFault);
   });
 });
 

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Session } from '../../../../client/replay/viewer/open-session.ts';
 import type { Viewpoint } from '../../../../client/replay/viewer/track.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
-import { notebook, page, stamps } from '../../support/desk.ts';
+import { notebook, stamps } from '../../support/desk.ts';
 import { castOf } from '../../support/render.ts';
 import { exampleSession, gameOf, openDesk, ownSession } from '../../support/replays.ts';
 import { isLong } from '../../../support/seeds.ts';
@@ -59,17 +59,19 @@ describe('as one player saw it', () => {
 
   test('an officer: the replies that had come by then', () => {
     const head = open(crossing, 57, 'P1');
-    expect(page()).toContain('accepted #3, 07:00, from general 1');
+    const cellsOf = (n: number) =>
+      [...document.querySelectorAll(`[data-round="${n}"] .cell b`)].map((cell) => cell.textContent.trim());
+    expect(cellsOf(3)).toEqual(['accepted', 'accepted', '–']);
     head.seek(12);
     flushSync();
-    expect(page()).not.toContain('07:00, from');
+    expect([cellsOf(1).length, cellsOf(2), cellsOf(3)]).toEqual([3, [], []]);
   });
 
   test.each(['P1', 'A2'] as const)('%s: no move can be made', (seat) => {
     open(crossing, 30, seat);
     expect(document.querySelector('.picture :is(form, textarea, input)')).toBeNull();
     expect(stamps()).toEqual([]);
-    expect(screen.queryByRole('button', { name: /^(Write freely|Order|Hint)$|, from / })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^(More|Hint)$|, from / })).toBeNull();
   });
 
   test.each(['P1', 'A2'] as const)('%s: the notes of the game that is on are neither read nor touched', (seat) => {

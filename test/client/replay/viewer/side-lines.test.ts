@@ -5,7 +5,6 @@ import * as files from '../../../../client/platform/browser/save-file.ts';
 import { pack } from '../../../../client/replay/library/packing.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
-import { linesToOpen } from '../../../../client/replay/viewer/prepared-lines.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
@@ -95,13 +94,6 @@ describe('a side line', () => {
     expect(form.getByRole('status').textContent).toMatch(/^Breaks the rule/);
     await press('Make this move');
     expect(caption()).toMatch(/^Officer 2 used #1/);
-  });
-
-  test('that dawn has prepared opens with the replay', async () => {
-    linesToOpen.set('story-stubborn', { corrects: 48 });
-    render(OpenSession, { id: null, session: stubborn, name: 'Stubborn' });
-    await screen.findByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' });
-    expect(linesToOpen.size).toBe(0);
   });
 
   test.each([
