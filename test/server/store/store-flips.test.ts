@@ -82,3 +82,28 @@ test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is be
     await store.close();
   }
 });
+
+test('a head whose columns have shifted is not taken for an old one without a checksum', async () => {
+  const begun = Date.now();
+  const file = path.join(temporaryFolder(), 'games.db');
+  const { store: first, db } = openWithConnection(file);
+  for (let after = 0; after < 3; after += 1) await grow(first, STREAMS, after);
+  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").pluck().get();
+  const size = db.pragma('page_size', { simple: true });
+  await first.close();
+  const bytes = readFileSync(file);
+
+  for (const stream of STREAMS.slice(2, 10)) {
+    // The types of the four numbers come just before the key. This byte joins the last two into one.
+    writeFileSync(
+      file,
+      Buffer.from(bytes).fill(0x80, ...[2, 1].map((by) => bytes.indexOf(stream, (page - 1) * size) - by)),
+    );
+    const repair = repairFile(file);
+    if (repair !== null) rmSync(repair.original);
+    const store = sqliteStore(file);
+    expect(await store.lastAt(stream), stream).toBeGreaterThanOrEqual(begun);
+    expect(await store.read(stream), stream).toHaveLength(3);
+    await store.close();
+  }
+});
