@@ -45,12 +45,18 @@ export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): num
   return hasRivalPerson ? start + BACKOFF * turns : 0;
 }
 
-/** A resend doesn't restart the wait, and nor does a letter of an older round, or one that comes after the round has failed. */
+/**
+ * A resend doesn't restart the wait, and nor does a reply that repeats an earlier one, belongs to an older round, or comes
+ * after the round has failed.
+ */
 function lastProgressAt(view: PlayerView): number {
-  const replies = [...view.received.values()].filter(
-    ({ letter }) => 're' in letter && letter.n === view.proposer.highest,
-  );
-  return Math.max(view.askedAt, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
+  const replies = [...view.received.values()]
+    .filter(({ letter }) => 're' in letter && letter.n === view.proposer.highest)
+    .filter(
+      ({ letter: { from, kind } }, i, all) =>
+        all.findIndex(({ letter }) => letter.from === from && letter.kind === kind) === i,
+    );
+  return Math.max(view.asked.at, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
 }
 
 /** How long to wait for the other replies after one refusal, and after none. */
@@ -61,11 +67,12 @@ const FREE_ROUNDS = 4;
 const LONGEST_BACK_OFF = 20_000;
 
 function patienceWithCunning(view: PlayerView): number {
-  const { proposer, highestSeen, slowestReply, seat } = view;
+  const { proposer, highestSeen, asked, seat } = view;
   const extraRounds = Math.max(0, proposer.prepared.size - FREE_ROUNDS);
   const backOff = Math.min(LONGEST_BACK_OFF, extraRounds * CUNNING.outbid * armyOf(seat));
   if (isRefused(view)) return backOff;
   if (highestSeen > proposer.highest) return backOff + CUNNING.outbid;
+  const slowestReply = Math.max(asked.slowestReply, lastProgressAt(view) - asked.at);
   return backOff + Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
 }
 

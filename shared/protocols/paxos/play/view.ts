@@ -15,8 +15,8 @@ import type { Cue } from './scene/scene.ts';
 export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Notebook, Cue> {
   /** The highest number seen in any letter. */
   highestSeen: number;
-  /** The game time of the officer's latest request. Sending one again doesn't count. */
-  askedAt: number;
+  /** The game time of the officer's latest request, and `slowestReply` as it was then. Sending one again doesn't count. */
+  asked: { readonly at: number; readonly slowestReply: number };
   /** What the general remembers having granted. It forgets this if the world erases its notebook. */
   acceptor: AcceptorState;
   readonly proposer: ProposerState;
@@ -32,7 +32,7 @@ export function newView(header: PlayerHeader, seat: Seat): PlayerView {
   return {
     ...blankView<Letter, PlayerHeader, Notebook, Cue>(header, seat, EMPTY_NOTEBOOK),
     highestSeen: 0,
-    askedAt: 0,
+    asked: { at: 0, slowestReply: 0 },
     acceptor: newAcceptorState(),
     proposer: newProposerState(),
     knowledge: newKnowledge(),
@@ -82,8 +82,9 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
 }
 
 function noteRequest(view: PlayerView, request: Request): void {
-  const { proposer } = view;
-  if (!(request.kind === 'prepare' ? proposer.prepared : proposer.accepts).has(request.n)) view.askedAt = view.at;
+  const { proposer, at, slowestReply } = view;
+  const isNew = !(request.kind === 'prepare' ? proposer.prepared : proposer.accepts).has(request.n);
+  if (isNew) view.asked = { at, slowestReply };
   if (request.kind === 'prepare') notePrepare(proposer, request.n);
   else noteAccept(proposer, request.n, request.value);
 }
