@@ -11,7 +11,7 @@ import { ROOT } from './command.ts';
 const QUICK = [
   'conformance/**/*',
   'shared/{engine,wire,compat}/**/*',
-  'shared/protocols/paxos/{general-rules,officer-rules,march/rules,play/bots,play/help-fog,replay/why}',
+  'shared/protocols/paxos/{general-rules,officer-rules,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
   'shared/learning/{course/course,lessons/{check,goals,ladder,score}}',
   'shared/class/{decide,marks,seating,steps,struggle}',

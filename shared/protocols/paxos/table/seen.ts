@@ -24,14 +24,27 @@ export function seenTable(view: PlayerView, detail: Detail, supposed: ReadonlySe
   });
 }
 
-export const maySuppose = ({ seat }: PlayerView, { value }: Round, { state }: Cell): boolean =>
-  !isAcceptor(seat) && value !== null && (state === 'unknown' || state === 'supposed');
+/**
+ * An officer supposes only about their own rounds and lower ones, because no other has a bearing on what they may propose.
+ * In a shared tent, they would have seen their own general accept.
+ */
+export function maySuppose({ seat, header, proposer }: PlayerView, round: Round, { general, state }: Cell): boolean {
+  const isInTent = header.tent === 'shared' && armyOf(general) === armyOf(seat);
+  const hasBearing = round.value !== null && (round.n < proposer.highest || round.officer === seat);
+  return hasBearing && !isInTent && (state === 'unknown' || state === 'supposed');
+}
+
+/** Whether an officer's letters leave it open that this proposal was chosen. */
+export function isInDoubt(view: PlayerView, pair: Pair): boolean {
+  const keys = acceptorsOf(view.header.armies).map((general) => cellKey(unnamed(pair), general));
+  const table = seenTable(view, 'inferences', new Set(keys));
+  return table.some((row) => covers(row, unnamed(pair)) && row.verdict === 'would-be');
+}
 
 function verdictOn(view: PlayerView, row: Row, rows: Table, detail: Detail): RowVerdict | undefined {
   const quorum = quorumOf(view.header.armies);
-  const isSupposed = countIn(row, 'supposed') > 0;
-  if (countIn(row, 'accepted') >= quorum && !isSupposed) return detail === 'verdicts' ? 'chosen' : undefined;
-  if (!isSupposed) return undefined;
+  if (detail === 'verdicts' && countIn(row, 'accepted') >= quorum) return 'chosen';
+  if (countIn(row, 'supposed') === 0) return undefined;
   if (isRuledOut(view, row, rows)) return 'ruled-out';
   return countIn(row, 'accepted', 'supposed') >= quorum ? 'would-be' : 'short';
 }
@@ -42,7 +55,7 @@ function isRuledOut({ proposer, header }: PlayerView, { n, value }: Row, rows: T
   return (
     rows.some((row) => row.n > n && row.value !== null && row.value !== value) ||
     [...proposer.promises].some(
-      ([later, reports]) => later >= n && reports.size >= quorum && !allows(allowedBy(reports, quorum), value ?? ''),
+      ([later, reports]) => later > n && reports.size >= quorum && !allows(allowedBy(reports, quorum), value ?? ''),
     )
   );
 }
@@ -115,9 +128,12 @@ function promiseAmong(letters: readonly Letter[]): Cell['promise'] {
 function generalsRows(view: PlayerView, detail: Detail): Table {
   const { seat, header, notebook } = view;
   const requests = [...view.received.values()].filter((one): one is Received<Request> => isRequest(one.letter));
+  const asked = requests.map(({ letter }) => roundOf(letter));
+  // After a raid, a late prepare may be the only letter left of the round in the notebook.
+  const officer = asked.find(({ n }) => n === notebook.accepted?.n)?.officer ?? null;
   const rounds = roundsIn([
-    ...requests.map(({ letter }) => roundOf(letter)),
-    ...(notebook.accepted === null ? [] : [unnamed(notebook.accepted)]),
+    ...asked,
+    ...(notebook.accepted === null ? [] : [{ ...unnamed(notebook.accepted), officer }]),
     ...(notebook.promised === 0 ? [] : [unnamed({ n: notebook.promised, value: null })]),
   ]);
   return rounds.map((round) => ({

@@ -11,7 +11,8 @@ export interface Round {
 }
 
 /**
- * What came of a round's proposal at one general or, while there is none, of its prepare.
+ * What came of a round's proposal at one general or, until there is one, of its prepare. A whole game's table also
+ * shows the prepare of a general who was sent no proposal.
  *
  *  passed    the general promised a higher number without reporting this one, and so never accepts it
  *  supposed  the player imagines that the general accepted

@@ -2,8 +2,10 @@
 import { expect, test } from 'vitest';
 import { armyOf, isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
 import { adviceForOfficer, adviceOn, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { seenTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
 import { acts } from '../../../../support/acts.ts';
 import { randomGame, type RandomGame } from '../../../../support/random-game.ts';
+import { WatchedGame } from '../../../../support/watched-game.ts';
 
 const GAMES = Array.from({ length: 30 }, (_, i) => randomGame(9000 + i));
 
@@ -53,4 +55,21 @@ test.each(Object.entries(HELP))('fog: what a player cannot know does not change 
     }
   }
   expect(compared).toBeGreaterThan(100);
+});
+
+test('fog: what a player cannot know does not change their table', () => {
+  function tableOf(seat: Seat, game: RandomGame) {
+    const watched = new WatchedGame(game);
+    for (const event of game.events) watched.take(event);
+    return seenTable(watched.viewOf(seat), 'verdicts');
+  }
+  let rows = 0;
+  for (const game of GAMES) {
+    for (const seat of seatsOf(game.header.armies)) {
+      const table = tableOf(seat, withoutTheUnknown(game, seat));
+      expect(tableOf(seat, game), `${game.header.id} ${seat}`).toEqual(table);
+      rows += table.length;
+    }
+  }
+  expect(rows).toBeGreaterThan(100);
 });
