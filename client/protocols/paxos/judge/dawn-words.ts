@@ -1,7 +1,7 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Carry, Dawn } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -24,9 +24,13 @@ export interface Beat {
 /** Dawn speaks to one reader, who is “you” even if they have a name. */
 export function tellingFor(account: Account, reader: Reader): Telling {
   const telling = tellingOf(account, reader);
-  const isOwn = (by: Violation['by'], seq: number): boolean =>
-    by === reader.seat && moverOf(account, reader, by, seq).isOwn;
-  return { ...telling, who: (by, seq) => (isOwn(by, seq) ? m.valley_you() : telling.who(by, seq)) };
+  const who = (by: Violation['by'], seq: number): string =>
+    by === reader.seat && moverOf(account, reader, by, seq).isOwn ? m.valley_you() : telling.who(by, seq);
+  return {
+    ...telling,
+    who,
+    broke: ({ by, seq, rule }) => m.reason_broke({ who: who(by, seq), name: ruleWords(rule) }),
+  };
 }
 
 /** The replay has the rest. */
@@ -34,12 +38,11 @@ const TOLD_MISTAKES = 3;
 
 /** What was chosen and who knew, the moves that mattered, and who told each army. */
 export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
-  const { culprits, carry } = dawn;
-  const mistakes = (culprits.length > 0 ? culprits : telling.account.mistakes).slice(0, TOLD_MISTAKES);
-  const moves = [
-    ...new Set(mistakes.map((one) => mistakeWords(one, telling))),
-    ...(mistakes.length > 0 ? [] : [carry ? carryWords(carry, telling) : overtakenWords(dawn, telling)]),
-  ];
+  const { account, rained } = telling;
+  const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
+  const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
+  const faults = new Set([...rain, ...mistakes.map((one) => mistakeWords(one, telling))]);
+  const moves = faults.size > 0 ? [...faults].slice(0, TOLD_MISTAKES) : [savingWords(dawn, telling)];
   const beats: readonly Beat[] = [
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
@@ -48,24 +51,24 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   return beats.filter(({ words }) => words !== '');
 }
 
-function choiceWords({ table }: Dawn, { account, who }: Telling): string {
+function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string {
   const [first] = account.chosen;
   const row = table.find(({ n, value }) => n === first?.n && value === first.value);
   if (first === undefined || row === undefined) return m.chosen_none();
-  const voters = row.cells.flatMap(({ state, general }) => (state === 'accepted' ? general : []));
-  const about = { who: listed(voters.map((general) => who(general, first.seq))), pair: pairSign(first) };
+  const about = { who: listed(voters.map(({ seat, seq }) => who(seat, seq))), pair: pairSign(first) };
   const clash = account.chosen.find(({ value }) => value !== first.value);
   if (clash !== undefined) return m.dawn_chosen_twice({ first: pairSign(first), second: pairSign(clash) });
   return row.provers?.length === 0 ? m.dawn_chosen_unseen(about) : m.dawn_chosen(about);
 }
 
-function carryWords({ general, officer, from, into, wasChosen }: Carry, { who }: Telling): string {
-  const about = { general: who(general.seat, general.seq), officer: who(officer.seat, officer.seq), ...from, into };
-  return wasChosen ? m.dawn_carried(about) : m.dawn_carried_unchosen(about);
-}
-
-function overtakenWords({ overtaken }: Dawn, { account: { chosen } }: Telling): string {
-  return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
+/** How the rounds came to one time. Empty if no other round had a part in it. */
+function savingWords({ carry, overtaken }: Dawn, { account: { chosen }, who }: Telling): string {
+  if (carry === null)
+    return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
+  const { from, into, fate } = carry;
+  const [general, officer] = [who(carry.general.seat, carry.general.seq), who(carry.officer.seat, carry.officer.seq)];
+  if (fate === 'failed') return m.dawn_adopted({ reporter: general, who: officer, value: from.value });
+  return (fate === 'chosen' ? m.dawn_carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
 function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
@@ -82,23 +85,36 @@ function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
   return sentences(all.slice(0, 2).map(cast.sentence));
 }
 
+/** What stands under an army's order. It is red if the army has erred, so then it names nobody else. */
+export function sourceWords({ source, hasErred }: Informed, { who }: Telling): string {
+  if (source === 'guess') return m.army_guessed();
+  if (hasErred) return m.army_hasty();
+  if (source === null) return '';
+  return source === 'proof' ? m.army_proved() : m.army_told({ who: who(source.seat, source.seq) });
+}
+
 /** The one thing that dawn leaves its reader with. */
 export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Telling): string {
   const { culprits, carry, unaware } = dawn;
   const { account, who } = telling;
   const [culprit] = [...culprits.filter((one) => one === part.mistake), ...culprits];
   if (culprit !== undefined) {
-    const others = culprits.length > 1 && m.dawn_culprits({ count: culprits.length });
+    // Armies that were misled by different players were each misled by one mistake.
+    const others = account.outcome === 'broken' && culprits.length > 1 && m.dawn_culprits({ count: culprits.length });
     return sentences([mistakeWords(culprit, telling), dawn.isScripted ? m.dawn_as_scripted() : others]);
   }
-  const [value] = account.chosen.map((pair) => pair.value);
+  const [rain] = telling.blame(() => []);
+  if (rain !== undefined) return rain;
+  const value = account.chosen[0]?.value;
   if (!account.won || value === undefined || account.ending === 'most') return story.cause[0] ?? '';
   const mistake = part.mistake ?? account.mistakes[0];
   if (mistake !== undefined) return sentences([mistakeWords(mistake, telling), m.dawn_harmless()]);
   if (account.isScene && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
-  if (part.move !== null && (part.move.hasSlipped || carry === null)) return moveWords(part.move)[0];
-  return carry ? carryWords(carry, telling) : overtakenWords(dawn, telling) || m.dawn_final({ value });
+  // Nearly every battle has a carry, so only a player's first one rests on it.
+  const { move } = part;
+  if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];
+  return savingWords(dawn, telling) || m.dawn_final({ value });
 }
 
 /** What the reader did, and the question about its tempting alternative. */

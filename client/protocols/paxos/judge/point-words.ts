@@ -7,7 +7,7 @@ import type { Point } from '../../../../shared/protocols/paxos/account/points.ts
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Beat, Reader } from '../../../replay/viewer/story.ts';
-import { moverOf, voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
@@ -157,18 +157,17 @@ function orderWords(
 }
 
 /** The commonest mistakes are told as what happened. The others go by their rule's name. */
-export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Telling): string {
-  const { rule, letter, value, copied, ignored, reuse, switched, order } = mistake;
+export function mistakeWords(mistake: Mistake, { account, who, broke }: Telling): string {
+  const { rule, letter, value, hasCopy, ignored, reuse, switched, order } = mistake;
   const by = who(mistake.by, mistake.seq);
-  const nameOf = (seat: Seat, seq = mistake.seq): string => moverOf(account, { cast }, seat, seq).name;
   if (order !== undefined) return orderWords(order, by, quorumOf(account.armies.length));
   if (switched !== undefined) return m.dawn_slip_switched({ who: by, ...switched });
   if (reuse !== undefined)
     return m.dawn_slip_reused({
       who: by,
       n: reuse.n,
-      first: nameOf(reuse.first.seat, reuse.first.seq),
-      owner: nameOf(reuse.meantFor),
+      first: who(reuse.first.seat, reuse.first.seq),
+      owner: who(reuse.meantFor, mistake.seq),
     });
   if (rule === 'G4') return m.dawn_slip_hid({ who: by });
   if (rule === 'G3' && letter?.kind === 'accepted') return m.dawn_slip_lower({ who: by, n: letter.n });
@@ -176,7 +175,7 @@ export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Te
   const params = { who: by, value };
   switch (rule) {
     case 'O1':
-      return copied === undefined ? m.dawn_slip_early(params) : m.dawn_slip_copy(params);
+      return hasCopy ? m.dawn_slip_copy(params) : m.dawn_slip_early(params);
     case 'O3':
     case 'O4': {
       if (ignored === undefined) return broke(mistake);
@@ -185,7 +184,7 @@ export function mistakeWords(mistake: Mistake, { account, cast, who, broke }: Te
     }
     case 'O7':
     case 'O8':
-      if (copied !== undefined) return m.dawn_slip_counted(params);
+      if (hasCopy) return m.dawn_slip_counted(params);
       if (account.chosen.some((pair) => pair.value === value)) return m.dawn_slip_unproven(params);
       return m.dawn_false_news(params);
     case 'X1':

@@ -18,7 +18,7 @@ import type { RuleId } from '../rules.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
 
 /** The right move in place of the blamed one. */
-export type Instead =
+type Instead =
   | { readonly type: 'enclose'; readonly pair: Pair }
   | { readonly type: 'write-vote'; readonly pair: Pair }
   | { readonly type: 'write-promise'; readonly n: number }

@@ -1,11 +1,18 @@
 /** What dawn shows of a finished game: its table, the move on which it turned, and how each army came by its time. */
-import { acceptorOf, acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
 import { causesIn, type Move } from '../../../engine/replay/account.ts';
-import { samePair, type Pair } from '../letters.ts';
+import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { perspectiveOf } from '../../../engine/replay/perspective.ts';
+import { valueAt } from '../../../engine/replay/value-timeline.ts';
+import { samePair, type Letter, type Pair } from '../letters.ts';
+import type { PlayerHeader } from '../play/header.ts';
+import type { PlayerEvent } from '../play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../play/view.ts';
+import { isInDoubt } from '../table/seen.ts';
 import { covers, type Round, type Table } from '../table/table.ts';
-import { wholeTable } from '../table/whole.ts';
+import { votersOf, wholeTable } from '../table/whole.ts';
 import type { Account, Army } from './account.ts';
-import { ballotFor, type Ballot, type Game } from './ballots.ts';
+import type { Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 
 /** A general's report, which took the chosen time from one round into a later one. */
@@ -14,12 +21,18 @@ export interface Carry {
   readonly officer: Move;
   readonly from: Pair;
   readonly into: number;
-  /** The reported proposal was chosen, so this general belongs to both majorities. */
-  readonly wasChosen: boolean;
+  /**
+   * What became of the reported proposal.
+   *
+   *  chosen    so this general belongs to both majorities
+   *  doubtful  it never was chosen, but for all that the officer knew, it might have been
+   *  failed    it never was, and the officer's letters gave no reason to think so
+   */
+  readonly fate: 'chosen' | 'doubtful' | 'failed';
 }
 
 export interface Informed extends Army {
-  /** Its officer's own proof, the move that announced the time to it, or neither. Null if it held. */
+  /** What it had when it gave its order: its officer's own proof, another army's announcement, or neither. Null if it held. */
   readonly source: 'proof' | Move | 'guess' | null;
   /** One of its players claimed, announced or ordered a time without proof. */
   readonly hasErred: boolean;
@@ -27,75 +40,97 @@ export interface Informed extends Army {
 
 export interface Dawn {
   readonly table: Table;
+  /** Who accepted the proposal that was chosen first. */
+  readonly voters: readonly Move[];
   /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
   readonly culprits: readonly Mistake[];
   /** The story told its player to make them. */
   readonly isScripted: boolean;
   readonly carry: Carry | null;
-  /** A proposal of another time, which some general accepted before the choice. */
+  /** A lower-numbered proposal of another time, which some generals accepted, but too few. */
   readonly overtaken: Pair | null;
-  /** A general who is left with another time than the chosen one, and was never told. */
+  /** A general who held another time after the choice, without having been told. */
   readonly unaware: (Move & { readonly pair: Pair }) | null;
   readonly armies: readonly Informed[];
 }
 
 /** `reader` only decides between facts that explain the game equally well. */
 export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
-  const plain = wholeTable(game, account.mistakes);
-  const [[chosen], culprits] = [account.chosen, culpritsIn(account)];
-  const carry = account.outcome === 'consensus' ? carryIn(game, account, reader) : null;
-  const table = account.outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry);
-  const lost = table.findLast(
-    ({ n, value, cells }) =>
-      n < (chosen?.n ?? 0) && value !== chosen?.value && cells.some(({ state }) => state === 'accepted'),
-  );
+  const { outcome, mistakes } = account;
+  const plain = wholeTable(game, mistakes);
+  const [first] = account.chosen;
+  const agreed = outcome === 'consensus' ? first : undefined;
+  const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
+  const carry = agreed ? carryIn(game, agreed, reader) : null;
   return {
-    table,
+    table: outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry),
+    voters: first ? votersOf(game, first) : [],
     culprits,
     // The only scene that lets this rule be broken also orders it.
     isScripted:
       account.isScene && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
     carry,
-    overtaken: lost?.value ? { n: lost.n, value: lost.value } : null,
-    unaware: account.outcome === 'consensus' ? unawareIn(game) : null,
+    overtaken: agreed ? overtakenIn(plain, agreed) : null,
+    unaware: agreed ? unawareIn(game, agreed) : null,
     armies: account.armies.map((army) => ({
       ...army,
-      source: sourceOf(game, table, army),
-      hasErred: account.mistakes.some(({ by, severity }) => severity === 'belief' && partiesOf(army.army).includes(by)),
+      source: sourceOf(game, army),
+      hasErred: mistakes.some(({ by, severity }) => severity === 'belief' && armyOf(by as Seat) === army.army),
     })),
   };
 }
 
-const partiesOf = (army: number): readonly string[] => [acceptorOf(army), proposerOf(army), `army ${army}`];
+const breakersIn = (account: Account): readonly Mistake[] =>
+  account.mistakes.filter(({ seq }) => causesIn(account).some((one) => one.seq === seq));
 
-function culpritsIn(account: Account): readonly Mistake[] {
-  const { outcome, blame, mistakes, armies, chosen, attacked } = account;
-  if (blame.some(({ world }) => world)) return [];
-  if (outcome === 'broken') return mistakes.filter(({ seq }) => causesIn(account).some((one) => one.seq === seq));
-  const stray = armies.filter(
-    ({ value, basis }) => value !== null && (value !== chosen[0]?.value || (attacked === null && basis === 'guess')),
-  );
-  return [...new Set(stray.map(({ value }) => value))].flatMap(
-    (time) => mistakes.find(({ severity, value }) => severity === 'belief' && value === time) ?? [],
-  );
+/** One player's claim, announcement and order of the same time, all without proof. In a battle, they are one tap. */
+export const isSameGuess = (a: Mistake, b: Mistake): boolean =>
+  a.severity === 'belief' && b.severity === 'belief' && a.by === b.by && a.value === b.value;
+
+/** Follows each stray army's time back, from teller to teller, to the player who guessed it. */
+function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Account): readonly Mistake[] {
+  const mistakeAt = (seq: number): Mistake | undefined =>
+    mistakes.find((one) => [one, ...one.sequels].some((move) => move.seq === seq));
+  function originOf(value: string, isHearer: (seat: Seat) => boolean, until: number): Mistake | undefined {
+    const teller = newsOf(game, value, until).find(({ letter }) => isHearer(letter.to))?.letter.from;
+    // Only the first letter of an announcement is charged.
+    const first = game.trails.find(({ letter }) => announces(letter, value) && letter.from === teller);
+    return first && (mistakeAt(first.sent) ?? originOf(value, (seat) => seat === teller, first.sent));
+  }
+  const guesses = armies.flatMap(({ army, value, basis }) => {
+    if (value === null || (value === chosen[0]?.value && (attacked !== null || basis !== 'guess'))) return [];
+    const order = orderedAt(game, army);
+    return mistakeAt(order) ?? originOf(value, (seat) => armyOf(seat) === army, order) ?? [];
+  });
+  return [...new Set(guesses.flatMap((guess) => mistakes.find((one) => isSameGuess(one, guess)) ?? []))];
 }
 
 /** Prefers a round whose officer gave way, then one that saved a choice, and then the reader's. */
-function carryIn(game: Game, { chosen, mistakes }: Account, reader: Seat | null): Carry | null {
-  const isFair = (seq: number): boolean => mistakes.every((one) => one.seq !== seq);
-  const carries = game.ballots.flatMap(({ officer, n, proposal, report, gaveUp }: Ballot) => {
+function carryIn(game: Game, agreed: Pair, reader: Seat | null): Carry | null {
+  const { chosen, violations } = game.verdict;
+  const isFair = (seq: number): boolean => !violations.some((one) => one.seq === seq && one.severity === 'unsafe');
+  const carries = game.ballots.flatMap(({ officer, n, proposal, report, gaveUp }) => {
     const from = report?.letter.accepted;
-    if (!report || !from || !proposal || from.value !== chosen[0]?.value) return [];
-    if (!isFair(report.sent) || !isFair(proposal.seq) || ballotFor(game, from) === undefined) return [];
+    if (!report || !from || !proposal || from.value !== agreed.value || from.n >= n) return [];
+    if (!isFair(report.sent) || !isFair(proposal.seq)) return [];
     const wasChosen = chosen.some((pair) => samePair(pair, from));
     const general = { seat: report.letter.from, seq: report.sent };
     const weight =
       4 * Number(gaveUp !== null) +
       2 * Number(wasChosen) +
       Number([officer, general.seat].some((one) => one === reader));
-    return [{ weight, carry: { general, officer: { seat: officer, seq: proposal.seq }, from, into: n, wasChosen } }];
+    return [{ weight, wasChosen, general, officer: { seat: officer, seq: proposal.seq }, from, into: n }];
   });
-  return carries.toSorted((a, b) => b.weight - a.weight)[0]?.carry ?? null;
+  const [best] = carries.toSorted((a, b) => b.weight - a.weight);
+  if (best === undefined) return null;
+  const { general, officer, from, into, wasChosen } = best;
+  const fate = wasChosen ? 'chosen' : isInDoubt(viewBefore(game, officer), from) ? 'doubtful' : 'failed';
+  return { general, officer, from, into, fate };
+}
+
+function viewBefore({ index }: Game, { seat, seq }: Move): PlayerView {
+  const { header, events } = perspectiveOf({ ...index, events: index.events.filter((one) => one.seq < seq) }, seat);
+  return (events as readonly PlayerEvent[]).reduce(viewEvent, newView(header as PlayerHeader, seat));
 }
 
 function linked(table: Table, rounds: readonly Round[], generals: readonly Seat[]): Table {
@@ -124,27 +159,48 @@ function withOverlap(table: Table): Table {
   );
 }
 
-function unawareIn({ index, verdict }: Game): Dawn['unaware'] {
+function overtakenIn(table: Table, agreed: Pair): Pair | null {
+  const lost = table.findLast(
+    ({ n, value, cells }) => n < agreed.n && value !== agreed.value && cells.some(({ state }) => state === 'accepted'),
+  );
+  return lost?.value ? { n: lost.n, value: lost.value } : null;
+}
+
+function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: number }): Dawn['unaware'] {
   const stale = acceptorsOf(index.header.armies).flatMap((seat) => {
-    const last = index.seen.findLast(
-      ({ event, vote }) => vote !== null && event.type === 'answered' && event.by === seat,
+    const votes = index.seen.flatMap(({ event, vote }) =>
+      vote !== null && event.type === 'answered' && event.by === seat ? [{ seat, seq: event.seq, pair: vote }] : [],
     );
-    const isUnaware = last?.vote && last.vote.value !== verdict.chosen[0]?.value && verdict.told[seat] === null;
-    return isUnaware ? [{ seat, seq: last.event.seq, pair: last.vote }] : [];
+    return votes.filter(
+      ({ seq, pair }, i) =>
+        pair.value !== agreed.value &&
+        (votes[i + 1]?.seq ?? Infinity) > agreed.seq &&
+        (verdict.told[seat]?.seq ?? Infinity) > Math.max(seq, agreed.seq),
+    );
   });
   return stale[0] ?? null;
 }
 
-function sourceOf({ trails }: Game, table: Table, { army, value, basis }: Army): Informed['source'] {
+function sourceOf(game: Game, { army, value }: Army): Informed['source'] {
   if (value === null) return null;
-  if (basis === 'guess') return 'guess';
-  if (table.some((row) => row.value === value && row.provers?.includes(proposerOf(army)))) return 'proof';
-  const [news] = trails
-    .filter(({ letter }) => letter.kind === 'announce' && letter.value === value)
-    .filter(
-      ({ letter, arrived }) => arrived !== undefined && armyOf(letter.to) === army && armyOf(letter.from) !== army,
-    )
-    .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));
-  // Otherwise the army has only its own officer's word.
+  const [order, mind] = [orderedAt(game, army), game.index.minds.get(proposerOf(army))];
+  if (mind !== undefined && valueAt(mind, order).known.includes(value)) return 'proof';
+  const news = newsOf(game, value, order).find(
+    ({ letter }) => armyOf(letter.to) === army && armyOf(letter.from) !== army,
+  );
+  // The word of the army's other player is no better than a guess.
   return news === undefined ? 'guess' : { seat: news.letter.from, seq: news.sent };
+}
+
+/** The seq of an army's last order. */
+const orderedAt = ({ index }: Game, army: number): number =>
+  index.events.findLast((event) => event.type === 'ordered' && event.army === army)?.seq ?? 0;
+
+const announces = (letter: Letter, value: string): boolean => letter.kind === 'announce' && letter.value === value;
+
+/** The announcements of a time that had arrived by an event, in that order. */
+function newsOf({ trails }: Game, value: string, until: number): readonly Trail<Letter>[] {
+  return trails
+    .filter((trail) => announces(trail.letter, value) && arrivedBy(trail, until))
+    .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));
 }

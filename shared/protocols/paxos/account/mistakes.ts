@@ -42,8 +42,8 @@ export interface Mistake extends AnyMistake<RuleId> {
   readonly letter?: Letter | undefined;
   /** The time that the move proposed, claimed, announced or ordered. */
   readonly value?: string | undefined;
-  /** The general whose reply had arrived twice when the officer counted a majority. */
-  readonly copied?: Seat | undefined;
+  /** A general's reply had arrived twice when the officer counted a majority. */
+  readonly hasCopy?: boolean;
   /** The highest-numbered report that the officer held, and didn't follow. */
   readonly ignored?: (Move & { readonly pair: Pair }) | undefined;
   readonly order?: UnprovenOrder;
@@ -92,7 +92,7 @@ function detailed(game: Game, mistake: Mistake): Mistake {
       return {
         ...mistake,
         value: event.value,
-        copied: repliedTwice(game, mistake, 'accepted', event),
+        hasCopy: repliedTwice(game, mistake, 'accepted', event),
         ...(game.fort && { order: unprovenOrder(game, event) }),
       };
     case 'answered':
@@ -101,15 +101,13 @@ function detailed(game: Game, mistake: Mistake): Mistake {
       const { letter } = event;
       if (letter.kind === 'prepare') return { ...mistake, letter, ...clashOf(game, mistake, letter) };
       const { value } = letter;
-      const copied =
-        mistake.rule === 'O8'
+      const hasCopy =
+        letter.kind === 'announce'
           ? repliedTwice(game, mistake, 'accepted', { value })
-          : mistake.rule === 'O1' && letter.kind === 'accept'
-            ? repliedTwice(game, mistake, 'promise', { n: letter.n })
-            : undefined;
+          : repliedTwice(game, mistake, 'promise', { n: letter.n });
       if (letter.kind === 'accept' && (mistake.rule === 'O3' || mistake.rule === 'O4'))
         return { ...mistake, letter, value, ignored: highestReport(game, mistake, letter.n) };
-      return { ...mistake, letter, value, copied, ...clashOf(game, mistake, letter) };
+      return { ...mistake, letter, value, hasCopy, ...clashOf(game, mistake, letter) };
     }
     default:
       return mistake;
@@ -165,13 +163,13 @@ function officersIn(header: SessionIndex['header']): readonly Proposer[] {
   return Array.isArray(named) ? named.flatMap((seat) => all.filter((one) => one === seat)) : all;
 }
 
-/** A general from whom the same reply reached the officer twice before the mistake: as a copy, or as the answer to one. */
+/** Whether one general's reply reached the officer twice before the mistake: as a copy, or as the answer to one. */
 function repliedTwice(
   { index }: Game,
   { by, seq }: Mistake,
   kind: 'promise' | 'accepted',
   about: { readonly n?: number; readonly value?: string },
-): Seat | undefined {
+): boolean {
   const arrived = new Set<string>();
   for (const event of index.events) {
     if (event.seq >= seq) break;
@@ -179,8 +177,8 @@ function repliedTwice(
     if (letter?.kind !== kind || letter.to !== by || letter.n !== (about.n ?? letter.n)) continue;
     if (letter.kind === 'accepted' && letter.value !== about.value) continue;
     const reply = `${letter.from} ${letter.n}`;
-    if (arrived.has(reply)) return letter.from;
+    if (arrived.has(reply)) return true;
     arrived.add(reply);
   }
-  return undefined;
+  return false;
 }

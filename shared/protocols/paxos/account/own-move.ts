@@ -26,7 +26,7 @@ import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
  *  unproven  waited for proof                 announcing at once
  */
 const KINDS = ['refused', 'reported', 'highest', 'adopted', 'copy', 'stale', 'waited', 'unproven'] as const;
-export type Kind = (typeof KINDS)[number];
+type Kind = (typeof KINDS)[number];
 
 /** The rules that each alternative breaks. */
 const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
@@ -34,9 +34,9 @@ const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
   reported: ['G4', 'G5'],
   highest: ['O4'],
   adopted: ['O3'],
-  copy: ['O1'],
+  copy: ['O1', 'O2'],
   stale: ['O2'],
-  waited: ['O1'],
+  waited: ['O1', 'O2'],
   unproven: ['O7', 'O8', 'X1'],
 };
 
@@ -65,6 +65,8 @@ export interface OwnMove extends Omit<Choice, 'wrong'> {
   readonly sideLine: LoneAttack | null;
   /** The player made it only after a warning. */
   readonly hasSlipped: boolean;
+  /** No earlier dawn has shown the player a move of theirs. */
+  readonly isFirst: boolean;
 }
 
 /** A shorter wait leaves a person no time to be tempted. */
@@ -92,8 +94,9 @@ export function ownMoveIn(
   );
   const slipped = ranked.filter(({ kind }) => hasSlipped(kind));
   const wanted = slipped.length > 0 ? slipped : ranked;
+  const isFirst = !KINDS.some((kind) => shown.includes(kind));
   const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): OwnMove => ({
-    ...{ kind, n, value, seq, sideLine, hasSlipped: hasSlipped(kind) },
+    ...{ kind, n, value, seq, sideLine, hasSlipped: hasSlipped(kind), isFirst },
     ...(instead !== undefined && { instead }),
   });
   for (const choice of wanted.slice(0, MOST_SEARCHES)) {

@@ -5,6 +5,7 @@ import type { SessionRecord } from '../play/record.ts';
 import { repairedGame } from '../replay/repaired-game.ts';
 import type { Account } from './account.ts';
 import type { Game } from './ballots.ts';
+import { isSameGuess } from './dawn.ts';
 import type { Mistake } from './mistakes.ts';
 import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts';
 
@@ -38,9 +39,11 @@ export function partIn(game: Game, account: Account, culprits: readonly Mistake[
   const [record, { verdict }] = [game.index as SessionRecord, game];
   const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq)) ?? null;
   if (culprits.length > 0 || seat === null)
-    return { mistake, move: null, whatIf: corrected(record, culprits, mistake) };
+    return { mistake, move: null, whatIf: corrected(record, account, culprits, mistake) };
   if (mistake !== null) {
-    const risk = account.won ? riskOf(record, verdict, seat, mistake.seq) : null;
+    // A claim without proof can do harm only once it is announced.
+    const { seq } = mistake.sequels.find(({ rule }) => rule === 'O8') ?? mistake;
+    const risk = account.won ? riskOf(record, verdict, seat, seq) : null;
     return { mistake, move: null, whatIf: risk && { type: 'unlucky', mistake, record: risk.record } };
   }
   const move = account.won ? ownMoveIn(record, verdict, seat, isOwn, experience) : null;
@@ -48,10 +51,16 @@ export function partIn(game: Game, account: Account, culprits: readonly Mistake[
 }
 
 /** Null unless the judge confirms that the armies would then have kept to one time. */
-function corrected(played: SessionRecord, culprits: readonly Mistake[], own: Mistake | null): WhatIf | null {
+function corrected(
+  played: SessionRecord,
+  { mistakes }: Account,
+  culprits: readonly Mistake[],
+  own: Mistake | null,
+): WhatIf | null {
   const mistake = culprits.find((one) => one === own) ?? culprits[0];
   if (mistake === undefined) return null;
-  const moves = culprits.flatMap((one) => (one.severity === 'belief' ? [one, ...one.sequels] : [one]));
+  const guesses = mistakes.filter((one) => culprits.some((culprit) => isSameGuess(one, culprit)));
+  const moves = [...culprits, ...guesses, ...guesses.flatMap(({ sequels }) => sequels)];
   const record = repairedGame(played, new Set(moves.map(({ seq }) => seq)));
   const { outcome, chosen, battle } = judgeRecord(record);
   const holds =

@@ -111,7 +111,7 @@ describe.each([
       const headline = ending.querySelector('h2').textContent;
       expect(headline, seed).toMatch(outcome);
       const stars = [...ending.querySelector('ul').children];
-      const earned = stars.map((star) => star.querySelector('.missed') === null);
+      const earned = stars.map((star) => star.querySelector('.earned') !== null);
       expect(earned, seed).toEqual(Object.values(protocol.stars(verdict)));
       const won = earned[0] || story.battle === null;
       expect([story.won, story.headline.won], seed).toEqual([
@@ -259,7 +259,7 @@ describe.each([false, true])('random nights of the march, with slips: %s', (slip
         );
       }
       const stars = [...pages[0].querySelector('ul').children];
-      expect(stars.map((star) => star.querySelector('.missed') === null)).toEqual(Object.values(march.stars(verdict)));
+      expect(stars.map((star) => star.querySelector('.earned') !== null)).toEqual(Object.values(march.stars(verdict)));
       for (const part of [stars[2], pages[1].querySelector('h3')])
         expect(countIn(part.textContent)).toBe(account.mistakes.length);
       expect(pages[0].textContent.includes('The turncoat wins')).toBe(

@@ -109,7 +109,7 @@ describe('the tempting move', () => {
   test('is no wait that the next letter ended at once', () => {
     const record = scene(`${asked('P2', 2, 'A1 A2')}P2 accept 2 07:00 -> A1`, 3, 100);
     record.events.at(-1).at += 10_000;
-    expect(moveOf(record, 'P2')).toMatchObject({ kind: 'asked', sideLine: null });
+    expect(moveOf(record, 'P2')).toBeNull();
   });
 
   test('gets no claim if it could have done no harm', () => {
@@ -151,5 +151,5 @@ test.each([
     const record = await playBattle({ seed: `own ${seed}`, seats, settings: { armies } });
     moves.push(...seats.map((seat) => moveOf(record, seat)));
   }
-  expect(moves.filter(({ sideLine }) => sideLine !== null).length / moves.length).toBeGreaterThan(0.7);
+  expect(moves.filter((move) => move?.sideLine).length / moves.length).toBeGreaterThan(0.7);
 });

@@ -1,0 +1,317 @@
+/** What the dawn of a battle or a scene tells each player. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { gather, pass } from '../../../../bench/support/friend.ts';
+import { SimulatedHost } from '../../../../bench/support/simulated-host.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { narrationOf } from '../../../../client/protocols/paxos/desk/narration.ts';
+import * as words from '../../../../client/protocols/paxos/judge/dawn-words.ts';
+import { storyOf } from '../../../../client/protocols/paxos/judge/story.ts';
+import { isOwnMove } from '../../../../client/replay/viewer/voice.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
+import { storySettings } from '../../../../shared/engine/room/battle.ts';
+import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import { partIn } from '../../../../shared/protocols/paxos/account/what-if.ts';
+import { outline } from '../../../../shared/protocols/paxos/outline.ts';
+import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
+import { example, judged, scene, wildGames, withEvents } from '../../../shared/protocols/paxos/table/games.ts';
+import { castOf } from '../../support/render.ts';
+
+beforeEach(() => language.choose('en'));
+
+const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo', A3: 'Cy' }));
+const CROSSING = example('story-crossing');
+
+/** As BattleDawn.svelte puts it together. */
+function tell({ header, events }, seat, { slips = [], shown = [], names = NAMES, people = undefined } = {}) {
+  const { game, account } = judged({
+    header: { wishes: { P1: '06:00', P2: '07:00' }, ...header, battle: true },
+    events,
+  });
+  const reader = { cast: namedCast(castOf(header), names), seat, people };
+  const [dawn, telling, story] = [
+    dawnOf(game, account, seat),
+    words.tellingFor(account, reader),
+    storyOf(account, reader),
+  ];
+  const isOwn = (seq) => isOwnMove(account, { seat, seq });
+  const part = partIn(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
+  const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
+  const { whatIf } = part;
+  return {
+    ...{ story, part, table: dawn.table, headline: story.headline.words },
+    beats: words.beatsOf(dawn, telling).map((beat) => said(beat.words)),
+    rest: said(words.restingWords(dawn, part, story, telling)),
+    sources: dawn.armies.map((army) => words.sourceWords(army, telling).replaceAll('\u00a0', ' ')),
+    whatIf: whatIf && [words.questionWords(whatIf), words.answerWords(whatIf, judged(whatIf.record).account)].map(said),
+  };
+}
+
+const round = (officer, n, generals) =>
+  `${officer} prepare ${n} -> ${generals}\ndeliver prepare ${n}\n${generals} promise\ndeliver promise ${n}\n`;
+const proposal = (officer, n, time, generals) =>
+  `${officer} accept ${n} ${time} -> ${generals}\ndeliver accept ${n}\n${generals} accept\ndeliver accepted ${n}\n`;
+const obeyed = (teller, time, generals) =>
+  `${teller} announce ${time} -> ${generals}\ndeliver ${teller} announce\n` +
+  generals.replaceAll(/(A\d) ?/g, `$1 orders attack ${time}\n`);
+const ALL = 'A1 A2 A3';
+/** Only Al accepts Ann's 06:00. */
+const BEGUN = round('P1', 1, 'A1 A2') + proposal('P1', 1, '06:00', 'A1');
+const OVERTAKING = round('P2', 2, 'A2 A3') + proposal('P2', 2, '07:00', 'A2 A3');
+const ADOPTING = round('P2', 2, 'A1 A2') + proposal('P2', 2, '06:00', 'A1 A2');
+const ONE_ROUND = round('P1', 1, 'A1 A2') + proposal('P1', 1, '06:00', 'A1 A2');
+
+const ORDERS = [1, 2, 3].flatMap((army) => [
+  { type: 'sent', letter: { id: `news${army}`, kind: 'announce', from: 'P1', to: `A${army}`, value: '07:00' } },
+  { type: 'delivered', letter: `news${army}` },
+  { type: 'ordered', army, by: `A${army}`, value: '07:00' },
+]);
+const CROSSED = withEvents(CROSSING, CROSSING.events.findLastIndex(({ type }) => type !== 'ended') + 1, ...ORDERS);
+
+describe('a battle that is won', () => {
+  test('shows the general in both majorities, and who told each army', () => {
+    const carried = 'Any two majorities share a general. Here it was Bo, whose report carried 07:00 from #2 to #3.';
+    expect(tell(CROSSED, 'P1')).toMatchObject({
+      headline: 'Consensus reached: 07:00',
+      beats: ['Bo and Cy accepted #2 07:00, and so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
+      sources: ['own proof', 'own proof', 'told by you'],
+      rest: carried,
+      whatIf: ['What if you had proposed 06:00?', 'Then army 1 could have marched alone at 06:00.'],
+    });
+  });
+
+  const SENT_TO_ALL = BEGUN.replace('06:00 -> A1\ndeliver accept 1', `06:00 -> ${ALL}\ndeliver accept 1 -> A1`);
+  test.each([
+    [
+      '#1 was never chosen, but Pia couldn’t know that. The report from Al carried 06:00 to #2.',
+      SENT_TO_ALL + ADOPTING,
+    ],
+    ['Al reported 06:00, so Pia adopted it.', BEGUN + round('P2', 2, ALL) + proposal('P2', 2, '06:00', 'A1 A2')],
+    ['#1 06:00 never got a majority, which left #2 free to choose 07:00.', BEGUN + OVERTAKING],
+    ['A majority accepted 06:00 under one number, so no other time can ever be chosen.', ONE_ROUND],
+  ])('can rest on “%s”', (rest, moves) => {
+    const [, officer, time] = [...moves.matchAll(/(P\d) accept \d (\S+)/g)].at(-1);
+    expect(tell(scene(moves + obeyed(officer, time, ALL)), null).rest).toBe(rest);
+  });
+
+  test('prefers the rule on which the player slipped, and then one that they haven’t been shown', () => {
+    const kindOf = (seat, experience) => tell(CROSSED, seat, experience).part.move.kind;
+    expect([[], ['refused'], ['refused', 'reported']].map((shown) => kindOf('A2', { shown }))).toEqual([
+      'refused',
+      'reported',
+      'refused',
+    ]);
+    expect(tell(CROSSED, 'A2', { slips: ['G4'], shown: ['reported'] }).rest).toMatch(/^Your report warned/);
+    expect(tell(CROSSED, 'A2', { slips: ['G3'] }).rest).toMatch(/^You kept your promise and refused #1/);
+  });
+
+  test('counts a warning about older promises as a slip in waiting', () => {
+    const hurried = `${round('P1', 1, 'A2')}P1 prepare 4 -> A1 A2\ndeliver prepare 4\nA1 A2 promise
+      deliver A1 promise 4\nA3 orders hold\nA3 orders hold\nA3 orders hold\ndeliver A2 promise 4\n`;
+    const record = scene(hurried + proposal('P1', 4, '06:00', 'A1 A2') + obeyed('P1', '06:00', ALL));
+    expect(tell(record, 'P1', { slips: ['O2'] }).part.move).toMatchObject({ kind: 'waited', hasSlipped: true });
+  });
+
+  test.each([
+    [
+      CROSSED,
+      'P1',
+      'You followed the highest-numbered report. Once a time is chosen, every higher-numbered proposal carries it.',
+    ],
+    [
+      scene(BEGUN + ADOPTING + obeyed('P2', '06:00', ALL)),
+      'P2',
+      'You gave up 07:00 for the reported 06:00. Giving way is how the team wins.',
+    ],
+  ])('rests on the player’s own move after their first battle (%#)', (record, seat, rest) => {
+    expect(tell(record, seat, { shown: ['refused'] }).rest).toBe(rest);
+  });
+
+  test('gives a person no credit for a stand-in’s moves', () => {
+    const seated = (bot) => ({ type: 'seated', seat: 'A2', player: 'm1', bot });
+    const back = CROSSED.events.findLastIndex(({ type, by }) => type === 'answered' && by === 'A2') + 1;
+    const { part, beats } = tell(withEvents(withEvents(CROSSED, back, seated(false)), 0, seated(true)), 'A2');
+    expect(part).toEqual({ mistake: null, move: null, whatIf: null });
+    expect(beats[0]).toBe('General 2 (bot) and Cy accepted #2 07:00, and so it was chosen.');
+  });
+
+  test('by luck tells the mistake, and what it could have cost', () => {
+    const early = 'P1 claims 1 06:00\nP1 announce 06:00 -> P3\n';
+    const record = scene(BEGUN + early + proposal('P1', 1, '06:00', 'A2') + obeyed('P1', '06:00', ALL));
+    expect(tell(record, 'P1')).toMatchObject({
+      headline: 'Consensus reached: 06:00, despite a mistake',
+      rest: 'You called 06:00 chosen without proof. With luck, it did no harm.',
+      sources: ['spoke too soon', 'told by you', 'told by you'],
+      whatIf: ['What if you had been less lucky?', 'Then army 1 could have marched alone at 06:00.'],
+    });
+  });
+});
+
+describe('a battle that goes wrong', () => {
+  test('by a broken agreement shows both majorities, and marks only the wrong move', () => {
+    const { beats, rest, whatIf, table } = tell(example('break-o3'), 'A3');
+    const wrong = 'Pia proposed 07:00, although a promise had reported #1 06:00.';
+    expect([beats, rest]).toEqual([
+      ['A majority accepted #1 06:00, and another majority accepted #2 07:00.', wrong],
+      wrong,
+    ]);
+    expect(whatIf).toEqual([
+      'What if it had been right?',
+      'Use the reported time with the highest number. Then the armies keep to one time.',
+    ]);
+    expect(table.map(({ verdict, broke }) => [verdict, broke])).toEqual([
+      ['chosen', undefined],
+      ['clash', 'O3'],
+    ]);
+    expect(table.map(({ cells }) => cells.filter(({ isLink }) => isLink))).toMatchObject([
+      [{ general: 'A2', state: 'accepted', broke: undefined }],
+      [{ general: 'A2', promise: { report: { n: 1 } }, broke: undefined }],
+    ]);
+  });
+
+  test('by several mistakes tells each, and rests on the reader’s own', () => {
+    const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
+    const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
+    const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
+    expect(beats.slice(1)).toEqual(['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`));
+    expect(rest).toBe('You had accepted a time, but reported “nothing”. It took 2 mistakes together.');
+  });
+
+  test('by false news blames whoever began it, and not the one who passed it on', () => {
+    const news = `P1 claims 1 06:00\nP1 announce 06:00 -> P3\ndeliver P1 announce\n${obeyed('P3', '06:00', 'A1')}`;
+    const told = tell(scene(BEGUN + news + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'A1');
+    expect(told).toMatchObject({
+      headline: 'The armies split between 06:00 and 07:00',
+      rest: 'Ann called 06:00 chosen, but it never was.',
+      story: { stars: { agreed: { earned: false } } },
+    });
+    expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
+  });
+
+  test('by one hasty tap tells one mistake, and corrects its order too', () => {
+    const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
+    const { beats, whatIf } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
+    expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
+    expect(whatIf?.[1]).toMatch(/Then the armies keep to one time\.$/);
+  });
+
+  test('by guesses blames those who gave the orders, each for their own', () => {
+    const guesses = 'P1 claims 1 06:00\nA2 orders attack 06:00\nA3 orders attack 08:00';
+    const { beats, rest } = tell(scene(BEGUN + guesses), 'P1');
+    expect(beats.slice(1, -1)).toEqual([rest, 'Cy ordered the attack at 08:00 on a guess.']);
+    expect(rest).toBe('Bo ordered the attack at 06:00 on a guess.');
+  });
+
+  test('without a decision says what stalled it', () => {
+    expect(tell(example('duel'), 'A1')).toMatchObject({
+      headline: 'No consensus: no time was chosen',
+      beats: ['No time was accepted by a majority of the generals under one number.'],
+      rest: 'Ann and Pia kept outbidding each other: 3 rounds failed that way.',
+      whatIf: null,
+    });
+  });
+
+  test('by rain blames nobody', () => {
+    const { header, events } = example('lost-notebook');
+    const rained = {
+      header,
+      events: events.map((event) => (event.type === 'wrote' ? { ...event, world: true } : event)),
+    };
+    const lost = withEvents(rained, events.length - 1, { type: 'ordered', army: 2, by: 'P2', value: '07:00' });
+    const { beats, rest, table } = tell(lost, 'A2');
+    expect([beats[1], rest]).toEqual([
+      'Rain erased Bo’s notebook.',
+      'It wasn’t your fault: rain erased your notebook.',
+    ]);
+    expect(JSON.stringify(table)).not.toContain('broke');
+  });
+
+  test.each([
+    ['You', { player: 'now', bot: false }],
+    ['General 2 (bot)', { player: 'now', bot: true }],
+    ['Bea', { player: 'before', bot: false }],
+  ])('names the player who had the seat at the mistake: %s', (who, first) => {
+    const record = example('break-g8');
+    const taken = withEvents(record, record.events.length - 1, {
+      type: 'seated',
+      seat: 'A2',
+      player: 'now',
+      bot: false,
+    });
+    const people = new Map([['before', 'Bea']]);
+    const { rest, part } = tell(withEvents(taken, 0, { type: 'seated', seat: 'A2', ...first }), 'A2', { people });
+    expect(rest).toBe(`${who} broke the rule “Write the time down before you accept it”.`);
+    expect(part.mistake !== null).toBe(who === 'You');
+  });
+});
+
+test('any battle has one story, rests on at most 32 words, and reads correctly with “you” in it', () => {
+  let addressed = 0;
+  for (const record of [...wildGames(), CROSSED]) {
+    const { id, armies } = record.header;
+    const seats = seatsOf(armies);
+    const seat = judged(record).account.mistakes.at(-1)?.by ?? seats[record.events.length % seats.length];
+    const people = new Map(seats.map((one) => [one, `Person-${one}`]));
+    const { story, headline, beats, rest, sources, whatIf } = tell(record, seat, { names: people, people });
+    const { won, tone } = story.headline;
+    expect(won && tone === undefined, id).toBe(Object.values(story.stars).every(({ earned }) => earned));
+    expect(story.battle?.won ?? false, id).toBe(story.stars.agreed.earned);
+    if (story.battle?.orders.some(({ fate }) => fate === 'repelled'))
+      expect([won, story.battle.won], id).toEqual([false, false]);
+    if (!story.stars.clean.earned) expect(story.insight ?? '', id).not.toMatch(/couldn’t have known/);
+
+    expect(`${headline} ${rest}`.split(/\s/).length, `${id}: ${headline} ${rest}`).toBeLessThanOrEqual(32);
+    for (const line of [`${headline}.`, ...beats, rest, ...(whatIf ?? [])]) {
+      expect(line, id).toMatch(/^[A-Z#“\d].*[.!?]$/);
+      expect(line, id).not.toMatch(/undefined|NaN|\{|  |[.!] [a-z]|\byou(’s| (was|has|is|does)\b)|[a-z,] You\b/);
+    }
+    expect([...beats, ...sources].join(), id).not.toMatch(new RegExp(`Person-${seat}(?!’s notebook)`));
+    addressed += beats.filter((beat) => /\byou\b/i.test(beat)).length;
+  }
+  expect(addressed).toBeGreaterThan(30);
+});
+
+describe('the crossing scene', () => {
+  test('has its three captures in the table, and ends with the general who held the wrong time', async () => {
+    const world = new SimulatedHost('crossing');
+    const room = await world.host.rooms.open(storySettings(outline, 'crossing'));
+    const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: moveAsked });
+    friends[0].arrange({ type: 'start' });
+    await pass(world, friends, 600, () => room.state.phase === 'over');
+    const { record } = readRecord(await world.host.verdicts.record(room.state.session));
+    await world.host.stop();
+
+    const { story, table, rest } = tell(record, 'P1', { names: new Map() });
+    expect([story.headline, story.charge]).toEqual([{ words: 'Consensus reached: 07:00', won: true }, null]);
+    expect(table.map(({ cells }) => cells.map(({ state }) => state).join(' '))).toEqual([
+      'accepted refused captured',
+      'captured accepted accepted',
+      'accepted accepted captured',
+    ]);
+    expect(rest).toBe('General 1 still held 06:00 after 07:00 was chosen, and couldn’t know. Only a majority decides.');
+    expect(story.cause.at(-1)).toMatch(/got the proof that 07:00 was chosen\.$/);
+    expect(story.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
+  });
+
+  test('with the stubborn officer says that the mistake was ordered', () => {
+    const { header, events } = example('story-stubborn');
+    expect(tell({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1').rest).toBe(
+      'You proposed 06:00, although the highest-numbered report was #2 07:00. That was the story’s secret order.',
+    );
+  });
+
+  test('is told as it goes, from each seat’s own letters', () => {
+    const cast = namedCast(castOf(CROSSING.header));
+    function linesOf(seat, story, cue = null) {
+      const { header, events } = perspectiveOf(judged(CROSSING).game.index, seat);
+      const view = newView({ ...header, story }, seat);
+      return events.map((event) => narrationOf({ ...viewEvent(view, event), cue }, cast)).join('');
+    }
+    expect(linesOf('A2', 'crossing')).toMatch(/nobody has told officer.1.*a rival has come with #2.*carries 07:00/);
+    expect(linesOf('P1', 'crossing', { task: 'accept' })).toMatch(/No reply from general.3\..*general.2 with #2/);
+    expect(linesOf('A2', undefined)).toBe('');
+  });
+});
