@@ -136,7 +136,8 @@ describe('a player’s table', () => {
     const record = scene(`P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 A2 promise\ndeliver promise 1
       P1 accept 1 06:00 -> A1\ndeliver accept 1\nA1 accepts\ndeliver again prepare 1 -> A1`);
     const view = viewIn(withEvents(record, record.events.length - 1, ...raidOn('A1')), 'A1');
-    expect(seenTable(view, 'verdicts')).toMatchObject([{ n: 1, value: '06:00', officer: 'P1' }]);
+    const cells = [{ state: 'accepted', promise: undefined, request: { kind: 'prepare' } }, {}, {}];
+    expect(seenTable(view, 'verdicts')).toMatchObject([{ n: 1, value: '06:00', officer: 'P1', cells }]);
   });
 });
 
