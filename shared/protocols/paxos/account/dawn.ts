@@ -1,4 +1,5 @@
 /** What dawn shows of a finished game: its table, the move on which it turned, and how each army came by its time. */
+import type { GameEvent } from '../../../engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
 import { causesIn, type Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
@@ -129,7 +130,8 @@ function carryIn(game: Game, agreed: Pair, reader: Seat | null): Carry | null {
 }
 
 function viewBefore({ index }: Game, { seat, seq }: Move): PlayerView {
-  const { header, events } = perspectiveOf({ ...index, events: index.events.filter((one) => one.seq < seq) }, seat);
+  const past = index.events.filter((one) => one.seq < seq) as readonly GameEvent[];
+  const { header, events } = perspectiveOf({ ...index, events: past }, seat);
   return (events as readonly PlayerEvent[]).reduce(viewEvent, newView(header as PlayerHeader, seat));
 }
 
