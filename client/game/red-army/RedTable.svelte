@@ -95,7 +95,7 @@
     {#if budget === undefined || header === undefined}
       <Note>{seen.captured + seen.arrived === 0 ? m.red_words() : m.red_waiting()}</Note>
     {:else if clock.now < BRIEFING_MS}
-      <Briefing {header} red>{m.red_night_job()}</Briefing>
+      <Briefing {header}>{m.red_night_job()}</Briefing>
     {:else}
       <Note>{m.red_night_empty()}</Note>
     {/if}

@@ -8,10 +8,10 @@
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import Note from '../../ui/board/Note.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
-  import { nightBriefing, nightTitle } from '../../ui/words/nights.ts';
+  import { nightTitle } from '../../ui/words/nights.ts';
 
-  /** Opens a night of a campaign. `children` says who the player is. The briefing itself isn't meant for the `red` army. */
-  let { header, red = false, children }: { header: PlayerHeader; red?: boolean; children: Snippet } = $props();
+  /** Opens a night of a campaign for the red army. `children` gives its job. */
+  let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
 
   const cast = castHere();
 
@@ -20,7 +20,6 @@
 
 <Note>
   <p class="title">{nightTitle(cast, mission)}</p>
-  {#if !red}<p>{nightBriefing(cast, mission)}</p>{/if}
   <p class="role">{@render children()}</p>
 </Note>
 

@@ -3,7 +3,8 @@ import type { Experience } from '../../../shared/protocols/paxos/account/own-mov
 import { recall, remember, tabMemory } from '../../platform/browser/storage.ts';
 
 const MET = 'battles/met';
-const SLIPS = 'battles/slips';
+/** These two are about the tab's latest game. */
+const [SLIPS, MET_BEFORE] = ['battles/slips', 'battles/met-before'];
 
 const wordsIn = (text: string | null): readonly string[] => text?.split(' ') ?? [];
 
@@ -13,14 +14,19 @@ export function meet(idea: string): void {
   remember(MET, [...wordsIn(recall(MET)).filter((other) => other !== idea), idea].join(' '));
 }
 
-function slipsIn(game: string): readonly string[] {
-  const [id, ...rules] = wordsIn(tabMemory.recall(SLIPS));
-  return id === game ? rules : [];
+function keptFor(game: string, key: string): readonly string[] | null {
+  const [id, ...words] = wordsIn(tabMemory.recall(key));
+  return id === game ? words : null;
 }
 
 /** The referee has warned the player about this rule. */
 export function slip(game: string, rule: string): void {
-  tabMemory.remember(SLIPS, [game, ...new Set([...slipsIn(game), rule])].join(' '));
+  tabMemory.remember(SLIPS, [game, ...new Set([...(keptFor(game, SLIPS) ?? []), rule])].join(' '));
 }
 
-export const experienceIn = (game: string): Experience => ({ slips: slipsIn(game), shown: wordsIn(recall(MET)) });
+/** What this game's own dawn has shown doesn't count, so a reload says the same. */
+export function experienceIn(game: string): Experience {
+  const shown = keptFor(game, MET_BEFORE) ?? wordsIn(recall(MET));
+  tabMemory.remember(MET_BEFORE, [game, ...shown].join(' '));
+  return { slips: keptFor(game, SLIPS) ?? [], shown };
+}

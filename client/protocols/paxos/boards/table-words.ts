@@ -55,10 +55,13 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
 
 const GENERALS_FAULTS: Partial<Record<RuleId, () => string>> = {
   G1: m.fault_promise,
+  G2: m.fault_unwritten,
   G3: m.fault_promise,
   G4: m.fault_hid,
   G5: m.fault_report,
   G6: m.fault_report,
+  G8: m.fault_unwritten,
+  G9: m.fault_unwritten,
 };
 
 const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {

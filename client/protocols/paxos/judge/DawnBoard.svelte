@@ -3,9 +3,10 @@
   import { acceptorsOf, armyOf, proposerOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import { dawnOf, type Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
+  import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+  import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
   import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import type { DawnBoardProps } from '../../../game/room/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -13,7 +14,7 @@
   import Charge from '../../../ui/board/Charge.svelte';
   import Badge from '../../../ui/parts/Badge.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
-  import { tellingFor, type Stage } from './dawn-words.ts';
+  import { sourceWords, tellingFor, type Stage } from './dawn-words.ts';
   import { battleOf } from './story.ts';
 
   /** A finished game on the board on which it was played: the whole table, and under it the armies and their charge. */
@@ -39,22 +40,25 @@
   );
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
   const isDecided = $derived(battle !== null && !charging);
-
-  function sourceWords({ source }: Informed): string {
-    if (source === null) return '';
-    if (typeof source === 'string') return source === 'guess' ? m.army_guessed() : m.army_proved();
-    return m.army_told({ who: tellingFor(account, reader).who(source.seat, source.seq) });
-  }
+  const telling = $derived(tellingFor(account, reader));
+  /** Dawn's sentence may be about one of these. */
+  const named = $derived([dawn.overtaken?.n, dawn.unaware?.pair.n]);
 </script>
 
 <div class="dawn">
   <Board far={generals} near={proposersOf(armies)} {you} {sky} grand={laptop.current}>
-    {#snippet table(room)}<RoundTable table={rows} {generals} {you} {room} />{/snippet}
+    {#snippet table(room)}<RoundTable
+        table={rows}
+        {generals}
+        {you}
+        {room}
+        matters={({ n }: Round) => named.includes(n)}
+      />{/snippet}
     {#snippet ground(layout)}
       {#if charge !== null}<Charge battle={charge} {layout} {charging} />{/if}
     {/snippet}
   </Board>
-  {#if orders.some(({ fate }) => fate !== 'stays')}
+  {#if dawn.armies.some(({ value, hasErred }) => value !== null || hasErred)}
     <ul class={{ many: armies > 3, ahead: stage !== 'orders' || !isOver }} aria-label={m.dawn_armies()}>
       {#each dawn.armies as one, i (one.army)}
         {@const { fate = 'stays', words = '' } = orders[i] ?? {}}
@@ -64,7 +68,7 @@
             <b class:fault-text={isDecided && fate === 'repelled'}>
               {isDecided || one.value === null ? words : m.army_attacks({ value: one.value })}
             </b>
-            <span class={one.hasErred ? 'fault-text' : 'muted'}>{sourceWords(one)}</span>
+            <span class={one.hasErred ? 'fault-text' : 'muted'}>{sourceWords(one, telling)}</span>
           </p>
         </li>
       {/each}

@@ -57,4 +57,4 @@ export default {
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
   Facts,
   PlayLive,
-} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault' | 'recap'>, unknown>;
+} satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;
