@@ -1,6 +1,7 @@
 /** One person and five bots, on a phone, to a verdict: once with fingers only, once with the keyboard only. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { dawnOn, watchDawn } from './table/dawn.ts';
 import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { useScript } from './table/table.ts';
@@ -8,14 +9,6 @@ import { useScript } from './table/table.ts';
 const PHONE = { width: 360, height: 780 };
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
-
-/** Stops the clock of dawn's film, which would otherwise end before a slow machine could skip it. */
-async function holdFilm(page: Page): Promise<void> {
-  await page.evaluate(() => {
-    const now = performance.now();
-    performance.now = () => now;
-  });
-}
 
 test('a campaign with bots survives a reload and leaves the name empty', async ({ page }) => {
   const player = new Person(page, 'Player');
@@ -25,7 +18,7 @@ test('a campaign with bots survives a reload and leaves the name empty', async (
   await player.choose('Two-phase commit');
   await player.choose('Campaign');
   await player.button('Start the campaign').click();
-  await expect(page.getByRole('heading', { name: 'Ask every general whether they’re ready' })).toBeVisible();
+  await expect(player.stamp(/^prepare/)).toBeVisible();
   await player.button('Menu').click();
   await player.button('End now').click();
   await player.button('Yes, end it now').click();
@@ -58,13 +51,9 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Start the battle' }).tap();
     await ask(officer, 1);
     await propose(officer, 1, '06:00');
-    await holdFilm(page);
-    await announce(officer, '06:00', 'accepted #1, 06:00');
-    await officer.order('06:00');
-    await page.getByRole('button', { name: 'Skip to the result' }).tap();
-    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
-    await expect(page.getByText('No mistakes got through')).not.toHaveClass(/missed/);
-    await expect(page.getByRole('heading', { name: /06:00/ })).toBeVisible();
+    await announce(officer, 1, '06:00');
+    await watchDawn(page);
+    await expect(page.getByRole('heading', { name: 'Consensus reached: 06:00', exact: true })).toBeVisible();
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(beyond).toBeLessThanOrEqual(0);
   });
@@ -86,20 +75,20 @@ test.describe('by keyboard', () => {
     await keys.press('Sit here: general 1');
     await keys.press('Start the battle');
     await new Person(page, 'Wu').atTable('A1');
-    for (const stamp of ['Write down #1 as promised', 'Promise']) await keys.press(stamp);
-    for (const stamp of ['Write down #2 as promised', 'Promise']) await keys.press(stamp);
+    for (const n of [1, 2]) await keys.press(`Write #${n} and promise`);
     // The two officers' proposals may come in either order.
     await expect(page.getByRole('article')).toContainText(/0[67]:00/);
     if ((await page.getByRole('article').innerText()).includes('06:00')) await keys.press('Refuse');
-    for (const stamp of ['Write down #2 07:00 as accepted', 'Accept']) await keys.press(stamp);
+    await expect(page.getByRole('article')).toContainText('07:00');
+    await keys.press('Write it and accept');
     await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#2 07:00');
-    await holdFilm(page);
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');
-    await keys.press('Skip to the result');
+    await keys.press(/^Skip$/);
     await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
-    await expect(page.getByText('No mistakes got through')).not.toHaveClass(/missed/);
+    await expect(dawnOn(page).getByRole('row', { name: /^#2/ }).getByRole('cell').first()).toContainText('accepted');
+    await expect(dawnOn(page).locator('.broke')).toHaveCount(0);
   });
 });
 
@@ -138,7 +127,7 @@ class Keys {
   }
 
   /** Tabs until the focus is on what has this name, as a screen reader would say it. */
-  async #reach(name: string): Promise<void> {
+  async #reach(name: string | RegExp): Promise<void> {
     await expect(async () => {
       for (let i = 0; i < 80; i += 1) {
         await this.#page.keyboard.press('Tab');
@@ -149,13 +138,13 @@ class Keys {
             element?.getAttribute('aria-label') ?? input?.labels?.[0]?.textContent ?? element?.textContent;
           return (labelled ?? '').replaceAll(/\s+/g, ' ').trim();
         });
-        if (label.startsWith(name)) return;
+        if (typeof name === 'string' ? label.startsWith(name) : name.test(label)) return;
       }
       throw new Error(`the keyboard does not reach “${name}”`);
     }).toPass();
   }
 
-  async press(name: string): Promise<void> {
+  async press(name: string | RegExp): Promise<void> {
     await this.#reach(name);
     // Nobody presses what is still grey: bots take a moment to sit down.
     await expect(this.#page.locator(':focus')).not.toHaveAttribute('aria-disabled', 'true');

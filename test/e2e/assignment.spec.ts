@@ -117,9 +117,9 @@ async function play(phone: Page): Promise<number> {
   const officer = new Person(phone, NAME);
   officer.hands = 'tap';
   await officer.move(officer.stamp('用 #1 请求承诺'));
-  await read(officer, '承诺 #1');
+  await read(officer, 1, 'promised');
   await officer.move(officer.stamp('提议 06:00'));
-  await read(officer, '已接受（#1');
+  await read(officer, 1, 'accepted');
   for (const stamp of ['06:00 已选定', '通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
   await optionsOn(phone).first().tap();
   const result = await questionOn(phone)

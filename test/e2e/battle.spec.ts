@@ -2,7 +2,9 @@
 import type { Browser } from '@playwright/test';
 import { lettersIn, storyLetters } from '../support/story-letters.ts';
 import { expect, test } from './fixtures.ts';
+import { dawnOn, skipDawn, watchDawn } from './table/dawn.ts';
 import { accept, preparePromise, promise, refuse } from './table/general.ts';
+import { inSight, NOT_PROSE, watchProse, wordsIn } from './table/in-sight.ts';
 import { lookAround } from './table/look.ts';
 import { announce, ask, read, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
@@ -10,6 +12,9 @@ import { IPHONE, judgedTwice } from './table/table.ts';
 import { picture } from './table/picture.ts';
 
 const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: 1 } as const;
+
+/** Words of prose that a phone shows at once. */
+const MOST = { seat: 25, dawn: 40 };
 
 const onPhone = (browser: Browser, name: string) => Person.arrive(browser, name, PHONE);
 const consensus = ({ page }: Person) => page.getByRole('heading', { name: 'Consensus reached: 07:00' });
@@ -23,6 +28,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await expect(bo.button('Leave seat: general 2')).toBeVisible();
   await picture('lobby', ann.page);
   await picture('lobby', bo.page);
+  const prose = [await watchProse(ann.page), await watchProse(bo.page)];
   await ann.button('Start the battle').click();
 
   await test.step('a rival outbids the first round', async () => {
@@ -33,35 +39,53 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     await accept(bo, 2, '07:00');
     await propose(ann, 1, '06:00');
     await refuse(bo);
-    await expect(ann.prompt).toContainText('#1 was refused');
+    await expect(ann.cell(1, 'A2')).toContainText('refused');
   });
 
   await test.step('the second round adopts the reported time', async () => {
     await ask(ann, 4);
-    await preparePromise(bo, 4, null);
-    await bo.press(bo.stamp('Promise and report nothing'));
+    await bo.press(await preparePromise(bo, 4, null));
+    await expect(bo.warning).toContainText('You accepted #2 07:00.');
     await expect(bo.warning).toBeInViewport({ ratio: 1 });
-    await bo.press(bo.button('Dismiss'));
+    await bo.press(bo.button('Let me fix it'));
     await picture('battle', bo.page);
-    await bo.move(bo.stamp('Promise and report #2 07:00'));
-    await read(ann, 'promise #4,');
+    await promise(bo, 4, [2, '07:00']);
+    await read(ann, 4, 'promised');
+    await ann.press(ann.button(/^Suppose that general \d accepted #2/));
+    await expect(ann.round(2)).toContainText('Then 07:00 is already chosen');
     await picture('battle', ann.page);
-    await ann.move(ann.stamp('Propose 07:00'));
+    await propose(ann, 4, '07:00');
     await accept(bo, 4, '07:00');
-    await announce(ann, '07:00', 'accepted #4, 07:00');
-    for (const person of [ann, bo]) await person.press(person.stamp('Attack at 07:00'));
+    await announce(ann, 4, '07:00');
+    await bo.press(bo.stamp('Attack at 07:00'));
   });
 
-  for (const person of [ann, bo]) await expect(consensus(person)).toBeVisible();
-  await expect(ann.button('Another battle, roles swapped')).toBeInViewport({ ratio: 1 });
+  await test.step('the seats have said little, and dawn rests on one screen', async () => {
+    expect((await watchDawn(ann.page)).join(' ')).toMatch(/accepted #2\s07:00.*report carried 07:00 from #2 to #4/);
+    await skipDawn(bo.page);
+    for (const noted of prose) {
+      const shown = await noted();
+      expect(shown.length).toBeGreaterThan(4);
+      expect(shown.filter((text) => wordsIn(text) > MOST.seat)).toEqual([]);
+    }
+    for (const person of [ann, bo]) {
+      const { page } = person;
+      const next = person.button(/^(Another battle, roles swapped|Ready)$/);
+      for (const part of [consensus(person), dawnOn(page).getByRole('table'), next])
+        await expect(part).toBeInViewport({ ratio: 1 });
+      const { words, text } = await inSight(page, NOT_PROSE);
+      expect(words, text).toBeLessThanOrEqual(MOST.dawn);
+    }
+  });
+
   await bo.button('Ready').click();
   await expect(ann.page.getByText('Everyone is ready')).toBeVisible();
   await picture('battle', ann.page);
 
-  await ann.button('Show me').click();
-  await expect(ann.page.getByRole('heading', { name: /^Side line/ })).toBeVisible();
-  await expect(ann.page.getByRole('button', { name: /Rule broken/ })).toHaveAttribute('aria-current', 'step');
-  await ann.button('Back to the room').click();
+  await ann.button(/^What if you had/).click();
+  await expect(dawnOn(ann.page)).toContainText(/Then army \d could have marched alone/);
+  await ann.button('Back to what happened').click();
+  await expect(consensus(ann)).toBeVisible();
 
   await bo.page.goto('/');
   await ann.button('Another battle, roles swapped').click();
@@ -100,8 +124,9 @@ test('two people in two tabs play the crossing scene, letter for letter @ci', as
   await promise(bo, 3, [2, '07:00']);
   await propose(ann, 3, '07:00');
   await accept(bo, 3, '07:00');
-  await announce(ann, '07:00', 'accepted #3, 07:00');
+  await announce(ann, 3, '07:00');
 
+  for (const person of [ann, bo]) await skipDawn(person.page);
   await expect(consensus(bo)).toBeVisible();
   expect(lettersIn((await judgedTwice(ann)).text)).toEqual(storyLetters('crossing'));
 

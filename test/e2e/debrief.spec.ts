@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { attend, instructorAt, type Instructor } from './table/class.ts';
@@ -134,6 +135,7 @@ test('a host without a class leads whoever is in the room @ci', async ({ browser
   await guest.atTable('A1');
   await host.button('End now').click();
   await host.button(/^Yes/).click();
+  for (const person of [host, guest]) await skipDawn(person.page);
   await page.getByRole('heading', { name: 'Game record' }).click();
   await host.button('Lead the debrief').click();
   await expect(bar(guest.page)).toContainText('You’re following along.');

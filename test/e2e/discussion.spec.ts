@@ -78,8 +78,8 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await expect(wall.getByText('one decision together')).toBeVisible();
   await wall.keyboard.press('PageDown');
-  for (const caption of ['The fog is lifting', 'Officer 1 sent', 'general 2 sent', 'Now it’s up to officer 2']) {
-    if (caption !== 'The fog is lifting') await press('Show the next scene');
+  for (const caption of ['The fog lifts', 'Officer 1 sent', 'general 2 sent', 'Now it’s up to officer 2']) {
+    if (caption !== 'The fog lifts') await press('Show the next scene');
     await expect(wall.getByText(caption)).toBeVisible();
     await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');
     for (const page of [wall, phone]) expect(await textOf(page)).not.toMatch(GIVEAWAYS);
@@ -119,7 +119,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   for (const [name, page] of Object.entries({ wall, phone })) await look(page, 'discussion-answer', name);
 
   await press('Show what happened');
-  await expect(wall.getByText(/Officer 2 ignored the report of 06:00 from .+, and proposed 07:00/)).toBeVisible();
+  await expect(wall.getByText('Officer 2 proposed 07:00, although a promise had reported #1 06:00')).toBeVisible();
   expect(await textOf(wall)).not.toMatch(/Student|Room \d/);
 
   await desk.getByRole('button', { name: 'Another moment' }).click();

@@ -49,9 +49,7 @@ test('the table of each lesson begins with few words and few controls', async ({
       await change(page, { ...NARROW, viewport: PHONE, locale });
       const { words, controls, text } = await inSight(page);
       const most =
-        (await page.locator('.seat :is(article, .board button, nav :not(.more) > svg)').count()) > 0
-          ? MOST_IN_PLAY
-          : MOST;
+        (await page.locator('.seat :is(article, .board button, tbody tr)').count()) > 0 ? MOST_IN_PLAY : MOST;
       const state = `${id}, ${locale}: ${words} words, ${controls} controls: ${text}`;
       expect.soft(words, state).toBeLessThanOrEqual(most[locale]);
       expect.soft(controls, state).toBeLessThanOrEqual(most.controls);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { Person } from './table/person.ts';
 
 /** By the link that the host has sent. */
@@ -155,7 +156,7 @@ test('the host plays with bots, ends the game, reads the verdict and keeps the r
   await expect(page.getByRole('timer')).toHaveCount(1);
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: /No mistakes got through\s*$/ })).toBeVisible();
+  await skipDawn(page);
   await page.getByRole('heading', { name: 'Game record' }).click();
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download record' }).click();

@@ -8,7 +8,7 @@ import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 import { accept, preparePromise, promise } from './table/general.ts';
-import { announce, ask, propose } from './table/officer.ts';
+import { announceOnly, ask, propose } from './table/officer.ts';
 import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './table/table.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
@@ -81,22 +81,22 @@ test('a game reaches consensus although its server is killed twice, and no lette
   await server.start();
   for (const general of ['A1', 'A2'] as const) await promise(table.at(general), 1);
 
-  // General 3 has an answer half written, and stamps it while there is nobody to send it to.
+  // General 3 stamps an answer while there is nobody to send it to.
   const third = table.at('A3');
-  await preparePromise(third, 1);
+  const stamp = await preparePromise(third, 1);
   await server.kill();
   await expect(third.page.getByText(/Connection lost/)).toBeVisible();
-  await third.press(third.stamp('Promise'));
+  await third.press(stamp);
   await expect(third.page.getByText('Your move will be sent once you’re back online.')).toBeVisible();
   await server.start();
   // Whether it has been sent by now or not, it is sent once.
   await third.page.reload();
 
-  await expect(officer.cards('promise #1, reports nothing')).toHaveCount(3);
+  await expect(officer.cells(1, 'promised')).toHaveCount(3);
   await propose(officer, 1, '06:00');
   for (const general of ALL) await accept(table.at(general), 1, '06:00');
-  await expect(officer.cards('accepted #1, 06:00')).toHaveCount(3);
-  await announce(officer, '06:00', 'accepted #1, 06:00');
+  await expect(officer.cells(1, 'accepted')).toHaveCount(3);
+  await announceOnly(officer, 1, '06:00');
   for (const person of table.people.filter((other) => other !== officer))
     await expect(person.page.getByRole('log')).toContainText('Letter from Olga: announce 06:00.');
   await endGame(table);

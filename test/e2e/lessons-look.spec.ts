@@ -19,11 +19,10 @@ test('lessons look right @picture', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^(Start|开始)$/ })).toBeVisible();
   await lookAround(page, 'lesson');
   await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
-  const more = page.getByRole('button', { name: /^(More|更多)$/ });
-  await expect(more).toBeVisible();
+  const goal = page.getByRole('button', { name: /^(Goal|目标)$/ });
+  await expect(goal).toBeVisible();
   await lookAround(page, 'lesson-general');
-  await more.click();
-  await page.getByRole('button', { name: /^(Goal|目标)$/ }).click();
+  await goal.click();
   await lookAround(page, 'lesson-story');
   await page.getByRole('button', { name: /^(Close|关闭)$/ }).click();
   await page.getByRole('button', { name: /^(Rules|规则)/ }).click();

@@ -1,6 +1,7 @@
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
 import { violations } from './table/axe.ts';
+import { skipDawn } from './table/dawn.ts';
 import { change, check, LAPTOP, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
 
@@ -87,6 +88,7 @@ test('a way through a room: first page, lobby, watching, verdict @ci', async ({ 
 
   await page.getByRole('button', { name: /End now|立即结束/ }).click();
   await page.getByRole('button', { name: /Yes, end it now|确定结束/ }).click();
+  await skipDawn(page);
   await page.getByRole('heading', { name: /^(Game record|对局记录)$/ }).click();
   await expect(page.getByRole('button', { name: /Download record|下载记录/ })).toBeVisible();
   await lookAround(page, 'verdict');

@@ -39,7 +39,7 @@ test('every offered move is in sight, and no stamp moves', async ({ page }, info
   for (const locale of ['en', 'zh']) {
     await run('lateReports', { armies: 3, reports: 1, locale }).toContain('propose 5 08:00');
     await run('lateReports', { armies: 7, reports: 4, locale }).toContain('propose 9 11:00');
-    // These two reach the tightest rows: room for five announcements, and three ways to ask beside the next step.
+    // These two reach the tightest rows: a stamp for each of many times, and three ways to ask beside the next step.
     await run('playSeat', { game: 'Paxos', seat: 'P1', armies: 6, locale, seed: 13 }).toBeGreaterThan(0);
     await run('playSeat', { game: 'the march', seat: 'P1', armies: 4, locale, seed: 14 }).toBeGreaterThan(0);
     for (const seed of seedsFrom(locale === 'en' ? 0 : 25, 16)) {

@@ -11,7 +11,7 @@ import { check } from './table/look.ts';
 import { IPHONE, takeOver } from './table/table.ts';
 
 const SCREENS = { phone: IPHONE, laptop: { viewport: { width: 1280, height: 800 } } };
-const NEEDED = '.seat :is(.name, p.face, button.face, .note, .desk h2, .controls, .stamp, nav button), .secret';
+const NEEDED = '.seat :is(.name, .cell, .desk h2, .controls, .stamp, nav button), .secret';
 
 /** The words of each needed thing that a notice, or the button into which notices fold, lies over. */
 const covered = (page: Page) =>
@@ -27,7 +27,7 @@ const covered = (page: Page) =>
 
 const placesOfControls = (page: Page) =>
   page
-    .locator('.seat :is(button.face, .stamp, nav button)')
+    .locator('.seat :is(button.cell, .stamp, nav button)')
     .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
 /** Returns a check that a notice has come, and has harmed nothing since this call. */

@@ -31,7 +31,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   await startLesson(page, 'one-raid');
   const player = new Person(page, 'Player');
   for (const stamp of ['Write “prepared”', /^yes/, /^ask/]) await player.move(player.stamp(stamp));
-  await expect(player.prompt).toHaveText('You still don’t know the decision. What now?');
+  await expect(player.prompt).toContainText('You still don’t know the decision. What now?');
   await player.move(player.stamp('Write “prepared”'));
   await optionsOn(page).first().waitFor();
   await (await rightOption(page)).click();

@@ -1,7 +1,9 @@
 /** On a phone, the player's board, caption and controls are in view together at every step. */
 import path from 'node:path';
 import type { Page } from '@playwright/test';
+import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
+import { endBattle } from './table/dawn.ts';
 import { isWhollyInSight } from './table/in-sight.ts';
 import { endNow, startLesson } from './table/lesson.ts';
 import { Person } from './table/person.ts';
@@ -61,13 +63,17 @@ for (const lesson of ['one-raid', 'crossing']) {
   });
 }
 
-test('the ending and its replay name the players, and a shared link doesn’t @ci', async ({ browser, page }) => {
-  const host = new Person(page, 'ms wu');
-  await host.open();
-  await host.sit('A1');
+test('the ending and its replay name the players, and a shared link doesn’t @ci', async ({
+  browser,
+  page,
+  baseURL,
+}) => {
+  const host = new Person(page, 'Ada');
+  const friend = await new LivePlayer(baseURL, 'ms wu').join(await host.createRoom());
+  await friend.sit('A1');
   await host.button('Start the battle').click();
-  await endNow(page);
-  const camp = (on: Page) => on.locator(':is(.ending, .desk) [data-seat=A1] .name b');
+  await endBattle(page);
+  const camp = (on: Page) => on.locator(':is(.dawn, .desk) [data-seat=A1] .name b');
   await expect(camp(page)).toHaveText('ms wu', { useInnerText: true });
 
   await host.button('Replay the game').click();
@@ -76,4 +82,5 @@ test('the ending and its replay name the players, and a shared link doesn’t @c
   await theirs.goto(await expiringLink(page));
   await expect(camp(theirs)).toHaveText('general 1');
   expect(await theirs.content()).not.toContain('ms wu');
+  friend.close();
 });

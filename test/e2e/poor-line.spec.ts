@@ -1,9 +1,10 @@
 /** A battle and a vote on lecture-hall Wi-Fi. Nobody reloads a page or presses anything twice. */
 import { expect, NO_NETWORK, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { AccessPoint } from './table/access-point.ts';
 import { besideDesk, Instructor } from './table/class.ts';
 import { accept, preparePromise, promise, refuse } from './table/general.ts';
-import { announce, ask, propose } from './table/officer.ts';
+import { announceOnly, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { IPHONE, judgedTwice } from './table/table.ts';
 
@@ -39,8 +40,8 @@ for (const transport of ['polling', 'websocket'] as const) {
       await whileCut(() => ask(ann, 1));
       await promise(bo, 1);
       expect(await bo.page.getByText(/2 tabs/).count()).toBe(0);
-      await preparePromise(bo, 2);
-      await whileCut(() => bo.press(bo.stamp('Promise')));
+      const stamp = await preparePromise(bo, 2);
+      await whileCut(() => bo.press(stamp));
       await accept(bo, 2, '07:00');
       phone.lag = 0;
       phone.stall();
@@ -51,10 +52,11 @@ for (const transport of ['polling', 'websocket'] as const) {
       await promise(bo, 4, [2, '07:00']);
       await propose(ann, 4, '07:00');
       await accept(bo, 4, '07:00');
-      await announce(ann, '07:00', 'accepted #4, 07:00');
+      await announceOnly(ann, 4, '07:00');
       await bo.move(bo.stamp('Attack at 07:00'));
       await whileCut(() => ann.press(ann.stamp('Attack at 07:00')));
       phone.lag = 0;
+      for (const { page } of [ann, bo]) await skipDawn(page);
       await expect(bo.page.getByRole('heading', { name: 'Consensus reached: 07:00' })).toBeVisible();
       const { text } = await judgedTwice(ann);
       expect(text.match(/"type":"answered","by":"A2"/g)).toHaveLength(6);

@@ -85,7 +85,7 @@ const LOOK_MS = 100;
 async function mash(page: Page, role: Role, isLucky: boolean): Promise<readonly string[]> {
   const pressed: string[] = [];
   const screens: string[] = [];
-  const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat .controls';
+  const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat :is(.controls:not(.isWarning), .choice)';
   while (pressed.length < MOST_PRESSES) {
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;

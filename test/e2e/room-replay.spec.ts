@@ -3,6 +3,7 @@ import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { instructorAt, studentsAt } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
+import { skipDawn } from './table/dawn.ts';
 import { Person } from './table/person.ts';
 
 test('a guest’s replay survives a reload, and the next battle fetches them from it and from a fork @ci', async ({
@@ -23,6 +24,7 @@ test('a guest’s replay survives a reload, and the next battle fetches them fro
     await expect(page).toHaveTitle(/(General|Officer) \d · Room/);
     await host.button('End now').click();
     await host.button(/^Yes/).click();
+    for (const person of [host, guest]) await skipDawn(person.page);
     await guest.button('Replay the game').click();
     await expect(page).toHaveURL(/\?replay=/);
   }

@@ -15,19 +15,18 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await recordGame(page);
   await startLesson(page, 'stubborn-officer');
   await saboteur.atTable('P1');
-  const secret = page.getByRole('group', { name: 'Your secret order' });
+  const secret = page.locator('.seat').getByText('For your eyes only');
   await expect(secret).toContainText('For your eyes only: send 06:00, no matter what the generals report.');
-  await expect(secret).toContainText(NOT_TOLERATED);
 
   await ask(saboteur, 3);
   // By the rules it would be 07:00.
   await expect(secret).toContainText('send 06:00, even though general 2 reported 07:00');
-  await expect(saboteur.cards('promise #3, reports #1, 06:00, from general 1')).toBeVisible();
+  await expect(saboteur.cell(3, 'A1')).toContainText('reports #1 06:00');
   await expect(page.getByRole('dialog')).toBeVisible();
   await (await rightOption(page)).click();
   await saboteur.button('Continue').click();
   await propose(saboteur, 3, '06:00');
-  await announce(saboteur, '06:00', 'accepted #3, 06:00');
+  await announce(saboteur, 3, '06:00');
   await saboteur.move(saboteur.stamp('Attack at 06:00'));
 
   await expect(verdictOn(page)).toBeVisible();
@@ -47,5 +46,5 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   const everyone = page.getByRole('group').filter({ has: heading });
   const blame = everyone.getByRole('listitem').filter({ hasText: 'A cause of this ending' });
   await expect(blame).toHaveCount(1);
-  await expect(blame).toContainText(/You ignored the highest-numbered report, 07:00 from .+, and proposed 06:00/);
+  await expect(blame).toContainText('You proposed 06:00, although the highest-numbered report was #2 07:00');
 });

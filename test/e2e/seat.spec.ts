@@ -1,12 +1,12 @@
 /** A seat's screen under a thumb: controls keep their places, a stray tap does nothing, and five armies fit. */
 import type { Locator } from '@playwright/test';
-import { acceptorsOf, proposersOf } from '../../shared/engine/game/seats.ts';
+import { acceptorsOf, proposerOf, type Acceptor } from '../../shared/engine/game/seats.ts';
+import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
 import { preparePromise, promise } from './table/general.ts';
 import { misfits } from './table/in-sight.ts';
 import { change, check } from './table/look.ts';
-import { ask, read, propose } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { variantsFor } from './table/sample.ts';
 import { IPHONE, takeOver } from './table/table.ts';
@@ -18,6 +18,7 @@ const SIZES = [
   { width: 844, height: 390 },
   { width: 667, height: 375 },
 ];
+const SMALL_PHONE = { ...IPHONE, viewport: SIZES[0] };
 const LOCALES = ['en-US', 'zh-CN'] as const;
 
 type Place = readonly [x: number, y: number];
@@ -36,16 +37,22 @@ function expectSamePlaces(now: readonly Place[], before: readonly Place[]): void
   expect(now).toEqual(before.map((place) => place.map((pixels) => expect.closeTo(pixels, -1))));
 }
 
-/** Programs in the generals' seats grant officer 1's request. */
-async function grant(table: LiveTable, armies: number, kind: 'prepare' | 'accept'): Promise<void> {
-  for (const general of acceptorsOf(armies).map(table.at)) {
-    const re = await general.letter(kind, 'P1', 1);
-    await general.do(
-      kind === 'prepare'
-        ? { type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } }
-        : { type: 'answer', re, entry: { accepted: { n: 1, value: '06:00' } }, reply: { kind: 'accepted' } },
-    );
-  }
+/** Five officers take the numbers in turn. */
+const ownerOf = (n: number) => proposerOf(((n - 1) % 5) + 1);
+
+/** A program in a general's seat answers by the rules. */
+async function answer(table: LiveTable, seat: Acceptor, kind: 'prepare' | 'accept', n: number): Promise<void> {
+  const general = table.at(seat);
+  await general.letter(kind, ownerOf(n), n);
+  await general.do(generalBot(general.view));
+}
+
+/** The desk ignores taps for the length of an animation. Stopping those makes that last, however slow the machine is. */
+async function withTimeStopped({ page }: Person, act: () => Promise<void>): Promise<void> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Animation.setPlaybackRate', { playbackRate: 0 });
+  await act();
+  await devtools.send('Animation.setPlaybackRate', { playbackRate: 1 });
 }
 
 async function expectToFit({ page }: Person, state: string): Promise<void> {
@@ -70,67 +77,83 @@ test('a general’s stamps keep their places, and a tap just after the next lett
   await table.at('P1').do({ type: 'accept', to: ['A2'], n: 1, value: '06:00' });
   const general = await takeOver(table.at('A2'), browser, IPHONE);
   const { page } = general;
-  const stamps = [/^(Promise|Accept)$/, 'Refuse', 'No reply'];
-  await expect(page.locator('.queues button')).toHaveCount(2);
+  const stamps = [/^(Promise|Accept)$/, 'Refuse'];
+  await expect(general.round(2).getByRole('button', { name: 'prepare #2, from player P2' })).toBeVisible();
   await preparePromise(general, 1);
   const places = await placesOf(general, ...stamps);
   // The first letter's stamps must take taps before the animations stop.
   await general.stamp('Promise').tap({ trial: true });
 
-  // The desk times this with an animation. Stopping those makes "just after" last, however slow the machine is.
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Animation.setPlaybackRate', { playbackRate: 0 });
-  await page.touchscreen.tap(...(await centreOf(general.stamp('Promise'))));
-  await expect(general.prompt).toHaveText('player P2 asks for your promise');
-  await page.touchscreen.tap(...(await centreOf(general.stamp('No reply'))));
-  await devtools.send('Animation.setPlaybackRate', { playbackRate: 1 });
+  await withTimeStopped(general, async () => {
+    await page.touchscreen.tap(...(await centreOf(general.stamp('Promise'))));
+    await expect(general.letter).toHaveAccessibleName('prepare, from player P2');
+    await page.touchscreen.tap(...(await centreOf(general.stamp('Refuse'))));
+  });
+  await expect(general.warning).toBeHidden();
   await promise(general, 2);
 
-  await expect(general.prompt).toHaveText('player P1 proposes a time');
+  await expect(general.letter).toHaveAccessibleName('accept, from player P1');
   expectSamePlaces(await placesOf(general, ...stamps), places);
   await general.press(general.stamp('Accept'));
   await expect(general.warning).toBeVisible();
+  await expect(general.stamp('Accept')).toBeHidden();
+  await general.press(general.button('Let me fix it'));
   expectSamePlaces(await placesOf(general, ...stamps), places);
   table.close();
 });
 
-test('an officer’s stamps keep their places through a round', async ({ browser, baseURL }) => {
-  const table = await seatTable({ origin: baseURL ?? '' });
-  const officer = await takeOver(table.at('P1'), browser, IPHONE);
-  await ask(officer, 1);
-  const stamps = ['Ask', 'Attack', /^(Propose|Announce) 06:00/];
-  const places = await placesOf(officer, ...stamps);
-  await grant(table, 3, 'prepare');
-  await propose(officer, 1, '06:00');
-  await grant(table, 3, 'accept');
-  await read(officer, 'accepted #1');
-  expectSamePlaces(await placesOf(officer, ...stamps), places);
-  table.close();
-});
-
-test('five armies fit a small phone, and a phone on its side', async ({ browser, baseURL }) => {
+test('five armies and twelve rounds fit a small phone, and a stamp that a letter has just changed ignores a tap @ci', async ({
+  browser,
+  baseURL,
+}) => {
   const wishes = ['06:00', '07:00', '08:00', '09:00', '10:00'];
   const settings = { ...settingsWith({}, { armies: 5, level: 'coached' }), wishes };
   const table = await seatTable({ origin: baseURL ?? '' }, settings);
-  const officer = await takeOver(table.at('P1'), browser, IPHONE);
-  await ask(officer, 1);
-  await grant(table, 5, 'prepare');
-  await read(officer, 'promise #1', 3);
-  await officer.move(officer.stamp('Propose 06:00'));
-  await grant(table, 5, 'accept');
-  await read(officer, 'accepted #1', 5);
+  const generals = acceptorsOf(5);
+  const ask = (n: number, to = generals) => table.at(ownerOf(n)).do({ type: 'prepare', to, n });
+  // Each of the other officers' proposals reaches one general, who reports it to officer 1.
+  for (let n = 1; n <= 10; n += 1) {
+    const general = generals[(n + 3) % 5];
+    const asked = ownerOf(n) === 'P1' ? generals : [...new Set(['A1', general] as const)];
+    await ask(n, asked);
+    for (const one of asked) await answer(table, one, 'prepare', n);
+    if (ownerOf(n) === 'P1') continue;
+    await table.at(ownerOf(n)).do({ type: 'accept', to: [general], n, value: n % 2 === 1 ? '07:00' : '08:00' });
+    await answer(table, general, 'accept', n);
+  }
+  await ask(12, ['A5']);
+  await answer(table, 'A5', 'prepare', 12);
+  await ask(11);
+  for (const general of generals.slice(0, 4)) await answer(table, general, 'prepare', 11);
+
+  const officer = await takeOver(table.at('P1'), browser, SMALL_PHONE);
+  await test.step('the last reply puts a proposal where “Not yet” was', async () => {
+    await officer.stamp('Not yet').tap({ trial: true });
+    const place = await centreOf(officer.stamp('Not yet'));
+    await withTimeStopped(officer, async () => {
+      await answer(table, 'A5', 'prepare', 11);
+      await expect(officer.stamp('Not yet')).toBeHidden();
+      await officer.page.touchscreen.tap(...place);
+    });
+    await officer.stamp('Propose 08:00').tap({ trial: true });
+    const { x } = await officer.stamp('Propose 08:00').boundingBox();
+    expect(x).toBeLessThan(place[0]);
+    await expect(officer.cells(11, 'promised')).toHaveCount(4);
+  });
+  await expect(officer.button(/more rounds?$/).first()).toBeAttached();
+  await expect.soft(officer.round(11)).toBeInViewport({ ratio: 1 });
   await expectToFit(officer, 'officer');
 
-  for (const [i, seat] of proposersOf(5).entries()) {
-    if (seat !== 'P1') await table.at(seat).do({ type: 'prepare', to: ['A1'], n: i + 1 });
-  }
-  const general = await takeOver(table.at('A1'), browser, IPHONE);
-  await expect(general.page.locator('.queues button')).toHaveCount(3);
+  for (const n of [12, 13, 14]) await ask(n, ['A1']);
+  const general = await takeOver(table.at('A1'), browser, SMALL_PHONE);
+  await expect(general.letter).toContainText('#12');
+  await expect(general.button(/^prepare #1[34], from/)).toHaveCount(2);
+  await expect.soft(general.round(12)).toBeInViewport({ ratio: 1 });
   await expectToFit(general, 'general');
   table.close();
 });
 
-test('so do five armies in two-phase commit', async ({ browser, baseURL }) => {
+test('five armies fit a small phone in two-phase commit', async ({ browser, baseURL }) => {
   const settings = settingsWith({}, { protocol: 'two-phase-commit', armies: 5, level: 'coached' });
   const table = await seatTable({ origin: baseURL ?? '' }, settings);
   const officer = await takeOver(table.at('P1'), browser, IPHONE);

@@ -1,6 +1,7 @@
 /** Links to replays: made by whoever played or watched, opened by a stranger who has nothing else. */
 import type { Browser, Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { lookAround, NARROW } from './table/look.ts';
 import { Person } from './table/person.ts';
 
@@ -12,10 +13,10 @@ async function played(browser: Browser, host: Person): Promise<Person> {
   await general.sit('A1');
   await host.button('Start the battle').click();
   await general.atTable('A1');
-  await expect(general.stamp('Promise')).toBeVisible();
+  await expect(general.stamp('Refuse')).toBeVisible();
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
-  for (const { page } of [host, general]) await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  for (const { page } of [host, general]) await skipDawn(page);
   return general;
 }
 

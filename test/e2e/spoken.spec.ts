@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { promise } from './table/general.ts';
 import { optionsOn, startLesson } from './table/lesson.ts';
 import { heardOn, listen } from './table/listening.ts';
 import { attend, besideDesk, instructorAt, planDiscussion, startVote } from './table/class.ts';
@@ -48,14 +49,14 @@ test('a lesson: what to do next, each letter that comes, the verdict, a question
   await ear.hears(
     /^Letter from general 1: promise #1\.$/,
     /^Letter from general 2: promise #1\.$/,
-    /^A majority has promised #1/,
+    /A majority has promised #1/,
   );
   await propose(officer, 1, '06:00');
   await ear.hears(/^Letter from general 2: accepted #1, 06:00\.$/, /^Letter from general 3: accepted #1, 06:00\.$/);
-  await announce(officer, '06:00', 'accepted #1, 06:00');
+  await announce(officer, 1, '06:00');
   await ear.hears(/Announce it to everyone/);
   await officer.move(officer.stamp('Announce 06:00'));
-  await ear.hears(/^(→ )?Order your army to attack at 06:00/);
+  await ear.hears(/Order your army to attack at 06:00/);
   await officer.move(officer.stamp('Attack at 06:00'));
   await ear.hears(VERDICT);
   await optionsOn(page).first().click();
@@ -70,10 +71,10 @@ test('a general: the letter, who asks, and the referee’s objection @ci', async
   await startLesson(page, 'one-general');
   const general = new Person(page, 'Player');
   await general.press(general.stamp('Promise'));
-  await ear.hears(/^(Blocked by|Warning from) the referee: “/);
-  await general.press(general.stamp('Write down #1 as promised'));
-  await general.move(general.stamp('Promise'));
-  await ear.hears(/^Letter from officer 2: prepare #2\.$/, /^(→ )?officer 2 asks for your promise$/i);
+  await ear.hears(/^You’re promising number 1, but you haven’t written it/);
+  await general.press(general.button('Let me fix it'));
+  await promise(general, 1);
+  await ear.hears(/^Letter from officer 2: prepare #2\.$/, /^(→ )?Another officer is writing/);
 });
 
 test('a class: a place, a game, a question, a vote, the answer', async ({ page, browser, baseURL }) => {

@@ -4,10 +4,12 @@ import type { Acceptor } from '../../shared/engine/game/seats.ts';
 import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
 import { crossing } from '../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
+import { dawnOn } from './table/dawn.ts';
 import { accept, promise, refuse } from './table/general.ts';
 import { watchForChores } from './table/in-sight.ts';
 import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
-import { announce, ask, propose, writeFreely } from './table/officer.ts';
+import { check } from './table/look.ts';
+import { announce, announceOnly, ask, propose, writeFreely } from './table/officer.ts';
 import type { Person } from './table/person.ts';
 import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './table/table.ts';
 import { paxos } from '../../shared/protocols/paxos/index.ts';
@@ -59,9 +61,9 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await expect(ann.desk.getByRole('article', { name: 'prepare, from Olga' })).toContainText('Olga');
     for (const general of [ann, bo]) await promise(general, 1);
     await ask(omar, 2);
-    await expect(bo.prompt).toHaveText('Omar asks for your promise');
+    await expect(bo.letter).toHaveAccessibleName('prepare, from Omar');
     for (const general of [bo, cem]) await promise(general, 2);
-    await expect(olga.cards('promise #1')).toHaveCount(2);
+    await expect(olga.cells(1, 'promised')).toHaveCount(2);
     await expectUnaware(olga, /#2\b/);
     await expectUnaware(ann, /#2\b/);
   });
@@ -72,9 +74,9 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await refuse(bo);
     await propose(omar, 2, '07:00');
     for (const general of [bo, cem]) await accept(general, 2, '07:00');
-    await announce(omar, '07:00', 'accepted #2, 07:00');
-    await expect(olga.cards('accepted #1, 06:00, from Ann')).toBeVisible();
-    await expect(olga.page.locator('.field').getByText('refused #1: promised #2, from Bo')).toBeAttached();
+    await announce(omar, 2, '07:00');
+    await expect(olga.cell(1, 'A1')).toContainText('accepted');
+    await expect(olga.cell(1, 'A2')).toContainText('refused');
     for (const person of [olga, ann, otto]) await expectUnaware(person, /07:00/);
     for (const person of [omar, cem, otto]) await expectUnaware(person, /06:00|#1\b/);
   });
@@ -83,11 +85,15 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await ask(olga, 3);
     await promise(ann, 3, [1, '06:00']);
     await promise(bo, 3, [2, '07:00']);
-    await expect(olga.cards('promise #3, reports #2, 07:00, from Bo')).toBeVisible();
+    await expect(olga.cell(3, 'A2')).toContainText('reports #2 07:00');
+    const rounds = olga.page.getByRole('table', { name: 'What each general did in each round' });
+    await expect(rounds.getByRole('columnheader')).toHaveText(['Round', 'Ann', 'Bo', 'Cem', 'Result']);
+    await expect(rounds.getByRole('rowheader')).toHaveText([/#1\s+You\s+06:00/, /#2\s+07:00/, /#3\s+You/]);
+    await check(olga.page, 'three rounds');
     await propose(olga, 3, '07:00');
     for (const general of [ann, bo]) await accept(general, 3, '07:00');
     for (const person of [omar, cem, otto]) await expectUnaware(person, /#3\b.07:00|06:00/);
-    await announce(olga, '07:00', 'accepted #3, 07:00');
+    await announce(olga, 3, '07:00');
   });
 
   await Promise.all(table.people.map((person) => playOut(person, [ann, bo, cem].includes(person))));
@@ -119,10 +125,10 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   for (const general of generals) await promise(general, 1);
   await propose(first, 1, '06:00');
   for (const general of generals) await accept(general, 1, '06:00');
-  await announce(first, '06:00', 'accepted #1, 06:00');
+  await announceOnly(first, 1, '06:00');
   await ask(second, 2);
   for (const general of generals) await promise(general, 2, [1, '06:00']);
-  await announce(second, '06:00', 'promise #2, reports #1, 06:00');
+  await announceOnly(second, 1, '06:00');
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({
@@ -138,12 +144,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
     await expect(person.page.getByRole('heading', { name: 'Consensus reached: 06:00' })).toBeVisible();
-  await expect(
-    table
-      .at('A3')
-      .page.getByText(/^Had you reported nothing|^You reported #1.06:00/)
-      .first(),
-  ).toBeVisible();
+  await expect(dawnOn(table.at('A3').page)).toContainText('Your report warned the next officer that 06:00');
 });
 
 test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
@@ -156,7 +157,7 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   for (const general of [ann, bo]) await promise(general, 1);
   await ask(second, 2);
   for (const general of [bo, cem]) await promise(general, 2);
-  await expect(first.cards('promise #1')).toHaveCount(2);
+  await expect(first.cells(1, 'promised')).toHaveCount(2);
   await first.move(await writeFreely(first, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2'] }));
   await accept(ann, 1, '06:00');
   await refuse(bo);
@@ -165,13 +166,12 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   await first.move(await writeFreely(first, 'prepare', { n: 3, to: ALL }));
   await promise(ann, 3, [1, '06:00']);
   await promise(bo, 3, [2, '07:00']);
-  await expect(first.cards('promise #3')).toHaveCount(2);
+  await expect(first.cells(3, 'promised')).toHaveCount(2);
   await first.press(await writeFreely(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] }));
-  await expect(first.warning).toContainText('“Use the reported time with the highest number”');
-  await expect(first.warning).toContainText('The highest-numbered report is 07:00 under number 2.');
+  await expect(first.warning).toHaveText('07:00 may already be chosen. Follow the report with the highest number, #2.');
   await first.move(first.button('Do it anyway'));
   for (const general of [ann, bo]) await accept(general, 3, '06:00');
-  await expect(first.cards('accepted #3, 06:00')).toHaveCount(2);
+  await expect(first.cells(3, 'accepted')).toHaveCount(2);
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({
@@ -185,11 +185,12 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
   const third = table.at('A3');
-  for (const { page: own } of [first, third])
-    await expect(own.getByText(/easy to make: Olga ignored the highest-numbered report/)).toBeVisible();
-  await expect(first.page.getByRole('region', { name: 'One of your moves' })).toContainText(
-    'the right move was to propose 07:00',
-  );
+  const blame = 'proposed 06:00, although the highest-numbered report was #2 07:00.';
+  await expect(dawnOn(first.page)).toContainText(`You ${blame}`);
+  await expect(dawnOn(third.page)).toContainText(`Olga ${blame}`);
+  await expect(first.page.getByRole('link', { name: 'Try that move again' })).toBeVisible();
+  await first.button('What if it had been right?').click();
+  await expect(dawnOn(first.page)).toContainText('Then the armies keep to one time.');
   await third.button('Replay the game').click();
   await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();
 });

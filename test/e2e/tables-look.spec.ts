@@ -24,10 +24,9 @@ async function briefly(origin: string, { code, token }: LivePlayer, act: (player
 
 /** `lookAround` leaves the page in Chinese. */
 async function lookAtWritingFreely(person: Person, state: string): Promise<void> {
-  const drawer = await person.drawer('自由书写');
-  await expect(drawer.getByRole('form')).toBeVisible();
+  await expect(await person.freeForm()).toBeVisible();
   await lookAround(person.page, state);
-  await drawer.getByRole('button', { name: '关闭', exact: true }).click();
+  await person.page.getByRole('button', { name: '关闭', exact: true }).click();
 }
 
 test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL, tolerate }) => {
@@ -61,14 +60,16 @@ test('the desks, from the first letter to a broken agreement', async ({ browser,
   await lookAround(general, 'general-warned');
   await lookAtWritingFreely(bo, 'general-freely');
 
+  const grant = async (player: LivePlayer): Promise<void> => {
+    const re = await player.letter('prepare', 'P1', 1);
+    await player.do({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
+  };
+  await grant(a1);
   await olga.press(olga.stamp('提议 06:00'));
   await expect(olga.warning).toBeVisible();
   await lookAround(officer, 'officer-warned');
-  for (const player of [a1, a3]) {
-    const re = await player.letter('prepare', 'P1', 1);
-    await player.do({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
-  }
-  await read(olga, '承诺 #1');
+  await grant(a3);
+  await read(olga, 1, 'promised');
   await lookAround(officer, 'officer-replies');
   await lookAtWritingFreely(olga, 'officer-freely');
   await olga.drawer('信件');

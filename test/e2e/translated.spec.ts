@@ -1,6 +1,7 @@
 /** The page while the browser translates it: each text is taken out, and a <font> with other words is put there. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { ask } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
@@ -61,11 +62,11 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.getByRole('button', { name: 'Start the battle' }).click();
   const officer = new Person(page, 'Li');
   await ask(officer, 1);
-  await expect(officer.cards('promise #1').first()).toContainText('reports nothing');
+  await expect(officer.cells(1, 'promised').first()).toContainText('no time yet');
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden();
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  await skipDawn(page);
 });

@@ -44,7 +44,7 @@ test('O4: the wrong act is refused with the reason, the right one solves it, and
   await propose(officer, 3, '06:00');
   const said = page.getByRole('status').filter({ hasText: /Not quite\.|Correct\./ });
   await expect(said).toContainText('Not quite.');
-  await expect(said).toContainText('“Use the reported time with the highest number”');
+  await expect(said).toContainText('Follow the report with the highest number, #2.');
   await propose(officer, 3, '07:00');
   await expect(said).toContainText('Correct.');
   await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();

@@ -21,7 +21,7 @@ const write = (person, state) => person.move(person.stamp(`Write “${state}”`
 const send = (person, kind) => person.move(person.stamp(new RegExp(`^${kind}`)));
 
 async function inspectWritingFreely(person, state) {
-  const drawer = await person.drawer('Write freely');
+  const drawer = await person.drawer('More');
   await inspect(person, state);
   await drawer.getByRole('button', { name: 'Close' }).click();
 }
@@ -92,7 +92,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await inspect(first, 'vote');
   await send(first, 'yes');
   await officer.press(officer.stamp('Write “committed”'));
-  await expect(officer.warning).toContainText('Warning from the referee');
+  await expect(officer.warning).toContainText('You have a “yes” from 1 of the 2 generals.');
   await inspect(officer, 'officer-warned');
   await write(second, 'prepared');
   await send(second, 'yes');
@@ -107,8 +107,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await send(second, 'unsure');
   await expect(first.page.locator('.field').getByText('unsure, from Bo')).toBeAttached();
   await first.press(first.stamp('Write “aborted”'));
-  await expect(first.warning).toContainText('“After saying yes, wait for the decision”');
-  await expect(heading(first, 'You’re in doubt')).toBeVisible();
+  await expect(first.warning).toContainText('You said yes and haven’t received an “abort” letter.');
   await inspect(first, 'general-warned');
   await inspectWritingFreely(first, 'general-freely');
 
@@ -118,7 +117,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await expect(page.getByText(/^End raid · \d+ s$/)).toBeVisible();
   await expect(page.getByText('Outcome so far: Blocked')).toBeVisible();
   await expect(officer.page.getByRole('region', { name: 'Your notebook', exact: true })).toContainText('committed');
-  await expect(heading(officer, 'Only your notebook survives')).toBeVisible();
+  await expect(officer.prompt).toContainText('The red army has raided your camp');
   for (const { page: own } of [first, second])
     expect(await own.locator('[data-seat=P1]').evaluate((camp) => camp.outerHTML)).not.toMatch(/down|raid|commit/i);
   await inspect(officer, 'raided');
@@ -150,7 +149,7 @@ test('one person plays it with bots, from the home page and without a network', 
   await officer.choose('Two-phase commit');
   await officer.choose('Campaign');
   await officer.button('Start the campaign').click();
-  await expect(heading(officer, 'Ask every general whether they’re ready')).toBeVisible();
+  await expect(officer.stamp(/^prepare/)).toBeVisible();
   const { words, controls, text } = await inSight(page);
   // A lesson's 45 words, and 25 for the night's briefing, which goes at the first move.
   expect(words, text).toBeLessThanOrEqual(70);

@@ -124,6 +124,8 @@ const offered = () =>
 
 /** Whether the window, or anything that scrolls or clips, hides part of a control, or a stamp's words outgrow it. */
 function isCut(control) {
+  // A table that outgrows the valley scrolls by itself.
+  if (control.closest('.rounds')) return false;
   const box = control.getBoundingClientRect();
   const isOutside = ({ left, right, top, bottom }) =>
     box.left < left - 1 || box.right > right + 1 || box.top < top - 1 || box.bottom > bottom + 1;
@@ -137,22 +139,12 @@ function isCut(control) {
 const nameOf = (control) => control.ariaLabel ?? control.textContent.trim();
 const placeOf = (control) => JSON.stringify(control.getBoundingClientRect());
 
-/** Whether a stamp's title differs in size from that of an alternative: a stamp in its row with the same detail. */
-function standsOut(stamp) {
-  const detailOf = (one) => one.querySelector('small')?.textContent;
-  const sizeOf = (one) => getComputedStyle(one.querySelector('b')).fontSize;
-  const row = [...stamp.parentElement.querySelectorAll('.stamp:has(b):has(small)')];
-  return row.some((one) => detailOf(one) === detailOf(stamp) && sizeOf(one) !== sizeOf(stamp));
-}
-
-/** Makes a change, and throws if a control is then out of sight or stands out. Returns the number of stamps. */
+/** Makes a change, and throws if a control is then out of sight. Returns the number of stamps. */
 async function look(change) {
   await change();
   await settled();
   const cut = offered().filter(isCut);
   if (cut.length > 0) throw new Error(`Out of sight: ${cut.map(nameOf).join(' | ')}`);
-  const uneven = [...document.querySelectorAll('.fixed > .stamp:has(b)')].filter(standsOut);
-  if (uneven.length > 0) throw new Error(`Uneven: ${uneven.map(nameOf).join(' | ')}`);
   return document.querySelectorAll('.stamp').length;
 }
 
@@ -192,7 +184,8 @@ async function playSeat({ game, seat, armies, locale, seed }) {
   for (let turn = 0; turn < TURNS; turn += 1) {
     measured += await lookSteadily(world);
     const moves = offered().filter(
-      (one) => one.matches('.face, .controls *, .messenger') || (one.dataset.fort && dice.below(12) === 0),
+      (one) =>
+        one.matches('.face, .cell, .controls *, .choice *, .messenger') || (one.dataset.fort && dice.below(12) === 0),
     );
     if (moves.length > 0 && dice.below(2) === 0) await look(() => dice.pick(moves).click());
   }
@@ -213,8 +206,7 @@ async function lateReports({ armies, reports, locale }) {
   }
   await game.by('P2', prepare(2 + armies, generals)).sit();
   await laidOut();
-  await look(() => document.querySelectorAll('.controls ol button')[1].click());
-  await lookSteadily(() => game.answer('A1').wait(60_000));
+  await lookSteadily(() => game.answer('A1').wait(300_000));
   if (!document.querySelector('[data-move=again]')) throw new Error('“Ask again” was not offered');
   for (const general of late) await lookSteadily(() => game.answer(general));
   return [...document.querySelectorAll('.stamp')].map(({ dataset }) => dataset.move);

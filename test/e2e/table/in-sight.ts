@@ -13,45 +13,76 @@ export interface InSight {
 const CONTROLS = 'button, a[href], input, select, textarea, summary';
 const UNIT = /\p{Script=Han}|[\p{Script=Latin}\p{N}][^\s\p{Script=Han}]*/gu;
 
-export async function inSight(page: Page): Promise<InSight> {
-  const { text, controls } = await page.evaluate((all) => {
-    const lines: string[] = [];
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    while (texts.nextNode()) {
-      const range = document.createRange();
-      range.selectNodeContents(texts.currentNode);
-      const element = texts.currentNode.parentElement;
-      if (element !== null && isShown(element) && [...range.getClientRects()].some(isHere))
-        lines.push(texts.currentNode.nodeValue?.trim() ?? '');
-    }
-    const pressed = [...document.querySelectorAll(all)].filter(
-      (one) => isShown(one) && one.closest('[aria-hidden=true]') === null && isHere(one.getBoundingClientRect()),
-    );
-    const choices = new Set(
-      pressed.map(
-        (one) =>
-          (one.matches('[aria-pressed], [type=checkbox]')
-            ? one.closest('[role=group], [role=toolbar], fieldset')
-            : null) ?? one,
-      ),
-    );
-    return { text: lines.filter((line) => line !== '').join(' | '), controls: choices.size };
+/** A seat's or a dawn's picture, letter, notebook and buttons. Its other words are prose. */
+export const NOT_PROSE = '.board :is(.camps, .rounds, .letter), .board + ul, article, section:has(> dl), button, a';
 
-    function isHere({ top, bottom, width, height }: DOMRect): boolean {
-      return width > 1 && height > 1 && bottom > 0 && top < window.innerHeight;
-    }
+export const wordsIn = (text: string): number => text.match(UNIT)?.length ?? 0;
 
-    /** What is for screen readers alone is cut to nothing. The header's place in the course doesn't count. */
-    function isShown(element: Element): boolean {
-      if (element.closest('symbol, .course-place') !== null) return false;
-      if (!element.checkVisibility({ visibilityProperty: true })) return false;
-      for (let at: Element | null = element; at !== null; at = at.parentElement) {
-        if (getComputedStyle(at).clipPath !== 'none') return false;
+/** `except` selects what isn't counted. The header's place in the course never is. */
+export async function inSight(page: Page, ...except: readonly string[]): Promise<InSight> {
+  const { text, controls } = await page.evaluate(
+    ([all, uncounted]) => {
+      const lines: string[] = [];
+      const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      while (texts.nextNode()) {
+        const range = document.createRange();
+        range.selectNodeContents(texts.currentNode);
+        const element = texts.currentNode.parentElement;
+        if (element !== null && isShown(element) && [...range.getClientRects()].some(isHere))
+          lines.push(texts.currentNode.nodeValue?.trim() ?? '');
       }
-      return true;
-    }
-  }, CONTROLS);
-  return { words: text.match(UNIT)?.length ?? 0, controls, text };
+      const pressed = [...document.querySelectorAll(all)].filter(
+        (one) => isShown(one) && one.closest('[aria-hidden=true]') === null && isHere(one.getBoundingClientRect()),
+      );
+      const choices = new Set(
+        pressed.map(
+          (one) =>
+            (one.matches('[aria-pressed], [type=checkbox]')
+              ? one.closest('[role=group], [role=toolbar], fieldset')
+              : null) ?? one,
+        ),
+      );
+      return { text: lines.filter((line) => line !== '').join(' | '), controls: choices.size };
+
+      function isHere({ top, bottom, width, height }: DOMRect): boolean {
+        return width > 1 && height > 1 && bottom > 0 && top < window.innerHeight;
+      }
+
+      /** What is for screen readers alone is cut to nothing. */
+      function isShown(element: Element): boolean {
+        if (element.closest(uncounted) !== null) return false;
+        if (!element.checkVisibility({ visibilityProperty: true })) return false;
+        for (let at: Element | null = element; at !== null; at = at.parentElement) {
+          if (getComputedStyle(at).clipPath !== 'none') return false;
+        }
+        return true;
+      }
+    },
+    [CONTROLS, ['symbol', '.course-place', ...except].join()] as const,
+  );
+  return { words: wordsIn(text), controls, text };
+}
+
+/** Notes the prose of each state that a seat passes through. Returns a way to read the notes. */
+export async function watchProse(page: Page): Promise<() => Promise<readonly string[]>> {
+  const prose = await page.evaluateHandle((uncounted) => {
+    const noted = new Set<string>();
+    const note = (): void => {
+      const seat = document.querySelector('.seat');
+      if (seat === null) return;
+      const parts: string[] = [];
+      const texts = document.createTreeWalker(seat, NodeFilter.SHOW_TEXT);
+      while (texts.nextNode()) {
+        const { parentElement, nodeValue } = texts.currentNode;
+        if (parentElement?.closest(uncounted) === null) parts.push(nodeValue ?? '');
+      }
+      noted.add(parts.join(' ').replaceAll(/\s+/g, ' ').trim());
+    };
+    new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+    note();
+    return noted;
+  }, `${NOT_PROSE}, .hidden, dialog`);
+  return () => prose.evaluate((noted) => [...noted]);
 }
 
 /** All of it, without scrolling. */
@@ -69,6 +100,9 @@ export function misfits(page: Page): Promise<readonly string[]> {
     const scrolls = scrollWidth > window.innerWidth || scrollHeight > window.innerHeight;
     const unreachable = [...document.querySelectorAll('.seat button')].filter((control) => {
       if (!control.checkVisibility({ visibilityProperty: true }) || control.closest('aside') !== null) return false;
+      // A table that outgrows the valley scrolls by itself.
+      const table = control.closest('.rounds');
+      if (table !== null && table.scrollHeight > table.clientHeight) return false;
       const { left, top, width, height } = control.getBoundingClientRect();
       const isHit = (part: number) =>
         control.contains(document.elementFromPoint(left + part * width, top + part * height));
@@ -91,8 +125,8 @@ export async function watchForChores(page: Page): Promise<() => Promise<readonly
     };
     const measure = (): void => {
       if (document.documentElement.scrollHeight > window.innerHeight) note('the page is too long');
-      const notes = document.querySelector('.seat .messages');
-      if (notes !== null && notes.scrollHeight > notes.clientHeight + 1) note(`“${notes.textContent}” is too long`);
+      const table = document.querySelector('.seat .rounds');
+      if (table !== null && table.scrollHeight > table.clientHeight + 1) note('the table is too long');
     };
     for (const type of ['input', 'scroll']) document.addEventListener(type, () => note(type), { capture: true });
     // After the frame, in which the seat makes room for any new notice.

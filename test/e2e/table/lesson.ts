@@ -29,10 +29,15 @@ export async function startLesson(page: Page, id: string, role?: Role): Promise<
   await page.waitForURL(/\/room\//);
 }
 
-export async function endNow(page: Page): Promise<void> {
+/** Ends the game from a seat's menu. */
+export async function callOff(page: Page): Promise<void> {
   for (const name of [/^(Menu|菜单)$/, /^(End now|立即结束)$/, /^(Yes, end it now|确定结束)$/]) {
     await page.getByRole('button', { name }).click();
   }
+}
+
+export async function endNow(page: Page): Promise<void> {
+  await callOff(page);
   await expect(verdictOn(page)).toBeVisible();
 }
 

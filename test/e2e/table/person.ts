@@ -1,6 +1,7 @@
 /** Somebody at a browser of their own, who does what people do: with a mouse, a finger or the keyboard. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import { armyOf, isAcceptor, type Acceptor, type Seat } from '../../../shared/engine/game/seats.ts';
+import type { CellState } from '../../../shared/protocols/paxos/table/table.ts';
 import { expect } from '../fixtures.ts';
 
 export function nameOf(seat: Seat): string {
@@ -34,9 +35,14 @@ export class Person {
     return this.page.locator('.seat .desk');
   }
 
-  /** The desk's line about what to do next. */
+  /** The desk's one line. */
   get prompt(): Locator {
     return this.desk.getByRole('heading');
+  }
+
+  /** The letter that lies open on the desk. */
+  get letter(): Locator {
+    return this.desk.getByRole('article');
   }
 
   /** Why the last tap sent nothing. */
@@ -48,7 +54,22 @@ export class Person {
     return this.desk.getByRole('button', { name, exact: true });
   }
 
-  /** The pinned letters with these words. */
+  /** A row of the table of rounds. */
+  round(n: number): Locator {
+    return this.page.locator(`.seat tr[data-round="${n}"]`);
+  }
+
+  cell(n: number, general: Acceptor): Locator {
+    return this.round(n)
+      .getByRole('cell')
+      .nth(armyOf(general) - 1);
+  }
+
+  cells(n: number, state: CellState): Locator {
+    return this.round(n).locator(`.cell.${state}`);
+  }
+
+  /** The pinned letters with these words, on a board without a table. */
   cards(words: string | RegExp): Locator {
     return this.page.locator('.seat .field .face').filter({ has: this.page.locator('.hidden', { hasText: words }) });
   }
@@ -72,17 +93,15 @@ export class Person {
   /** Opens a drawer below the desk. */
   async drawer(name: string | RegExp): Promise<Locator> {
     const drawers = this.page.getByRole('navigation', { name: /^(Panels|面板)$/ });
-    const drawer = drawers.getByRole('button', { name });
-    await drawers.waitFor();
-    if (!(await drawer.isVisible())) await this.press(drawers.getByRole('button', { name: /^(More|更多)$/ }));
-    await this.press(drawer);
+    await this.press(drawers.getByRole('button', { name }));
     return this.page.getByRole('dialog', { name });
   }
 
-  /** Gives the army its order from the drawer, which generals and officers have at any time. */
-  async order(time: string): Promise<void> {
-    const drawer = await this.drawer('Order');
-    await this.move(drawer.getByRole('button', { name: `Attack at ${time}` }));
+  /** Opens the form under More. */
+  async freeForm(): Promise<Locator> {
+    const more = await this.drawer(/^(More|更多)$/);
+    await this.press(more.locator('summary'));
+    return more.getByRole('form');
   }
 
   /** Opens a room for a battle, with its host watching. Returns its code. */

@@ -5,18 +5,28 @@ import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { expect } from '../fixtures.ts';
 import { accept, promise, refuse, type Pair } from './general.ts';
 import { optionsOn, pressAway, questionOn, rightOption, verdictOn } from './lesson.ts';
-import { stampAt } from './officer.ts';
 import type { Person } from './person.ts';
 
 /** More than any lesson needs. */
 const MOST_MOVES = 60;
 
-interface Reply {
-  readonly kind: 'promise' | 'accepted';
-  readonly n: number;
-  /** The acceptance that the reply reports or confirms. */
-  readonly pair: Pair | null;
+/** What the page shows at one moment. */
+interface Sight {
+  readonly line: string;
+  /** The `data-move` of each stamp that can be pressed. */
+  readonly moves: readonly string[];
+  readonly rounds: readonly Round[];
 }
+
+interface Round {
+  readonly n: number;
+  readonly head: string;
+  /** What each promise says. */
+  readonly promises: readonly string[];
+  readonly acceptances: number;
+}
+
+type Move = () => Promise<void>;
 
 /** The page must have been opened after `recordGame`. */
 export class RuleFollower {
@@ -34,26 +44,38 @@ export class RuleFollower {
 
   /** Plays until the verdict is shown. */
   async play(): Promise<void> {
-    const page = this.#page;
-    const moves: readonly (readonly [prompt: RegExp, move: () => Promise<void>])[] = [
-      [/asks for your promise\s*$|proposes a time\s*$/, () => this.#reply()],
-      [/^Order your army|so step in|Give your army its order|give your last order/, () => this.#order()],
-      [/^(Tell the other army|Send the time back)/, () => this.#tell()],
-      [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
-      [/^(Which time will you propose|A majority has promised)/, () => this.#propose()],
-      [/^(Which time do your letters prove|Your letters prove)/, () => this.#prove()],
-      [/Announce it to everyone/, () => this.#prove()],
-      [/^What will you do next/, () => this.#chooseStep()],
-    ];
-    const due = this.#person.prompt.filter({ hasText: new RegExp(moves.map(([{ source }]) => source).join('|')) });
     for (let made = 0; made < MOST_MOVES; made += 1) {
-      await due.or(optionsOn(page)).or(verdictOn(page)).first().waitFor();
-      if (await verdictOn(page).isVisible()) return;
-      const [prompt = ''] = await due.allTextContents();
-      if (await optionsOn(page).first().isVisible()) await this.#answerQuestion();
-      else await moves.find(([words]) => words.test(prompt))?.[1]();
+      let move = null as Move | null;
+      const isDue = async (): Promise<boolean> => (move = await this.#due()) !== null || this.#isOver();
+      await expect.poll(isDue, { intervals: [100], message: 'a move is due' }).toBe(true);
+      if (move === null) return;
+      await move();
     }
-    await expect(verdictOn(page)).toBeVisible();
+    await expect(verdictOn(this.#page)).toBeVisible();
+  }
+
+  #isOver(): Promise<boolean> {
+    return verdictOn(this.#page).isVisible();
+  }
+
+  /** Null while the rules say to wait, whatever the desk offers. */
+  async #due(): Promise<Move | null> {
+    if (await optionsOn(this.#page).first().isVisible()) return () => this.#answerQuestion();
+    if (await this.#person.stamp('Refuse').isVisible()) return () => this.#reply();
+    const sight = await this.#page.evaluate(look);
+    const { line, moves, rounds } = sight;
+    const offers = (start: string): boolean => moves.some((one) => one.startsWith(start));
+    const proven = timeIn(rounds.findLast(({ acceptances }) => acceptances >= this.#quorum)?.head ?? '');
+    const promised = rounds.findLast(({ n, promises }) => promises.length >= this.#quorum && offers(`propose ${n} `));
+    if (offers('order')) return () => this.#order(line, proven);
+    if (offers('tell') && /Tell the other army|Send the time back/.test(line)) return () => this.#tell();
+    if (offers(`prove ${proven}`)) return () => this.#stamp(`prove ${proven}`);
+    if (promised !== undefined) return () => this.#propose(promised);
+    return offers('ask') || offers('again') ? () => this.#ask(sight) : null;
+  }
+
+  #stamp(move: string): Promise<void> {
+    return this.#person.move(this.#person.desk.locator(`[data-move="${move}"]`));
   }
 
   async #answerQuestion(): Promise<void> {
@@ -68,7 +90,7 @@ export class RuleFollower {
   /** A general's reply to the open request. */
   async #reply(): Promise<void> {
     const { desk } = this.#person;
-    const letter = await desk.getByRole('article').innerText();
+    const letter = await this.#person.letter.innerText();
     const [promisedLine = '', acceptedLine = ''] = await desk.locator('.entry').allInnerTexts();
     const [n, promised, proposal] = [numberIn(letter), numberIn(promisedLine), pairIn(letter)];
     if (n < promised) await refuse(this.#person);
@@ -77,12 +99,12 @@ export class RuleFollower {
   }
 
   /** The time that the desk names, or else the one that was announced or proven, or else the only one. */
-  async #order(): Promise<void> {
-    const prompt = await this.#person.prompt.innerText();
-    const time = timeIn(prompt) ?? (await this.#announced()) ?? this.#proven(await this.#replies())?.[1] ?? '';
-    const name = prompt.includes('to stay in camp') ? 'Stay in camp' : `Attack at ${time}`;
+  async #order(line: string, proven: string | undefined): Promise<void> {
+    const named = /(?:step in:|Order your army to) attack at (\d\d:\d\d)/.exec(line)?.[1];
+    const time = named ?? (await this.#announced()) ?? proven ?? '';
+    const name = line.includes('Order your army to stay in camp') ? 'Stay in camp' : `Attack at ${time}`;
     this.routine.push(name);
-    await stampAt(this.#person, 'Attack', this.#person.desk.getByRole('button', { name }).first());
+    await this.#person.move(this.#person.desk.getByRole('button', { name }).first());
   }
 
   /** In a game of announcements alone. */
@@ -91,68 +113,40 @@ export class RuleFollower {
     await this.#person.move(this.#person.desk.getByRole('button', { name }).first());
   }
 
-  async #chooseStep(): Promise<void> {
-    const replies = await this.#replies();
-    if (this.#proven(replies) !== null) await this.#prove();
-    else if (this.#promised(replies).length > 0) await this.#propose();
-    else await this.#ask();
-  }
-
   /** Of the numbers on the desk, only the first can be too low, and only once a letter has been sent. */
-  async #ask(): Promise<void> {
-    const numbers = this.#person.stamp(/^Ask with/);
-    const isFirst = (await this.#person.prompt.innerText()).startsWith('Ask the generals');
-    await stampAt(this.#person, 'Ask', numbers.nth(isFirst ? 0 : 1));
+  async #ask({ moves, rounds }: Sight): Promise<void> {
+    if (moves.includes('again')) await this.#person.press(this.#person.stamp('Ask again'));
+    await this.#person.move(this.#person.stamp(/^Ask with/).nth(rounds.length === 0 ? 0 : 1));
   }
 
   /** The time that a secret order demands, or the highest-numbered report, or else its own wish. */
-  async #propose(): Promise<void> {
-    const promises = this.#promised(await this.#replies());
+  async #propose({ n, promises }: Round): Promise<void> {
     const secret = await this.#page.getByText('For your eyes only').allInnerTexts();
-    const reports = promises.flatMap(({ pair }) => (pair === null ? [] : [pair]));
-    const time = timeIn(secret.join()) ?? reports.sort(([a], [b]) => b - a)[0]?.[1];
-    const stamps = this.#person.stamp(/^Propose /);
-    await stampAt(
-      this.#person,
-      'Propose',
-      stamps.filter({ hasText: time ?? new RegExp(`your own|with #${promises[0]?.n}\\b`) }),
-    );
+    const [highest] = promises.toSorted((a, b) => numberIn(b) - numberIn(a));
+    const wish = await this.#page.getByRole('banner').textContent();
+    await this.#stamp(`propose ${n} ${timeIn([...secret, highest, wish].join())}`);
   }
 
-  async #prove(): Promise<void> {
-    const [, time] = this.#proven(await this.#replies()) ?? [];
-    await stampAt(this.#person, 'Announce', this.#person.stamp(new RegExp(`^Announce ${time}|${time} is chosen$`)));
-  }
-
-  /** The promises for the highest number that a majority has promised. */
-  #promised(replies: readonly Reply[]): readonly Reply[] {
-    const promisesFor = (n: number) => replies.filter((one) => one.kind === 'promise' && one.n === n);
-    const rounds = replies.map(({ n }) => n).sort((a, b) => b - a);
-    return rounds.map(promisesFor).find(({ length }) => length >= this.#quorum) ?? [];
-  }
-
-  /** The proposal that a majority has accepted, as far as these replies show. */
-  #proven(replies: readonly Reply[]): Pair | null {
-    const votesFor = (pair: Pair): number => replies.filter((one) => one.pair?.join() === pair.join()).length;
-    return replies.find(({ pair }) => pair !== null && votesFor(pair) >= this.#quorum)?.pair ?? null;
-  }
-
-  /** The pinned promises and acceptances, without copies. */
-  async #replies(): Promise<readonly Reply[]> {
-    const labels = await this.#person
-      .cards(/^(promise|accepted) #(?!.* again$)/)
-      .locator('.hidden')
-      .allTextContents();
-    return labels.map((label) => ({
-      kind: label.startsWith('promise') ? 'promise' : 'accepted',
-      n: numberIn(label),
-      pair: pairIn(label),
-    }));
-  }
-
+  /** An announcement lies on the desk, or is pinned to a board without a table. */
   async #announced(): Promise<string | undefined> {
-    return timeIn((await this.#page.getByText(/^we attack at \S+, from/).allTextContents()).join());
+    const letters = this.#page.getByText(/^we attack at \S+, from|^\S+ is chosen\. We attack/);
+    return timeIn((await letters.allTextContents()).join());
   }
+}
+
+/** Runs in the page. */
+function look(): Sight {
+  const stamps = document.querySelectorAll<HTMLElement>('.seat .controls:not([aria-busy=true]) [data-move]:enabled');
+  return {
+    line: document.querySelector('.seat .desk h2')?.textContent ?? '',
+    moves: [...stamps].map(({ dataset }) => dataset['move'] ?? ''),
+    rounds: [...document.querySelectorAll<HTMLElement>('.seat tr[data-round]')].map((row) => ({
+      n: Number(row.dataset['round']),
+      head: row.querySelector('th b')?.textContent ?? '',
+      promises: [...row.querySelectorAll('.cell.promised .full')].map(({ textContent }) => textContent),
+      acceptances: row.querySelectorAll('.cell.accepted').length,
+    })),
+  };
 }
 
 const numberIn = (text: string): number => Number(/#(\d+)/.exec(text)?.[1] ?? 0);
@@ -160,6 +154,6 @@ const numberIn = (text: string): number => Number(/#(\d+)/.exec(text)?.[1] ?? 0)
 const timeIn = (text: string): string | undefined => /\d\d:\d\d/.exec(text)?.[0];
 
 function pairIn(text: string): Pair | null {
-  const [, n, time] = /#(\d+),?\s(\d\d:\d\d)/.exec(text) ?? [];
+  const [, n, time] = /#(\d+)(?:: attack at)?\s(\d\d:\d\d)/.exec(text) ?? [];
   return time === undefined ? null : [Number(n), time];
 }

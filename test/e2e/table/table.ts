@@ -10,6 +10,8 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
+import { skipDawn } from './dawn.ts';
+import { callOff } from './lesson.ts';
 import { Person } from './person.ts';
 
 export type People = ReadonlyMap<Seat, Person>;
@@ -119,11 +121,8 @@ export async function useScript(host: Person, script: readonly ScriptLine[]): Pr
 }
 
 export async function endGame(table: Table): Promise<void> {
-  const host = table.at(HOST);
-  await host.button('Menu').click();
-  await host.button('End now').click();
-  await host.button('Yes, end it now').click();
-  for (const { page } of table.people) await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  await callOff(table.at(HOST).page);
+  for (const { page } of table.people) await skipDawn(page);
 }
 
 export interface Twice {
