@@ -162,7 +162,9 @@
     {:else if isBattle && dawn && finished}
       {@const retry = model.ownSession && withBase(`/replay/${encodeURIComponent(model.ownSession)}/retry`)}
       {@const onrest = () => void ((judgement = story.headline.words), showResult())}
-      <div class="whole"><dawn.Battle {...finished} {story} {isFresh} {retry} {onrest} children={next} /></div>
+      <div class="whole">
+        <dawn.Battle {...finished} {story} isFresh={isFresh && judgement === null} {retry} {onrest} children={next} />
+      </div>
     {:else if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}
     {:else}

@@ -69,6 +69,8 @@
   .below {
     --picture-height: 20vh;
     max-height: 45vh;
+    /* The face’s descenders reach below a tight line, and would make it scroll. */
+    padding-bottom: 0.2em;
     overflow-y: auto;
   }
   .waiting {
