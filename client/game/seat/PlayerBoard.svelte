@@ -51,7 +51,7 @@
     /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
     pins?: ((from: Seat) => readonly Pin[]) | undefined;
     table?: Snippet<[room: number]> | undefined;
-    /** The desk's own line. A hint, a mishap or a lesson's story comes first. */
+    /** The desk's own line. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
     /** Changes whenever the controls take on another meaning. */
     situation: string;
@@ -67,8 +67,8 @@
     aside?: Snippet | undefined;
     /** Says why the rules are worth opening now. */
     news?: string | undefined;
-    /** Every move that isn't on the desk. */
-    more: Snippet;
+    /** Every move that isn't on the desk. One that sends nothing has to close the drawer itself. */
+    more: Snippet<[close: () => void]>;
     children: Snippet;
   }
   let {
@@ -146,8 +146,13 @@
 
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
-    return play.view.down ? m.table_raided() : m.table_recovered();
+    if (play.view.down) return m.table_raided();
+    // A lesson is about its raid. Elsewhere, the next letter is newer news.
+    return lesson === null && play.view.received.size > 0 ? null : m.table_recovered();
   });
+  const narration = $derived(isLive ? play.view.narration : null);
+  /** What follows such news. An open letter asks its own question. */
+  const question = $derived(waits || inbox.open !== null ? '' : prompt);
 
   /** The last letter to each seat, until that seat has written again. Those sent before the page opened aren't shown. */
   const sentBefore = untrack(() => play.view.sent.length);
@@ -168,16 +173,11 @@
   let screen = $state<{ backToDesk: () => Promise<void> }>();
   let hints = $state(0);
   const isSent = $derived(isLive && sentHint.id !== null);
-  let hasStumbled = $state(false);
 
   const topic = $derived([situation, help?.steps].join(' '));
   $effect.pre(() => {
     void topic;
     hints = 0;
-    hasStumbled = false;
-  });
-  $effect(() => {
-    if (submission.obstacle !== null) hasStumbled = true;
   });
 
   function opener(letter: L): (() => void) | undefined {
@@ -202,11 +202,8 @@
     ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
     { name: m.lesson_rules(), icon: 'rules', content: rules, news },
     { name: m.table_letters(), icon: 'letters', content: history },
-    { name: m.table_more(), icon: 'write', content: more },
+    { name: m.table_more(), icon: 'write', content: moves },
   ]);
-
-  /** While a lesson is explaining the step, a hint is offered only after a tap has gone wrong. */
-  const needsNoHint = $derived(lesson !== null && play.view.narration !== null && !hasStumbled);
 </script>
 
 {#snippet history()}
@@ -215,6 +212,7 @@
     <History {play} {words} {forgotten} {opener} />
   </div>
 {/snippet}
+{#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
 {#snippet story()}{#if lesson !== null}<LessonStory {lesson} />{/if}{/snippet}
 
 <SeatScreen
@@ -247,17 +245,17 @@
         help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt),
       ])}
     {:else if hints > 0 && help !== null}{help.steps[hints - 1] ?? prompt}
-    {:else if mishap !== null}{mishap}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
-    {:else if play.view.narration !== null && isLive}
-      <span class="told"><Said text={play.view.narration} /></span>{sentenceGap()}{waits || inbox.open ? '' : prompt}
+    {:else if narration !== null}
+      <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
+    {:else if mishap !== null}{sentences([mishap, question])}
     {:else if isBriefing}
       <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{job}
     {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}
     {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
-    {#if isLive && !desk.paused && help !== null && !needsNoHint && (hints < help.steps.length || help.show !== null)}
+    {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
       <button class="button plain" type="button" onclick={() => hint(help)}>
         {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
       </button>
