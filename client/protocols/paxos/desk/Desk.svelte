@@ -41,9 +41,9 @@
   import words from '../words/words.ts';
   import { agendaOf, isBattle, stepFor } from './agenda.ts';
   import { Asides } from './asides.svelte.ts';
-  import { generalProgress, replyOffers } from './general.ts';
+  import { generalProgress, replyOffers, sheetFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
-  import { announcementTo, lettersOf, pinOf, roundWarnedOf } from './letters.ts';
+  import { announcementsTo, lettersOf, pinOf, roundWarnedOf } from './letters.ts';
   import { lineOf, standingOrder } from './line.ts';
   import { dawnOffers, freeDraft, orderOffers, tellOffers } from './offers.ts';
   import { stepOffers, turnOf } from './officer.ts';
@@ -76,7 +76,7 @@
     past: () => desk.past,
     isDue: isRequest,
     isTaken: (): boolean => agenda.isUrgent,
-    displaces: (): boolean => agenda.offersOrders || agenda.offersDawn,
+    displaces: (): boolean => agenda.offersOrders || agenda.offersDawn || play.view.order !== lastOrder,
   });
   const submission = new Submission({
     props: () => desk,
@@ -93,6 +93,8 @@
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
+  /** The army's order as of the player's last move. One from the army's other seat mustn't open a letter under a finger. */
+  let lastOrder = $state(play.view.order);
   /** The request whose wait has run out. A reply that comes later doesn't take back the offer to ask again. */
   let overdue = -1;
 
@@ -105,9 +107,10 @@
     return overdue === request;
   });
   const defersOrder = $derived.by(() => {
-    const [officer, told] = [proposerOf(armyOf(seat)), announcementTo(play.view)];
-    const hasOfficer = inBattle && isGeneral && cast.player(officer) !== null && absenceOf(officer) === null;
-    if (!hasOfficer || told === null || play.view.ends !== null || play.view.order !== undefined) return false;
+    if (!inBattle || !isGeneral || past !== null) return false;
+    const [officer, [told]] = [proposerOf(armyOf(seat)), announcementsTo(play.view)];
+    const hasOfficer = cast.player(officer) !== null && absenceOf(officer) === null;
+    if (!hasOfficer || told === undefined || play.view.ends !== null || play.view.order !== undefined) return false;
     return clock.now < told.firstAt + OFFICERS_ORDER_MS;
   });
 
@@ -144,7 +147,7 @@
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
-  const dawn = (): readonly Offer[] => dawnOffers(agenda, (done) => desk.ondawn?.(done));
+  const dawn = (then?: () => void): readonly Offer[] => dawnOffers(agenda, (done) => (desk.ondawn?.(done), then?.()));
   const offers = $derived.by((): readonly Offer[] => {
     const { scripted } = step;
     if (scripted !== undefined)
@@ -153,7 +156,9 @@
       ];
     if (letter !== null) return inBattle ? replyOffers(play.view, letter, shown, submission) : [];
     if (isPaxos && !isGeneral) {
-      const isDone = turnOf(agenda).steps.every((one) => one === 'order');
+      if (past !== null && past.retried !== true) return [];
+      // An officer who is waiting for replies would take the only stamp on the desk for their next step.
+      const isDone = !agenda.mayWrite || play.view.order !== undefined || turnOf(agenda).steps.includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }
     return agenda.offersOrders ? orderOffers(agenda, shown, submission) : [...asides.answers, ...dawn()];
@@ -164,6 +169,7 @@
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
     drafts.clear();
     asides.clear();
+    lastOrder = command.type === 'order' ? command.value : play.view.order;
     if (command.type === 'answer') inbox.putAside(command.re);
     // A retried move has replaced this desk by now, and its page gives the result.
     if (past?.retried === true) return;
@@ -181,10 +187,18 @@
 
   function press(row: Row, cell: Cell): Press | undefined {
     const { request } = cell;
+    if (play.view.ended) return undefined;
     if (request === undefined) return asides.supposing(row, cell);
-    const onpress = request === letter || play.view.ended ? undefined : inbox.opener(request);
+    const onpress = request === letter ? undefined : inbox.opener(request);
     const label = m.board_letter_from({ who: cast.label(request.from), letter: letterWords(request) });
     return onpress && { label, onpress };
+  }
+
+  /** Leaves a letter without a reply. What has been written for it still counts. */
+  function ignore(request: Request): void {
+    const { entry } = sheetFor(drafts, play.view, request);
+    if (Object.keys(entry).length === 0) inbox.putAside(request.id);
+    else submission.submit({ type: 'answer', re: request.id, entry, reply: null });
   }
 
   function matters(row: Row): boolean {
@@ -223,12 +237,15 @@
   {@render ownRules(false)}
 {/snippet}
 
-{#snippet more()}
-  {@const steps = isPaxos && !isGeneral && !agenda.isLed ? (['ask', 'resend', 'propose', 'announce'] as const) : []}
-  {@const silence = letter && { key: 'silence', title: m.stamp_silence(), onpress: () => inbox.putAside(letter.id) }}
-  {@const rows = [...steps.map((one) => stepOffers(agenda, one, null, submission, true)), silence ? [silence] : dawn()]}
+{#snippet more(close: () => void)}
+  {@const steps = isPaxos && !isGeneral && agenda.mayWrite ? (['ask', 'resend', 'propose', 'announce'] as const) : []}
+  {@const rows = [
+    ...steps.map((one) => stepOffers(agenda, one, null, submission, true)),
+    letter ? [{ key: 'silence', title: m.stamp_silence(), onpress: () => (ignore(letter), close()) }] : dawn(close),
+  ]}
   {#each rows as row, i (i)}
-    {#if row.length > 0}<Stamps label={m.desk_moves()} offers={row} hasKeys={false} />{/if}
+    {@const offers = row.map((offer) => ({ ...offer, disabled: desk.paused }))}
+    {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
   {/each}
   <p class="muted">{standingOrder(play.view)}</p>
   <Stamps label={m.order_heading()} offers={orderOffers(agenda, null, submission, true)} hasKeys={false} />
@@ -236,7 +253,7 @@
 {/snippet}
 
 {#snippet announcement()}
-  {@const told = announcementTo(play.view)?.letter}
+  {@const told = announcementsTo(play.view).at(-1)?.letter}
   {#if told !== undefined}
     {#key told.id}<Slip from={told.from} kind={kindWords(told.kind)} words={m.letter_announce_means(told)} />{/key}
   {:else if isGeneral}<div class="vacant"></div>{/if}

@@ -16,12 +16,11 @@
 
 <script lang="ts">
   import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
-  import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
   import type { Agenda } from './agenda.ts';
-  import { repliesSince } from './letters.ts';
+  import { turnOf } from './officer.ts';
 
-  /** The three rules of a role. With help, one is lit: the one that a warning is about, or else the officer's next. */
+  /** The three rules of a role. With help, one is lit: the one that a warning is about, or else that of an officer's stamps. */
   let {
     agenda,
     warned,
@@ -33,9 +32,8 @@
   const lit = $derived.by(() => {
     if (detail !== 'verdicts') return -1;
     if (warned !== undefined) return rules.findIndex(([, ids]) => ids.some((id) => id === warned));
-    if (isAcceptor(view.seat) || view.knowledge.told.size > 0) return -1;
-    if (view.knowledge.known.size === 0 && isRefused(view)) return 0;
-    return view.proposer.accepts.has(view.proposer.highest) ? 2 : Math.sign(repliesSince(view).length);
+    const [step] = isAcceptor(view.seat) ? [] : turnOf(agenda).steps;
+    return step === undefined ? -1 : { ask: 0, resend: -1, propose: 1, announce: 2, order: -1 }[step];
   });
 </script>
 

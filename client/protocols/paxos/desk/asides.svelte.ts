@@ -28,16 +28,12 @@ export class Asides {
   readonly #supposed = new SvelteSet<string>();
   #hasSupposed = $state(hasMet('supposing'));
   #hasAnswered = $state(hasMet('question'));
-  /** What the last tap led to. It lapses when the player's letters change. */
+  /** What the last tap led to. It lapses when anything happens to the player. */
   #last = $state.raw<{ moment: string; words: () => string; is?: 'waiting' | 'asking' } | null>(null);
 
   readonly table = $derived.by(() => seenTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
 
-  readonly #moment = $derived.by(() => {
-    const { view, isTimedOut } = this.#agenda();
-    const arrivals = [...view.received.values()].reduce((sum, one) => sum + one.arrivals, 0);
-    return [view.sent.length, arrivals, view.order, view.ends, isTimedOut].join();
-  });
+  readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
   readonly #current = $derived(this.#last?.moment === this.#moment ? this.#last : null);
   readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
   readonly #isProposing = $derived.by(() => turnOf(this.#agenda()).steps.includes('propose'));
@@ -57,7 +53,7 @@ export class Asides {
     this.#agenda = agenda;
   }
 
-  get isWaiting(): boolean {
+  get #isWaiting(): boolean {
     return this.#current?.is === 'waiting';
   }
 
@@ -92,7 +88,7 @@ export class Asides {
       hinted: this.#leadsTo.includes(row),
       onpress: () => {
         if (!this.#supposed.delete(key)) this.#supposed.add(key);
-        if (this.isWaiting || !this.isReported(row)) return;
+        if (this.#isWaiting || !this.isReported(row)) return;
         this.#hasSupposed = true;
         meet('supposing');
       },
@@ -103,7 +99,7 @@ export class Asides {
   officersOffers(shown: PlayerCommand | null, sender: Sender): readonly Offer[] {
     const agenda = this.#agenda();
     const { steps, mayWait } = turnOf(agenda);
-    if (this.isWaiting && shown === null) return [];
+    if (this.#isWaiting && shown === null) return [];
     const numbers = stepOffers(agenda, 'ask', shown, sender);
     // Beside other moves, a choice of numbers is one tap further.
     const isFolded = numbers.length > 1 && steps.length > 1;
@@ -131,12 +127,16 @@ export class Asides {
         }));
   }
 
-  /** Waiting puts the stamps away until the next letter. With help, an officer who needn't wait is told so instead. */
+  /**
+   * Waiting puts the stamps away until the next letter or the time-out. After the time-out they stay, because no letter
+   * may ever come. With help, an officer who needn't wait is told so instead.
+   */
   #wait(): void {
-    const { view, cast, detail } = this.#agenda();
+    const { view, cast, detail, isTimedOut } = this.#agenda();
     const isEnough = detail === 'verdicts' && (hasMajority(view) || view.knowledge.known.size > 0);
+    const waiting = (): string => m.desk_waiting({ who: generalsWords(silentGenerals(view), cast) });
     if (isEnough) this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
-    else this.#say(() => m.desk_waiting({ who: generalsWords(silentGenerals(view), cast) }), 'waiting');
+    else this.#say(waiting, isTimedOut ? undefined : 'waiting');
   }
 
   #say(words: (() => string) | null, is?: 'waiting' | 'asking'): void {

@@ -114,9 +114,10 @@ export function rowStep(progress: Progress | null, step: Progress['current']): '
   return step !== 'reply' && STEPS.indexOf(step) > STEPS.indexOf(progress.current) ? 'ahead' : undefined;
 }
 
-/** The accepted time of which the general can't know whether it is chosen. Null once something has settled that. */
-export function openQuestion({ notebook: { accepted }, knowledge, order, received, ends }: PlayerView): Pair | null {
-  if (accepted === null || order !== undefined || ends !== null) return null;
+/** The accepted time of which the general can't know whether it is chosen. Null once something has settled that, and in a raid. */
+export function openQuestion({ notebook, knowledge, order, received, ends, mishap }: PlayerView): Pair | null {
+  const { accepted } = notebook;
+  if (accepted === null || order !== undefined || ends !== null || mishap !== null) return null;
   const isOvertaken = [...received.values()].some(
     ({ letter }) => letter.kind === 'accept' && letter.n >= accepted.n && letter.value !== accepted.value,
   );

@@ -1,8 +1,8 @@
 /** What a Paxos player's letters offer them: numbers, times and proofs. */
 import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Received } from '../../../../shared/engine/game/view.ts';
-import { isRequest, samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts';
-import type { AnnounceLetter, Letter, Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
+import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts';
+import type { AnnounceLetter, Letter, Pair, Reply, Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Hint } from '../../../game/seat/submission.svelte.ts';
@@ -13,26 +13,32 @@ import { faceOf, letterWords } from '../words/letters.ts';
 export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
   [...received.values()].map(({ letter }) => letter);
 
-export const announcementTo = ({ received }: PlayerView): Received<AnnounceLetter> | null =>
-  [...received.values()].findLast((one): one is Received<AnnounceLetter> => one.letter.kind === 'announce') ?? null;
+export const announcementsTo = ({ received }: PlayerView): readonly Received<AnnounceLetter>[] =>
+  [...received.values()].filter((one): one is Received<AnnounceLetter> => one.letter.kind === 'announce');
 
-/** The sendings of an officer's latest request. */
-function latestRequests({ sent }: PlayerView): readonly Letter[] {
-  const last = sent.findLast(isRequest);
-  return sent.filter((one) => one.kind === last?.kind && one.n === last.n);
+/** Every sending of the request that an officer's highest round has come to. A letter for an older round changes nothing. */
+export function currentRequests({ sent, proposer: { highest, accepts } }: PlayerView): readonly Request[] {
+  const kind = accepts.has(highest) ? 'accept' : 'prepare';
+  return sent.filter((one): one is Request => one.kind === kind && one.n === highest);
 }
 
-/** The replies that have arrived since the officer first sent their latest request. Some may be for older ones. */
+/** The replies that have arrived since the officer first sent their current request. Some may be for older ones. */
 export function repliesSince(view: PlayerView): readonly Reply[] {
-  const since = view.sent.indexOf(latestRequests(view)[0] as Letter);
+  const since = view.sent.indexOf(currentRequests(view)[0] as Letter);
   return [...view.received.values()].flatMap(({ letter, after }) => ('re' in letter && after > since ? letter : []));
 }
 
-/** Those who haven't answered the officer's latest request. */
+/** Those who haven't answered the officer's current request. */
 export function silentGenerals(view: PlayerView): readonly Acceptor[] {
-  const ids = latestRequests(view).map(({ id }) => id);
+  const ids = currentRequests(view).map(({ id }) => id);
   const answered = repliesSince(view).flatMap(({ re, from }) => (ids.includes(re) ? from : []));
   return acceptorsOf(view.header.armies).filter((general) => !answered.includes(general));
+}
+
+/** The generals who have sent this kind of reply for the officer's highest number. */
+export function sendersOf(view: PlayerView, kind: Reply['kind']): readonly Acceptor[] {
+  const replies = lettersOf(view).filter((one): one is Reply => one.kind === kind && one.n === view.proposer.highest);
+  return [...new Set(replies.map(({ from }) => from))];
 }
 
 /** The number of the row that a warning is about. */

@@ -2,11 +2,12 @@
  * The one line that a Paxos desk speaks, from the player's own view. It says what has happened, and leaves the decision to the
  * player. Each call reads the current language, so callers redraw.
  */
-import { armyOf, isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
-import { isRequest, samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { scenePremise } from '../../../ui/words/story.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { againWords, doneWords } from '../lessons/next-step.ts';
@@ -14,9 +15,9 @@ import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import { isBattle, stepFor, type Agenda } from './agenda.ts';
 import type { Progress } from './general.ts';
-import { announcementTo, repliesSince, silentGenerals } from './letters.ts';
+import { currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
-import { hasOrdered, turnOf } from './officer.ts';
+import { hasMajority, hasOrdered, turnOf, yesTo } from './officer.ts';
 
 /** What the player has in front of them. */
 interface Focus {
@@ -30,6 +31,7 @@ export function lineOf(agenda: Agenda, focus: Focus): string {
   const { view, isLed, choosesStep } = agenda;
   const { header, seat, ends, order } = view;
   if (ends !== null && order === undefined) return m.order_dawn();
+  if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(agenda);
   if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
   if (isAdvised || isAcceptor(seat)) return lessonsLine(agenda, focus);
@@ -64,9 +66,8 @@ export function standingOrder({ order }: PlayerView): string {
 
 function generalsLine(agenda: Agenda, letter: Request | null): string {
   const { view, cast, defersOrder } = agenda;
-  const { header, sent, received, order, notebook } = view;
-  if (letter === null && order !== undefined) return orderWords(agenda);
-  if (letter === null && announcementTo(view) !== null) return defersOrder ? m.desk_officer_orders() : m.desk_told();
+  const { header, sent, received, notebook, knowledge } = view;
+  if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
     return header.uncoached ? m.desk_uncoached() : m.desk_job_general({ quorum: quorumOf(header.armies) });
   // A letter that was already waiting asks its own question, so the line stays with the reply before it.
@@ -100,42 +101,48 @@ function replyWords({ view, cast }: Agenda): string {
 }
 
 function officersLine(agenda: Agenda): string {
-  const { view, cast, isTimedOut, isLesson, idle } = agenda;
-  const { header, seat, sent } = view;
+  const { view, cast, isTimedOut, isLesson, idle, detail } = agenda;
+  const { header, seat, knowledge, proposer } = view;
   const { steps } = turnOf(agenda);
-  if (steps.includes('order')) return announcementTo(view) === null ? m.desk_how_order() : m.desk_told();
+  if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
-  const last = sent.findLast(isRequest);
-  if (last === undefined && isLesson) return idle.words;
-  if (last === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
-  if (last === undefined)
+  if (view.mishap === 'raid' && steps.includes('ask')) return m.desk_ask_first();
+  const [request] = currentRequests(view);
+  if (request === undefined && isLesson) return idle.words;
+  if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
+  if (request === undefined)
     return header.uncoached ? m.desk_uncoached() : m.desk_job_officer({ quorum: quorumOf(header.armies) });
-  const replies = repliesSince(view);
-  const from = (kind: Reply['kind']) => {
-    const generals = new Set(replies.flatMap((one) => (one.kind === kind && one.n === last.n ? one.from : [])));
-    return { who: generalsWords([...generals], cast), count: generals.size };
-  };
-  if (steps.includes('announce'))
-    return last.kind === 'accept' && from('accepted').count > 0
-      ? m.desk_accepted(from('accepted'))
-      : m.desk_how_proof();
+  const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
+  if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
+    return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
   if (isRefused(view)) return steps.length === 0 ? m.desk_how_back_off() : m.desk_refused(from('reject'));
-  if (steps.includes('propose')) return promiseWords(agenda, last.n, from('promise'));
-  if (from('reject').count > 0) return m.desk_refused(from('reject'));
-  if (isTimedOut) return m.desk_silent({ who: generalsWords(silentGenerals(view), cast) });
-  return view.proposer.prepared.size === 1 && last.kind === 'prepare'
-    ? m.desk_round_promise({ n: last.n })
-    : m.desk_crossing();
+  const news = yesWords(agenda, request);
+  if (news !== '') return news;
+  if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n))
+    return m.desk_refused(from('reject'));
+  if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
+  return proposer.prepared.size === 1 && request.kind === 'prepare' ? m.desk_round_promise(request) : m.desk_crossing();
 }
 
-/** The same words for too few promises as for enough, and the reports in the order of the clock. */
-function promiseWords({ view, cast }: Agenda, n: number, promised: { who: string; count: number }): string {
-  const late = repliesSince(view).findLast((one) => one.kind === 'promise');
-  if (late !== undefined && late.n !== n && !view.proposer.promises.get(n)?.has(armyOf(late.from)))
-    return m.desk_promised_late({ who: cast.label(late.from), n: late.n });
-  const reports = [...(view.proposer.promises.get(n)?.values() ?? [])];
+const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
+  who: generalsWords(generals, cast),
+  count: generals.length,
+});
+
+/** The same words for too few as for enough, and the reports in the order of the clock. Empty before the first yes. */
+function yesWords({ view, cast }: Agenda, request: Request): string {
+  const generals = sendersOf(view, yesTo(request));
+  const last = repliesSince(view).findLast(({ kind }) => kind === yesTo(request));
+  if (last === undefined) return '';
+  if (!generals.includes(last.from))
+    return (last.kind === 'promise' ? m.desk_promised_late : m.desk_accepted_late)({
+      who: cast.label(last.from),
+      n: last.n,
+    });
+  if (last.kind === 'accepted') return m.desk_accepted(named(generals, cast));
+  const reports = [...(view.proposer.promises.get(request.n)?.values() ?? [])];
   const times = [...new Set(reports.flatMap((report) => report?.value ?? []))].sort();
   return times.length === 0
-    ? m.desk_promised(promised)
-    : m.desk_promised_reports({ ...promised, times: listed(times) });
+    ? m.desk_promised(named(generals, cast))
+    : m.desk_promised_reports({ ...named(generals, cast), times: listed(times) });
 }

@@ -1,7 +1,7 @@
 /** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
 import { acceptorsOf, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { isRequest, samePair } from '../../../../shared/protocols/paxos/letters.ts';
+import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { nextNumber, roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
@@ -10,7 +10,8 @@ import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { ballotLabel, generalsWords } from '../words/letters.ts';
 import { isBattle, type Agenda } from './agenda.ts';
-import { lettersOf, numbersFor, proofsIn, repliesSince, silentGenerals, timesIn, type Proof } from './letters.ts';
+import { currentRequests, lettersOf, numbersFor, proofsIn, repliesSince, sendersOf } from './letters.ts';
+import { silentGenerals, timesIn, type Proof } from './letters.ts';
 import { orderOffers, type Sender } from './offers.ts';
 
 export type Step = 'ask' | 'resend' | 'propose' | 'announce' | 'order';
@@ -23,50 +24,60 @@ export interface Turn {
 
 const only = (...steps: readonly Step[]): Turn => ({ steps, mayWait: false });
 
-export const stepOf = ({ type }: PlayerCommand): Step =>
+const stepOf = ({ type }: PlayerCommand): Step =>
   type === 'prepare' ? 'ask' : type === 'accept' ? 'propose' : type === 'order' ? 'order' : 'announce';
 
-/** An order from the army's general ends the officer's work only if the officer has been told the time too. */
-export const hasOrdered = ({ order, orderedBy, seat, knowledge }: PlayerView): boolean =>
-  order !== undefined && (orderedBy === seat || knowledge.told.size > 0);
+/** An order from the army's general ends the officer's work only once the time has been announced, to or by the officer. */
+export const hasOrdered = (view: PlayerView): boolean =>
+  view.order !== undefined && (view.orderedBy === view.seat || view.knowledge.told.size > 0 || hasAnnounced(view));
+
+const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => kind === 'announce');
 
 /** The kinds of move that lie on the desk. All others are under More. */
 export function turnOf(agenda: Agenda): Turn {
-  const { view, asked, mayWrite, isLed, choosesStep, offersOrders, detail } = agenda;
-  const { knowledge, sent, header } = view;
+  const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders } = agenda;
   if (!mayWrite || view.ended) return only();
   if (offersOrders && (isLed || view.ends !== null)) return only('order');
-  if (isLed) return asked === null ? only() : choosesStep ? openTurn(view, asked) : only(stepOf(asked));
-  const knows = knowledge.known.size > 0;
-  const hasAnnounced = sent.some(({ kind }) => kind === 'announce');
-  // Without help, a guess leads on to the order as a proof does, or the desk would tell them apart.
-  if (knowledge.told.size > 0 || (hasAnnounced && (knows || header.level === 'exam')))
-    return hasOrdered(view) ? only() : only('order');
-  if (hasOrdered(view)) return knows && untold(view).length > 0 ? only('announce') : only();
-  if (knows && detail === 'verdicts') return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 };
-  return roundTurn(agenda);
+  if (isLed) return asked === null ? only() : choosesStep ? openTurn(view) : only(stepOf(asked));
+  const turn = freeTurn(agenda);
+  // The guide's line names a move, which must be on the desk.
+  const advised = view.header.level === 'guided' && idle.move !== null ? stepOf(idle.move) : null;
+  return advised === null || turn.steps.includes(advised) ? turn : only(advised);
 }
 
-function openTurn(view: PlayerView, asked: PlayerCommand): Turn {
-  const last = view.sent.findLast(isRequest);
-  const next: readonly Step[] = last === undefined ? [] : [last.kind === 'prepare' ? 'propose' : 'announce'];
-  return only(...new Set([...next, ...(asked.type === 'prepare' ? [] : [stepOf(asked)]), 'ask' as const]));
+/** The kind of move is the question, so the same kinds are offered whatever the answer. */
+const openTurn = ({ proposer }: PlayerView): Turn =>
+  proposer.highest === 0 ? only('ask') : only('propose', 'announce', 'ask');
+
+function freeTurn(agenda: Agenda): Turn {
+  const { view, detail, isReplay } = agenda;
+  const { knowledge, header } = view;
+  const knows = knowledge.known.size > 0;
+  // Without help, a guess leads on to the order as a proof does, or the desk would tell them apart.
+  const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && untold(view).length === 0;
+  if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
+  if (knows && (detail === 'verdicts' || hasAnnounced(view)))
+    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 };
+  // After an order alone, the other armies are still waiting for a time.
+  if (hasAnnounced(view) && hasOrdered(view)) return only();
+  return isReplay ? openTurn(view) : roundTurn(agenda);
 }
 
 /** The first yes brings the next step's stamps, so their arrival says nothing about a majority. */
-function roundTurn({ view, isTimedOut, choosesStep, isReplay }: Agenda): Turn {
-  const last = view.sent.findLast(isRequest);
-  if (last === undefined || view.mishap === 'raid') return only('ask');
+function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
+  const [request] = currentRequests(view);
+  if (request === undefined || view.mishap === 'raid') return only('ask');
   const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
   if (isRefused(view)) return only(...asks);
-  const [yes, next] = last.kind === 'prepare' ? (['promise', 'propose'] as const) : (['accepted', 'announce'] as const);
-  const hasYes = repliesSince(view).some(({ kind }) => kind === yes) || isReplay;
+  const next = request.kind === 'prepare' ? 'propose' : 'announce';
+  const hasYes = repliesSince(view).some(({ kind }) => kind === yesTo(request));
   const isAwaited = silentGenerals(view).length > 0;
   // Resending helps against a lost letter, but not against one that is being held.
-  const resends = isTimedOut && isAwaited && !hasYes && !view.header.cunning;
-  const steps: readonly Step[] = [...(hasYes ? [next] : []), ...(resends ? (['resend'] as const) : []), ...asks];
-  return { steps, mayWait: steps.length > 0 && isAwaited && !isReplay && (hasYes || isTimedOut) };
+  const resends: readonly Step[] = isTimedOut && isAwaited && !view.header.cunning ? ['resend'] : [];
+  return { steps: hasYes ? [next, ...asks] : [...resends, ...asks], mayWait: isAwaited && (hasYes || isTimedOut) };
 }
+
+export const yesTo = ({ kind }: Request): Reply['kind'] => (kind === 'prepare' ? 'promise' : 'accepted');
 
 /** The stamps of one step. `shown` is the move that a hint points at. `isAll`: they are for More, so none is left out. */
 export function stepOffers(
@@ -127,7 +138,7 @@ function asking(hand: Hand): readonly Offer[] {
 }
 
 function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Offer[] {
-  const [last, to] = [view.sent.findLast(isRequest), silentGenerals(view)];
+  const [last, to] = [currentRequests(view).at(-1), silentGenerals(view)];
   if (last === undefined || to.length === 0 || isLed) return [];
   const { n } = last;
   const move: PlayerCommand =
@@ -159,12 +170,12 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
 
 /** In a battle, one tap shows the proof, announces the time and orders the attack. */
 function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
-  const { view, asked, isQuiet, detail } = agenda;
+  const { view, asked, isQuiet, isReplay, detail } = agenda;
   const { header, seat, sent, claims, knowledge } = view;
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
   const proofs = proofsIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
-  const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
+  const attacks = isBattle(header) && !hasOrdered(view) && !isAll && !isReplay;
   const time = (detail === 'verdicts' ? firstKnownAt(knowledge.known) : null)?.value ?? proposal?.value;
   const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
 
@@ -189,10 +200,8 @@ function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): rea
     }));
 }
 
-/** Whether a majority has said yes to the officer's latest request. */
+/** Whether a majority has said yes to the officer's current request. */
 export function hasMajority(view: PlayerView): boolean {
-  const last = view.sent.findLast(isRequest);
-  const yes = last?.kind === 'prepare' ? 'promise' : 'accepted';
-  const generals = repliesSince(view).flatMap(({ kind, n, from }) => (kind === yes && n === last?.n ? from : []));
-  return new Set(generals).size >= quorumOf(view.header.armies);
+  const [request] = currentRequests(view);
+  return request !== undefined && sendersOf(view, yesTo(request)).length >= quorumOf(view.header.armies);
 }
