@@ -31,7 +31,7 @@ function required(name: Name): HTMLElement {
 
 const isStep = (button: Element): boolean => button.closest('ol') !== null;
 
-/** An officer's stamp may be at another step. */
+/** On the march, an officer's stamp may be at another step. */
 async function openStepWith(name: Name): Promise<void> {
   for (const step of buttons().filter(isStep)) if (!canTap(name)) await fireEvent.click(step);
 }
@@ -55,6 +55,8 @@ export const letters = (): readonly string[] =>
   [...document.querySelectorAll('.seat .face')]
     .map((card) => nameOf(card.querySelector('.hidden') ?? card))
     .filter((name) => /, from /.test(name));
+/** What the table says of a round. */
+export const round = (n: number): string => plain(document.querySelector(`.seat [data-round="${n}"]`)?.textContent);
 /** The controls that “Show me” points at, in the order of the page. */
 export const shown = (): readonly HTMLElement[] => buttons().filter((one) => one.matches('[aria-current="step"]'));
 
@@ -69,12 +71,15 @@ export const heard = (): readonly string[] =>
 /** Asks for hints until the desk points at the move. */
 export async function showMe(): Promise<void> {
   await settled();
-  // A lesson puts its hint away while it explains the step itself.
-  const isPutAway = ![m.help_button(), m.help_more(), m.help_show()].some(canTap);
-  if (isPutAway) await tap(m.table_more());
   for (const hint of [m.help_button(), m.help_more()]) if (canTap(hint)) await tap(hint);
   await tap(m.help_show());
-  if (isPutAway) await tap(m.table_less());
+}
+
+/** Opens Write freely, which some desks keep in a fold. */
+export async function writeFreely(): Promise<void> {
+  await tap(m.table_more());
+  const fold = screen.queryByRole('heading', { name: m.free_title() });
+  if (fold !== null) await tap(fold.parentElement);
 }
 
 /** Fills in fields of Write freely by their labels. A list names the boxes to leave ticked. */

@@ -1,6 +1,10 @@
-/** Whatever arrives, no enabled control changes its place or meaning. test/e2e/march.spec.ts measures the pixels. */
+/**
+ * Whatever arrives, no control that takes taps changes its place or meaning. A row of stamps that has just changed takes
+ * none, which is a matter of its style. test/e2e/march.spec.ts measures the pixels.
+ */
 import { cleanup } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { nextMove, USUAL } from '../../../../shared/protocols/paxos/march/bots.ts';
 import { generalBot } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
@@ -34,7 +38,7 @@ function placeOf(control) {
     return `gate ${indexOf(place.closest('.queues > div'))} of ${place.closest('.queues').children.length}, ${indexOf(place)}`;
   const row = control.parentElement;
   const rows = [...document.querySelectorAll('.controls [role=group]')].reverse();
-  return `row ${rows.indexOf(row)}, ${indexOf(control)} of ${row.style.getPropertyValue('--columns') || row.children.length}`;
+  return `row ${rows.indexOf(row)}, ${indexOf(control)} of ${row.children.length}`;
 }
 
 function meaningOf(control) {
@@ -45,7 +49,9 @@ function meaningOf(control) {
     control.textContent;
   if (control.dataset.fort || control.closest('.queues')) return name;
   const fort = document.querySelector('[data-fort][aria-pressed=true]')?.dataset.fort;
-  const letter = name.startsWith('Write') ? '' : document.querySelector('article')?.textContent;
+  // A token names what it writes, and no stamp answers an announcement.
+  const slip = document.querySelector(`article:not([aria-label^="${m.letter_kind_announce()}"])`);
+  const letter = /^Write (?!.*and )/.test(name) ? '' : slip?.textContent;
   return [name.replace(/^Resend/, 'Send'), fort, letter].join(' | ');
 }
 
@@ -59,9 +65,12 @@ async function playAmid(dice, turns, world) {
     const stamps = enabled().filter((one) => !one.dataset.fort || dice.below(12) === 0);
     if (stamps.length > 0 && dice.below(3) === 0) await tap(dice.pick(stamps));
     const before = controls();
+    const rested = [...document.querySelectorAll('.changed')];
     await world();
     await settled();
     for (const { element, place, meaning } of controls()) {
+      const changed = element.closest('.changed');
+      if (changed !== null && !rested.includes(changed)) continue;
       const slot = (text) => text.replace(/(, \d+) of \d+$/, '$1');
       for (const earlier of before.filter((one) => one.element === element || slot(one.place) === slot(place))) {
         expect({ turn, place, meaning }).toEqual({ turn, place: earlier.place, meaning: earlier.meaning });

@@ -88,7 +88,7 @@ describe('the desk', () => {
     expect(screen.getByText(/still needs a reply/)).toBeTruthy();
     expect(screen.queryByRole('note')).toBeNull();
     await fireEvent.click(screen.getByRole('button', { name: 'What went wrong?' }));
-    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain(m.rule_G1_name());
+    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain(m.remark_G1({ promised: 5 }));
     await fireEvent.click(screen.getByRole('button', { name: /^Show a correct move/ }));
     expect(screen.getByRole('note', { name: /^Show a correct move/ }).textContent).toMatch(/5/);
     await tap('Refuse');
@@ -105,7 +105,7 @@ describe('the desk', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await tap('Write down #2 as promised', 'Promise');
     await waitFor(() => screen.getByText('Not quite.'));
-    expect(document.activeElement?.textContent).toContain(m.rule_G1_name());
+    expect(document.activeElement?.textContent).toContain(m.remark_G1({ promised: 5 }));
     expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
     await tap('Refuse');
     await waitFor(() => screen.getByText('Correct.'));

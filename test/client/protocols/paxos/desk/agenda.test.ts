@@ -1,183 +1,306 @@
-/** The desk's policy, without a page. */
-import { describe, expect, test } from 'vitest';
+/** The desk's line and its stamps, without a page. */
+import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { agendaOf, hasTimedOut, stepFor, stepToOpen } from '../../../../../client/protocols/paxos/desk/agenda.ts';
-import { notesFor, retryCountdown } from '../../../../../client/protocols/paxos/desk/notes.ts';
-import { cardsOf } from '../../../../../client/protocols/paxos/desk/offers.ts';
+import { agendaOf, stepFor } from '../../../../../client/protocols/paxos/desk/agenda.ts';
+import { Asides } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
+import { replyOffers } from '../../../../../client/protocols/paxos/desk/general.ts';
+import { lineOf } from '../../../../../client/protocols/paxos/desk/line.ts';
+import { orderOffers } from '../../../../../client/protocols/paxos/desk/offers.ts';
 import { NO_LESSON } from '../../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { unanswered } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { accept, battle, chosen, lateProposal, paxos, prepare, promised } from '../../../support/seated-game.ts';
+import { hintWords } from '../../../../../client/ui/words/by-id.ts';
+import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
+import { Dice } from '../../../../../shared/engine/game/dice.ts';
+import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
+import { generalBot, unanswered } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { adviceForOfficer, hintsOn, retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
+import { seedsFrom } from '../../../../support/seeds.ts';
+import { castOf } from '../../../support/render.ts';
+import {
+  accept,
+  battle,
+  chosen,
+  crossing,
+  lateProposal,
+  paxos,
+  prepare,
+  promised,
+} from '../../../support/seated-game.ts';
 
-const UNCOACHED = { level: 'exam', uncoached: true, varied: true };
-const cast = { label: (seat) => seat, offstage: () => [] };
+afterEach(() => localStorage.clear());
 
-const agenda = ({ play: { view } }, state = {}) =>
-  agendaOf({
-    view,
-    here: NO_LESSON,
-    cast,
-    isLesson: false,
-    isReplay: false,
-    mayCallDawn: true,
-    isTimedOut: false,
-    ...state,
-  });
-const letterOf = (game) => unanswered(game.play.view)[0] ?? null;
-const notes = (game, isEarly = false) =>
-  notesFor(agenda(game), { letter: letterOf(game), progress: null, open: 'propose', praise: '', isEarly });
+const UNCOACHED = { level: 'exam', uncoached: true };
+const TIMED_OUT = { isTimedOut: true };
+
+const castNamed = (nameOf) => namedCast(castOf({}), new Map(seatsOf(5).map((seat) => [seat, nameOf(seat)])));
+const STATE = {
+  ...{ here: NO_LESSON, cast: castNamed((seat) => seat), isLesson: false, isMarked: false, isReplay: false },
+  ...{ mayCallDawn: false, isTimedOut: false, defersOrder: false },
+};
+
+/** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
+function deskAt(view, state = {}) {
+  const agenda = agendaOf({ ...STATE, view, ...state });
+  const letter = agenda.isUrgent ? null : (unanswered(view)[0] ?? null);
+  const asides = new Asides(() => agenda);
+  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '' }), asides.line];
+  const taps = [];
+  const sender = { paused: false, submit: (...moves) => taps.push(moves) };
+  const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
+  const replies = letter === null ? orders : replyOffers(view, letter, null, sender);
+  const offers = isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender);
+  for (const { onpress } of offers) onpress();
+  localStorage.clear();
+  const hints = stepFor(agenda, letter).help ?? [];
+  return { line, aside, hints, answer: asides.line, stamps: offers.map(({ title }) => title), taps };
+}
+
+const desk = (game, state?) => deskAt(game.play.view, state);
+const asking = (game) => game.by('P1', prepare(1));
+const proposing = (game) => promised(game).by('P1', accept(1, '06:00'));
+const refused = (game) =>
+  promised(game).by('P2', prepare(2)).answer('A1', 'A2').by('P1', accept(1, '06:00')).answer('A1', 'A2');
+const afterChoice = (game) => chosen(game).by('P2', prepare(2)).answer('A1', 'A2');
+const tell = (game, to, from = 'P3') => game.by(from, { type: 'announce', to: [to], value: '06:00' }).wait();
+const order = (game, by) => game.by(by, { type: 'order', value: '06:00' });
+
+test.each([
+  ['P1', {}, m.desk_job_officer({ quorum: 2 }), ['Ask with #1']],
+  ['A2', {}, m.desk_job_general({ quorum: 2 }), []],
+  ['P1', UNCOACHED, m.desk_uncoached(), ['Ask with #1']],
+])('a battle opens by telling %s the job, with %j', (seat, told, line, stamps) => {
+  expect(desk(battle(seat, told))).toMatchObject({ line, stamps });
+});
 
 describe('an officer', () => {
-  test.each([[{}], [UNCOACHED], [{ level: 'guided' }]])(
-    'is advised to ask again as the countdown ends, with %j',
-    (told) => {
-      const game = battle('P1', told).by('P1', prepare(1)).answer('A1');
-      const ends = retryCountdown(agenda(game));
-      const dueAt = (now) => agenda(game, { isTimedOut: hasTimedOut(game.play.view, false, now) }).due.step;
-      expect([dueAt(ends - 1), dueAt(ends)]).toEqual([null, 'ask']);
-    },
-  );
-
-  test('has each stage of a round explained, and the rival behind a refusal named', () => {
-    const game = battle('P1').by('P1', prepare(1));
-    expect(notes(game, true)).toEqual([m.desk_round_promise({ n: 1 })]);
-    expect(notes(game.answer('A1'))).toEqual([m.desk_round_nothing({ who: 'A1' })]);
-    game.answer('A2').by('P3', prepare(6)).answer('A2').by('P1', accept(1, '06:00'));
-    expect(notes(game)).toEqual([m.desk_round_majority()]);
-    expect(notes(game.answer('A2'))).toEqual([m.desk_round_rival({ who: 'A2', n: 6, rival: 'P3' })]);
+  test('reads what a promise is, what the replies say, and who is silent', () => {
+    const game = asking(battle('P1'));
+    expect(desk(game)).toMatchObject({ line: m.desk_round_promise({ n: 1 }), stamps: [] });
+    expect(desk(game.answer('A1')).line).toBe('A1 has promised, with no time to report.');
+    expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
+    expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
+    expect(desk(game.answer('A1', 'A2')).line).toBe('A1 and A2 have accepted.');
   });
 
-  test.each([[{}], [UNCOACHED]])('who keeps asking again is told that this stalls the battle, with %j', (told) => {
-    const game = battle('P1', told).by('P1', prepare(1)).by('P1', prepare(4));
-    expect(notes(game)).toEqual([m.desk_red_holds()]);
-    expect(notes(game.by('P1', prepare(7)))).toEqual([m.desk_round_hasty()]);
-    expect(notes(game.answer('A1'))).not.toContain(m.desk_round_hasty());
+  test.each([
+    ['promises', asking, 'Propose 06:00'],
+    ['acceptances', proposing, 'Attack at 06:00'],
+  ])('has the same stamps for too few %s as for enough, with “Not yet” beside them', (_, begin, move) => {
+    for (const told of [{}, UNCOACHED]) {
+      const game = begin(battle('P1', told));
+      const stamps = ['A1', 'A2', 'A3'].map((general) => desk(game.answer(general)).stamps);
+      expect(stamps).toEqual([[move, 'Not yet'], [move, 'Not yet'], [move]]);
+    }
   });
 
-  test.each([[{}], [UNCOACHED]])('who is refused three times in a row is told of the duel, with %j', (told) => {
-    const game = battle('P1', told);
-    const outbid = (n) =>
-      game
-        .by('P2', prepare(n + 1))
-        .wait()
-        .by('P1', prepare(n))
-        .answer('A2');
-    const rival = (n) => [m.desk_round_rival({ who: 'A2', n, rival: 'P2' })];
-    expect([1, 4, 7].map((n) => notes(outbid(n)))).toEqual([rival(2), rival(5), [m.desk_round_duel()]]);
-    expect(notes(game.by('P1', prepare(10)))).toEqual([m.desk_red_holds()]);
+  test('who waits for a third reply hears that two are enough, but only from a coach', () => {
+    const answerTo = (told, state?) => desk(promised(battle('P1', told)), state).answer;
+    const waiting = m.desk_waiting({ who: 'A3' });
+    expect([answerTo({}), answerTo(UNCOACHED), answerTo({}, { isMarked: true })]).toEqual([
+      m.desk_enough({ quorum: 2, armies: 3 }),
+      waiting,
+      waiting,
+    ]);
+  });
+
+  test('who holds one report is neither told to follow it nor led to suppose, and with two is not told which', () => {
+    const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
+    expect([one.line, one.aside]).toEqual(['A1 has promised, reporting 06:00.', undefined]);
+    expect(desk(crossing(battle('P1')))).toMatchObject({
+      line: 'A1 and A2 have promised, reporting 06:00 and 07:00.',
+      aside: m.desk_suppose_lead(),
+      stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
+    });
+  });
+
+  test('is told that reports are a proof only by a coach, and not in marked work', () => {
+    const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00', 'Not yet'] };
+    const plain = {
+      line: 'A1 and A2 have promised, reporting 06:00.',
+      stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
+    };
+    expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);
+    expect(desk(afterChoice(battle('P2', UNCOACHED)))).toMatchObject(plain);
+    expect(desk(afterChoice(paxos('P2', { level: 'coached' })), { isMarked: true })).toMatchObject(plain);
+  });
+
+  test('finds the move that the guide names on the desk, also in marked work', () => {
+    const game = afterChoice(paxos('P2', { level: 'guided' }));
+    expect(desk(game, { isMarked: true }).stamps).toEqual(['Announce 06:00']);
+  });
+
+  test.each([
+    ['promise', asking, prepare(4), m.desk_promised_late],
+    ['acceptance', proposing, accept(4, '06:00'), m.desk_accepted_late],
+  ])('reads that a %s for an older round is late, and not that it proves anything', (_, begin, next, words) => {
+    const game = begin(battle('P1')).wait().reply('A1').by('P1', next).wait();
+    expect(desk(game).line).toBe(words({ who: 'A1', n: 1 }));
+  });
+
+  test('who proposed under an old number goes on with the newer one', () => {
+    const game = promised(battle('P1')).by('P1', prepare(4)).wait().by('P1', accept(1, '06:00')).answer('A1', 'A2');
+    expect(desk(game).taps).toEqual([[accept(4, '06:00')]]);
+  });
+
+  test('who was refused backs off, and reads who refused even after proposing regardless', () => {
+    const game = battle('P1').by('P2', prepare(2)).answer('A1', 'A2').by('P1', prepare(1)).answer('A1', 'A2');
+    expect(desk(game)).toMatchObject({ line: m.desk_how_back_off(), stamps: [] });
+    expect(desk(game.by('P1', accept(1, '06:00')), TIMED_OUT)).toMatchObject({
+      line: m.desk_refused({ who: 'A1 and A2' }),
+      stamps: ['Ask again with #4'],
+    });
   });
 
   test('is not told to back off for long, however many rounds they have begun', () => {
     const game = battle('P3').by('P1', prepare(100)).wait();
     for (let n = 3; n < 100; n += 3) game.by('P3', prepare(n));
-    expect(retryCountdown(agenda(game.answer('A1', 'A2'))) - game.now).toBe(20_000);
+    expect(retryAt(game.answer('A1', 'A2').play.view, false) - game.now).toBe(20_000);
   });
 
-  test('sees which report came after the proposal', () => {
-    const game = chosen(battle('P2')).by('P2', prepare(2)).answer('A1', 'A3');
-    game.by('P2', accept(2, '06:00', ['A3'])).answer('A2');
-    const titles = ['A1', 'A2'].map((from) => cardsOf(agenda(game), from, {}).at(-1).title);
-    expect([titles, notes(game)]).toEqual([['promise #2', 'promise #2 (late)'], [m.desk_round_late({ who: 'A2' })]]);
+  test('loses no time by resending, or by a reply that comes after the round has failed', () => {
+    const game = asking(battle('P1')).wait(5000);
+    const at = () => retryAt(game.play.view, true);
+    const first = at();
+    game.by('P1', prepare(1));
+    expect(at()).toBe(first);
+    const failed = refused(battle('P1'));
+    const due = retryAt(failed.play.view, true);
+    expect(retryAt(failed.wait(5000).answer('A3').play.view, true)).toBe(due);
   });
 
-  test('is told who gave the order', () => {
-    const after = (who) => notes(battle('P1').by(who, { type: 'order', value: '06:00' }));
-    expect(after('A1')).toContain(m.order_other_attack({ who: 'A1', value: '06:00' }));
-    expect(after('P1')).toContain(m.order_standing_attack({ value: '06:00' }));
-  });
-
-  test('is not led on to the attack by announcing a guess', () => {
-    const game = promised(battle('P1')).by('P1', accept(1, '06:00'));
-    game.by('P1', { type: 'announce', to: ['P2'], value: '06:00' });
-    expect(stepToOpen(agenda(game), false)).toBe('announce');
-  });
-
-  test('who proposed under an old number is led to the newer one once it has its promises', () => {
-    const game = promised(battle('P1')).by('P1', prepare(4)).wait().by('P1', accept(1, '06:00')).answer('A1', 'A2');
-    expect(agenda(game).due.step).toBe('propose');
-  });
-
-  test.each([
-    ['promises', (game) => game.by('P1', prepare(1))],
-    ['acceptances', (game) => promised(game).by('P1', accept(1, '06:00'))],
-  ])('learns only from a coach that a majority of %s is in hand', (_, begin) => {
-    function said(told, ...earlier) {
-      const game = begin(battle('P1', told))
-        .answer(...earlier)
-        .answer('A2');
-      return [agenda(game).due, agenda(game, { isTimedOut: true }).due, retryCountdown(agenda(game)), notes(game)];
-    }
-    expect(said(UNCOACHED, 'A1')).toEqual(said(UNCOACHED));
-    expect(said({}, 'A1')).not.toEqual(said({}));
-    expect(said(UNCOACHED)[0].words).toContain('from A2');
-  });
-
-  test('is told no step in a replay, or in an exam that is no battle', () => {
-    expect(agenda(battle('P1'), { isReplay: true }).due).toBeUndefined();
-    expect(agenda(paxos('P1', { level: 'exam' })).due).toBeUndefined();
-  });
-
-  test.each([
-    [{}, 'old'],
-    [UNCOACHED, undefined],
-  ])('keeps a current promise in sight when a stale one and its copy follow, with %j', (told, look) => {
-    const game = battle('P1', told)
-      .by('P1', prepare(1, ['A1']))
-      .wait()
-      .reply('A1')
-      .copy();
-    for (const { letter, copy } of [...game.state.messengers.values()])
-      game.by('host', { type: 'delay', letter, copy, by: 5000 });
-    game.by('P1', prepare(4)).answer('A1').wait(60_000);
-    expect(cardsOf(agenda(game), 'A1', {}).map((card) => [card.title, card.look])).toEqual([
-      ['promise #1 again', look],
-      ['promise #1', look],
-      ['promise #4', undefined],
+  test('is offered to resend only where letters are lost rather than held', () => {
+    const stamps = (told) => desk(asking(battle('P1', told)), TIMED_OUT).stamps;
+    expect([stamps({}), stamps({ cunning: undefined })]).toEqual([
+      ['Ask again with #4', 'Not yet'],
+      ['Resend', 'Ask again with #4', 'Not yet'],
     ]);
   });
-});
 
-describe('the opening notes', () => {
-  test.each(['P1', 'A2'])('tell %s the goal, and what the red army can do', (seat) => {
-    expect(notes(battle(seat)).slice(0, 2)).toEqual([m.desk_goal(), m.desk_red_reads()]);
+  test('who gave an order too soon can still get a time chosen for the others', () => {
+    expect(desk(order(refused(battle('P1')), 'P1'), TIMED_OUT).stamps).toContain('Ask again with #4');
+    expect(desk(order(chosen(battle('P1')), 'P1')).stamps).toContain('Announce 06:00');
   });
 
-  test('say what has changed, and outlast a quick letter and a quick reply', () => {
-    const game = battle('A2', UNCOACHED).by('P1', prepare(1)).wait();
-    const news = [m.desk_uncoached(), m.desk_red_varies()];
-    expect([notes(game), notes(game.reply('A2'), true), notes(game)]).toEqual([[news[0]], news, [news[1]]]);
+  test('is led on to the order by announcing a guess only with help off', () => {
+    const stamps = (told) => desk(tell(proposing(battle('P1', told)), 'P2', 'P1')).stamps;
+    expect([stamps({}), stamps(UNCOACHED)]).toEqual([[], ['Attack at 06:00']]);
+  });
+
+  test.each([
+    ['was told', (game) => tell(game, 'P1')],
+    ['announced the time', (game) => tell(tell(chosen(game), 'P2', 'P1'), 'P3', 'P1')],
+  ])('who %s is done once their general has given the order', (_, begin) => {
+    const line = m.order_other_attack({ who: 'A1', value: '06:00' });
+    expect(desk(order(begin(battle('P1')), 'A1'))).toMatchObject({ line, stamps: [] });
+  });
+
+  test('has every kind of move in a retry, one at a time, and every order', () => {
+    const stamps = (game) => desk(game, { isReplay: true }).stamps;
+    expect(stamps(afterChoice(battle('P2', UNCOACHED)))).toEqual([
+      ...['Propose 06:00', 'Propose 07:00', 'Announce 06:00', 'Ask again with #5'],
+    ]);
+    expect(stamps(tell(battle('P2', UNCOACHED), 'P2'))).toEqual(['Attack at 06:00', 'Attack at 07:00', 'Stay in camp']);
   });
 });
 
 describe('a general', () => {
-  test('weighs a letter against the notebook, and is told what a refusal protected', () => {
-    const game = lateProposal(battle('A2'));
-    expect(stepFor(agenda(game), letterOf(game)).words).toBe('You promised #2. Will you accept 06:00 under #1?');
-    expect(notes(game.reply('A2'))).toContain(m.desk_kept_out({ promised: 2, value: '06:00' }));
+  const asked = (told = {}) => chosen(battle('A2', told)).by('P2', prepare(2)).wait();
+  const replaced = (game) => crossing(game).by('P2', prepare(5)).answer('A1').by('P2', accept(5, '07:00')).answer('A1');
+
+  test.each([
+    ['A2', (game) => asking(game).answer('A2'), m.desk_kept_promise({ who: 'P1', n: 1 })],
+    ['A2', chosen, m.desk_kept_vote({ value: '06:00' })],
+    ['A2', afterChoice, m.desk_kept_report({ who: 'P2', value: '06:00' })],
+    ['A2', (game) => lateProposal(game).reply('A2'), m.desk_kept_word({ n: 1, promised: 2 })],
+    ['A1', replaced, m.desk_replaced({ who: 'P2', value: '06:00' })],
+  ])('reads what their reply did, unless help is off: %#', (seat, begin, line) => {
+    expect([{}, UNCOACHED].map((told) => desk(begin(battle(seat, told))).line)).toEqual([
+      line,
+      m.lesson_wait_letters(),
+    ]);
   });
 
-  test('reads beside the next letter that praise is for the last one, and none once they have written', () => {
-    const game = lateProposal(battle('A2')).reply('A2').by('P1', prepare(4)).wait();
-    const why = m.desk_kept_out({ promised: 2, value: '06:00' });
-    const praiseAt = (current) =>
-      notesFor(agenda(game), { letter: letterOf(game), progress: { current }, praise: '' }).filter((one) =>
-        one.includes(why),
-      );
-    expect([praiseAt('write'), praiseAt('reply')]).toEqual([[m.right_last_reply({ why })], []]);
+  test('is not told that a hidden report protected anything', () => {
+    const game = asked();
+    const [[hiding]] = desk(game).taps;
+    expect([hiding.reply.accepted, desk(game.by('A2', hiding)).line]).toEqual([null, m.lesson_wait_letters()]);
   });
 
-  test('is told what a report protected, but not after hiding it or without a coach', () => {
-    const asked = (told = {}) => chosen(battle('A2', told)).by('P2', prepare(2)).wait();
-    expect(notes(asked().reply('A2'))).toContain(m.desk_kept_report({ who: 'P2', value: '06:00' }));
-    const hiding = asked();
-    const reply = { kind: 'promise', accepted: null };
-    hiding.by('A2', { type: 'answer', re: letterOf(hiding).id, entry: { promised: 2 }, reply });
-    for (const game of [hiding, asked(UNCOACHED).reply('A2')]) expect(notes(game)).toEqual([m.desk_red_holds()]);
+  test('has the same line and stamps for a proposal to refuse as for one to accept', () => {
+    const posed = { line: m.desk_weigh_accept({ who: 'P1' }), stamps: ['Write it and accept', 'Refuse'] };
+    expect([desk(lateProposal(battle('A2'))), desk(proposing(battle('A2')).wait())]).toMatchObject([posed, posed]);
   });
 
-  test('without a coach is told what to wait for, and is not invited to end the battle', () => {
-    expect(agenda(chosen(battle('A2', UNCOACHED)))).toMatchObject({
-      idle: { words: m.desk_await_announcement() },
-      offersDawn: false,
-    });
+  test('is asked whether their time is chosen only while they can’t know, with help on and the camp standing', () => {
+    const question = (game) => desk(game).aside;
+    expect(question(chosen(battle('A2')))).toBe('Is 06:00 chosen?');
+    const unasked = [
+      (game) => tell(game, 'A2'),
+      (game) => order(game, 'P2'),
+      (game) => game.by('P2', accept(2, '07:00')).wait(),
+      (game) => game.by('host', { type: 'raid', seat: 'A2' }),
+    ].map((happen) => happen(chosen(battle('A2'))));
+    expect([...unasked, chosen(battle('A2', UNCOACHED))].filter(question)).toEqual([]);
+  });
+});
+
+describe.each(['guided', 'coached', 'exam'])('in random battles at the %s level', (level) => {
+  const cast = castNamed(() => 'Mary Ann');
+  const wishes = { P1: '06:00', P2: '07:00', P3: '08:00', P4: '09:00', P5: '10:00' };
+  const objectionTo = (view, moves) => moves.flatMap((move) => hintsOn(view, move)).find(({ passes }) => !passes);
+
+  /** Every seat taps its own desk, amid lost, late and copied letters and raids. */
+  function* desks(seed, mistakes) {
+    const dice = new Dice(`desk ${seed}`);
+    const game = paxos('P1', { battle: true, level, wishes, armies: seed % 2 ? 5 : 3 });
+    const views = Object.values(game.views).filter(({ seat }) => isAcceptor(seat) || seat < 'P4');
+    for (let turn = 0; turn < 250 && !game.play.view.ended; turn += 1) {
+      const view = dice.pick(views);
+      const isTimedOut = !isAcceptor(view.seat) && view.sent.length > 0 && dice.below(5) === 0;
+      const seen = deskAt(view, { cast, isTimedOut });
+      yield { ...seen, view, isTimedOut, where: `seed ${seed}, turn ${turn}, ${view.seat}` };
+      const taps = seen.taps.filter((moves) => !objectionTo(view, moves) || dice.below(10) < mistakes);
+      if (taps.length > 0 && !view.down) for (const move of dice.pick(taps)) game.by(view.seat, move);
+      for (const { letter, copy } of [...game.state.messengers.values()]) {
+        const type = ['capture', 'copy', 'delay'][dice.below(40)];
+        if (type !== undefined && copy < 2) game.by('host', { type, letter, copy, by: 4000 });
+      }
+      if (dice.below(100) === 0 && !view.down) game.by('host', { type: 'raid', seat: view.seat });
+      game.wait(1000);
+    }
+  }
+
+  test('no line, hint or warning has more than 25 words, or leaves a name out', () => {
+    const said = new Set();
+    for (const seed of seedsFrom(1, 40))
+      for (const { view, line, aside, answer, hints, taps } of desks(seed, level === 'guided' ? 0 : 1)) {
+        const warnings = taps.flatMap((moves) => objectionTo(view, moves) ?? []).map(hintWords);
+        for (const words of [line, aside ?? line, answer ?? line, ...hints, ...warnings]) said.add(words);
+      }
+    expect(said.size).toBeGreaterThan(40);
+    expect([...said].filter((words) => words.split(/\s/).length > 25 || /^$|^ | [ .]/.test(words))).toEqual([]);
+  });
+
+  test('a correct move is on the desk whenever one is due', () => {
+    const met = new Set();
+    for (const seed of seedsFrom(1, 40))
+      for (const { view, taps, isTimedOut, where } of desks(seed, 0)) {
+        const due = isAcceptor(view.seat)
+          ? generalBot(view)
+          : adviceForOfficer(view, isTimedOut ? Infinity : -Infinity);
+        if (due === null || view.down || view.ends !== null) continue;
+        const right = taps.filter((moves) => !objectionTo(view, moves)).flat();
+        const knows = view.knowledge.known.size > 0;
+        // Without a guide, an officer may order once told, may back off after a refusal, and may overlook a proof.
+        if (level !== 'guided' && !isAcceptor(view.seat) && (knows || isRefused(view))) {
+          const isDue = view.order === undefined && (isTimedOut || (knows && level === 'coached'));
+          if (isDue) expect(right, where).not.toEqual([]);
+          continue;
+        }
+        const gist = ({ type, n, value, reply }) => ({ type, value, reply, n: type === 'claim' || n });
+        expect(right.map(gist), where).toContainEqual(gist(due));
+        met.add(due.type);
+      }
+    expect([...met]).toEqual(expect.arrayContaining(['prepare', 'accept', 'answer', 'order']));
   });
 });

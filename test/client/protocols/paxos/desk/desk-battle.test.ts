@@ -1,128 +1,245 @@
-/** A battle's desk: the way forward is on the open step, and every tempting mistake is a stamp away. */
-import { cleanup } from '@testing-library/svelte';
-import { afterEach, describe, expect, test } from 'vitest';
+/** A battle's seat: one line, the table, and a tap for each decision, right or wrong. */
+import { cleanup, screen } from '@testing-library/svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { canTap, page, settled, stamps, tap, warning } from '../../../support/desk.ts';
+import { experienceIn } from '../../../../../client/protocols/paxos/experience.ts';
+import { canTap, control, page, prompt, round, settled, stamps, tap, warning } from '../../../support/desk.ts';
+import { builtIn } from '../../../support/lessons.ts';
+import { roomView } from '../../../support/rooms.ts';
 import {
   accept,
   battle,
   chosen,
   crossing,
+  GENERALS,
   lateProposal,
+  paxos,
   prepare,
   promised,
-  proposedTo,
 } from '../../../support/seated-game.ts';
 
-afterEach(cleanup);
+beforeEach(() => vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.useRealTimers();
+});
+
+const ATTACK = 'Attack at 06:00 and tell the others';
 
 const asking = (game) => game.by('P1', prepare(1));
-const outbid = (game) => promised(game).by('P2', prepare(2)).answer('A1', 'A2').by('P1', accept(1, '06:00'));
-const answer = (game) => game.answer('A1', 'A2');
-const announce = (game) => game.by('P2', { type: 'announce', to: ['P1'], value: '07:00' }).wait();
-const ordered = (game) => outbid(game).by('P1', { type: 'order', value: '06:00' });
-const askingAfterChoice = (game) =>
-  answer(answer(game.by('P2', prepare(2))).by('P2', accept(2, '07:00'))).by('P1', prepare(4));
+const halfChosen = (game) => promised(game).by('P1', accept(1, '06:00')).answer('A1');
+const tell = (game, from, to) => game.by(from, { type: 'announce', to: [to], value: '06:00' }).wait();
+const pointed = () => document.querySelector('.pointed')?.dataset.round;
 
-describe.each(['Ask', 'Propose', 'Announce', 'Attack'])('with %s open, the stamps lead on', (open) => {
-  test.each([
-    ['a refusal', outbid, answer, 'Ask with #4'],
-    ['a refusal that follows a wrong order', ordered, answer, 'Ask with #4'],
-    ['silence', asking, (game) => game.wait(90_000).by('host', { type: 'pause' }), 'Ask with #4'],
-    ['late promises', asking, answer, 'Propose 06:00'],
-    ['reports that are proof', askingAfterChoice, answer, 'Announce 07:00'],
-    ['an announcement', asking, announce, 'Attack at 07:00'],
-  ])('after %s', async (_, begin, happen, move) => {
-    const game = await begin(battle('P1')).sit();
-    await tap(open);
-    happen(game);
-    await expect.poll(stamps).toContain(move);
-  });
-});
-
-describe.each(['guided', 'coached', 'exam'])('at the %s level, the desk turns to the step that is due', (level) => {
-  const places = () => [...document.querySelectorAll('.desk .fixed > *')].map((place) => place.dataset.move);
-
-  test.each([
-    ['Attack', askingAfterChoice, announce, 'Attack at 07:00', 'Propose'],
-    ['Ask', outbid, answer, 'Ask with #4', 'Announce'],
-  ])('%s has the only stamp, in a place of its own', async (step, begin, happen, move, left) => {
-    const game = await begin(battle('P1', { level })).sit();
-    expect(places()[0]).toContain('06:00');
-    happen(game);
-    await settled();
-    const open = document.querySelector('.desk ol [aria-current]').textContent.trim();
-    expect([open, stamps(), places()[0]]).toEqual([step, [move], undefined]);
-    await tap(left);
-    expect(document.querySelector('.ahead .stamp').textContent).toContain(`${left} 06:00`);
-  });
-});
-
-test('silence leaves an officer without a coach both ways forward', async () => {
-  const game = await promised(battle('P1', { level: 'exam' })).sit();
-  game.wait(90_000).by('host', { type: 'pause' });
+/** Lets game time pass, and the page's clock follow. */
+async function pass(game, seconds) {
   await settled();
-  expect([stamps(), document.querySelector('.ahead')]).toEqual([['Propose 06:00', 'Ask with #4'], null]);
-});
+  game.wait(seconds * 1000);
+  vi.advanceTimersByTime(250);
+  await settled();
+}
 
 describe.each([
-  ['G3', 'A2', lateProposal, [/^Write down/, 'Accept'], m.desk_reason_promise],
+  ['G3', 'A2', lateProposal, 'Write it and accept', '2', 'two different attack times could be chosen'],
+  ['G4', 'A2', (game) => chosen(game).by('P2', prepare(2)).wait(), /promise Report nothing$/, '1', 'only from you'],
   [
-    'G4',
-    'A2',
-    (game) => chosen(game).by('P2', prepare(2)).wait(),
-    [/^Write down/, 'Promise and report nothing'],
-    m.desk_reason_report,
+    'O3',
+    'P3',
+    (game) =>
+      promised(game)
+        .by('P1', accept(1, '06:00', ['A1']))
+        .answer('A1')
+        .by('P3', prepare(3))
+        .answer('A1', 'A3'),
+    'Propose 08:00',
+    '1',
+    '06:00 may already be chosen',
   ],
-  ['O3', 'P1', (game) => answer(askingAfterChoice(game)), ['Propose 06:00'], m.desk_reason_adopt],
+  ['O4', 'P1', crossing, 'Propose 06:00', '2', '07:00 may already be chosen'],
   [
-    'O4',
+    'O1',
     'P1',
-    crossing,
-    ['Propose 06:00'],
-    () => m.desk_reason_highest({ lower: 1, taken: '06:00', n: 2, value: '07:00' }),
+    (game) => asking(game).wait().reply('A1').copy().wait(),
+    'Propose 06:00',
+    '1',
+    'may have chosen a time already',
   ],
-  ['O1', 'P1', (game) => asking(game).wait().reply('A1').copy().wait(), ['Propose 06:00'], m.desk_reason_majority],
   [
     'O2',
     'P1',
     (game) => asking(game).answer('A1').by('P1', prepare(4)).answer('A2'),
-    ['Propose 06:00'],
-    m.desk_reason_stale,
+    'Propose 06:00',
+    '4',
+    'since the older promises',
   ],
-])('%s can be broken with stamps', (rule, seat, begin, taps, reason) => {
-  test('after the coach has said why it exists', async () => {
+  ['O7', 'P1', halfChosen, ATTACK, '1', 'may be chosen, and the armies would split.'],
+])('%s can be broken in one tap', (rule, seat, begin, stamp, row, harm) => {
+  test('after a warning in the line’s place, which says what can go wrong and points at a row', async () => {
     const game = await begin(battle(seat)).sit();
-    await tap(...taps);
-    expect(warning()).toContain(reason());
+    await tap(stamp);
+    expect([warning(), pointed(), document.querySelector('.desk h2.hidden') !== null]).toEqual([
+      expect.stringContaining(harm),
+      row,
+      true,
+    ]);
     await tap(m.letter_anyway());
-    expect(game.broken()).toContain(rule);
+    expect([game.broken(), experienceIn(game.play.header.id).slips]).toEqual([expect.arrayContaining([rule]), [rule]]);
   });
 
   test('unwarned, without a coach', async () => {
     const game = await begin(battle(seat, { level: 'exam' })).sit();
-    expect([canTap('Hint'), document.querySelector('.ahead')]).toEqual([false, null]);
-    await tap(...taps);
+    expect(canTap('Hint')).toBe(false);
+    await tap(stamp);
     expect([warning(), game.broken()]).toEqual(['', expect.arrayContaining([rule])]);
   });
 });
 
-test('a general answers in two taps, and a forgotten one breaks no rule', async () => {
-  const game = await proposedTo(battle('A2', { level: 'exam' })).sit();
-  await tap('Accept');
-  expect([warning(), game.moves]).toEqual([m.desk_how_agree({ n: 1 }), []]);
-  await tap(/^Write down/, 'Accept');
-  game.by('P2', prepare(2)).wait();
-  await tap(/^Write down/, 'Promise and report #1 06:00');
-  expect([game.moves.length, game.broken()]).toEqual([2, []]);
+describe('an officer', () => {
+  test('asks, proposes and attacks in three taps, and the replies land in the table', async () => {
+    const game = await battle('P1').sit();
+    await tap('Ask with #1');
+    game.wait().reply('A1').copy().reply('A2').wait(20_000);
+    await settled();
+    expect(round(1)).toMatch(/promised ?×2.*promised no time yet.*unknown/);
+    await tap('Propose 06:00');
+    game.answer('A1', 'A2');
+    await tap(ATTACK);
+    expect(game.moves.map(({ type }) => type)).toEqual(['prepare', 'accept', 'claim', 'announce', 'order']);
+    expect([round(1), stamps(), game.broken()]).toEqual([expect.stringMatching(/accepted.*accepted.*Chosen/), [], []]);
+  });
+
+  test('has a hint in the line’s place, the three rules one tap away, and every other move under More', async () => {
+    await asking(battle('P1')).answer('A1').sit();
+    await tap('Hint');
+    expect(prompt()).toBe(m.help_accept_look());
+    await tap('Rules');
+    expect(screen.getByRole('dialog').querySelectorAll('ol > li')).toHaveLength(3);
+    await tap('Close', 'More');
+    const moves = ['Ask again with #4', 'Resend to generals 2 and 3', 'Attack at 06:00', 'Stay in camp'];
+    expect(moves.filter(canTap)).toEqual(moves);
+  });
+
+  test('sends nothing with “Not yet”, which puts the stamps away until a letter or the time-out, and no longer', async () => {
+    const game = await asking(battle('P1', { level: 'exam' }))
+      .answer('A1')
+      .sit();
+    expect(control('Not yet').className).toBe(control('Propose 06:00').className);
+    await tap('Not yet');
+    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'generals 2 and 3' }), []]);
+    game.answer('A2');
+    await tap('Not yet');
+    await pass(game, 60);
+    await tap('Not yet');
+    expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4', 'Not yet'], []]);
+  });
+
+  test('keeps the offer to ask again when a late reply arrives', async () => {
+    const game = await asking(battle('P1')).sit();
+    await pass(game, 29);
+    expect(stamps()).toEqual([]);
+    await pass(game, 1);
+    expect(stamps()).toContain('Ask again with #4');
+    await pass(game.answer('A1'), 1);
+    expect(stamps()).toContain('Ask again with #4');
+  });
+
+  test('is led to suppose in their first battle, which sends nothing and ends with their move', async () => {
+    const game = await crossing(battle('P1')).sit();
+    expect(prompt()).toBe(m.desk_suppose_lead());
+    await tap('Suppose that general 3 accepted #2');
+    expect([round(2), prompt(), game.moves]).toEqual([
+      expect.stringContaining(m.round_would_be({ value: '07:00' })),
+      m.desk_suppose_safe(),
+      [],
+    ]);
+    await tap('Propose 07:00');
+    expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
+    cleanup();
+    await crossing(battle('P1')).sit();
+    expect(prompt()).toContain('have promised');
+  });
+
+  test('reads of a raid only until the next letter', async () => {
+    const game = await asking(battle('P1')).wait().sit();
+    await pass(game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }), 1);
+    expect(prompt()).toContain(m.table_recovered());
+    await pass(game.answer('A1'), 1);
+    expect([prompt(), stamps()]).toEqual([m.desk_ask_first(), ['Ask again with #4']]);
+  });
 });
 
-test('an officer begins with one number and its reason, and the advanced drawers are folded', async () => {
-  await battle('P1').sit();
-  expect([stamps(), canTap('Order'), canTap('Write freely')]).toEqual([['Ask with #1'], false, false]);
-  expect(page()).toContain(m.own_numbers({ numbers: '1, 4, 7' }));
-  await tap('More');
-  expect([canTap('Order'), canTap('Write freely')]).toEqual([true, true]);
-  await tap('Rules');
-  expect(page()).toContain(m.card_red_army());
+describe('a general', () => {
+  test('writes and replies in one tap, and sees a promise shut the lower numbers in their own column', async () => {
+    const game = await promised(battle('A2')).by('P2', prepare(2)).wait().sit();
+    await tap('Write #2 and promise');
+    expect(round(1)).toMatch(/unknown \? promised (shut by #2)+ unknown \?$/);
+    game.by('P2', accept(2, '07:00')).wait();
+    await tap('Write it and accept');
+    game.by('P1', prepare(4)).wait();
+    await tap('Write #4 and promise Report #2 07:00');
+    expect([game.moves.length, game.play.view.notebook]).toEqual([
+      3,
+      { promised: 4, accepted: { n: 2, value: '07:00' } },
+    ]);
+  });
+
+  test('is asked once whether their time is chosen', async () => {
+    const game = await chosen(battle('A2')).sit();
+    expect([prompt(), stamps()]).toEqual(['Is 06:00 chosen?', ['Yes', 'No', 'I can’t know']]);
+    await tap('I can’t know');
+    expect([prompt(), stamps(), game.moves]).toEqual([m.desk_quiz_right(), [], []]);
+    cleanup();
+    await chosen(battle('A2')).sit();
+    expect(stamps()).toEqual([]);
+  });
+
+  test('leaves the order to a person who is their officer for 15 s after the first announcement', async () => {
+    const game = await tell(battle('A2'), 'P1', 'A2').sit({ names: { P2: 'Bo' } });
+    await pass(game, 14);
+    await pass(tell(game, 'P3', 'A2'), 0);
+    expect([prompt(), stamps()]).toEqual([m.desk_officer_orders(), []]);
+    await pass(game, 1);
+    expect(stamps()).toEqual(['Attack at 06:00']);
+  });
+});
+
+test.each(['P2', 'A2'])('an announcement lies on %s’s desk as a letter', async (seat) => {
+  await tell(battle(seat), 'P1', seat).sit();
+  expect(screen.getByRole('article').textContent).toContain(m.letter_announce_means({ value: '06:00' }));
+  expect([prompt(), stamps()]).toEqual([m.desk_told(), ['Attack at 06:00']]);
+});
+
+describe('what a seat works out for its player', () => {
+  const ALL = ['a verdict', 'an inferred cell', 'supposing', 'a lit rule'];
+  const inClass = { room: { view: roomView({ seat: 'P1', rest: { class: 'ABCDEF' } }), play: null } };
+
+  test.each([
+    ['a coached game', {}, {}, ALL],
+    ['a battle in class', { battle: true }, inClass, ALL],
+    ['a battle with help off', { battle: true, level: 'exam' }, {}, ['an inferred cell', 'supposing']],
+    ['a lesson', {}, { lesson: builtIn('crossing') }, []],
+    ['other class work', {}, inClass, []],
+    ['an open question', {}, { cue: { task: 'claim', open: true } }, []],
+    ['a retry', { battle: true }, { past: { letter: null, retried: true } }, []],
+  ])('in %s', async (_, settings, { cue = null, ...props }, given) => {
+    const game = paxos('P1', { level: 'coached', ...settings });
+    game
+      .by('P2', prepare(2))
+      .answer(...GENERALS)
+      .by('P2', accept(2, '07:00', ['A1', 'A2']))
+      .answer('A1', 'A2');
+    game
+      .by('P1', prepare(4))
+      .answer(...GENERALS)
+      .by('P1', accept(4, '07:00'))
+      .answer('A1');
+    game.play.view.cue = cue;
+    await game.sit(props);
+    expect(round(2)).toMatch(/accepted.*accepted/);
+    const found = [round(2).includes(m.round_chosen()), page().includes(m.cell_passed()), canTap(/^Suppose/)];
+    await tap('Rules');
+    found.push(document.querySelector('li[aria-current]') !== null);
+    expect(ALL.filter((_one, i) => found[i])).toEqual(given);
+  });
 });

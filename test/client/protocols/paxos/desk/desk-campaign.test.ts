@@ -6,7 +6,7 @@ import ResumedNotice from '../../../../../client/game/room/notices/ResumedNotice
 import RoomSound from '../../../../../client/game/seat/RoomSound.svelte';
 import SeatBar from '../../../../../client/game/seat/SeatBar.svelte';
 import SoundSwitch from '../../../../../client/game/seat/SoundSwitch.svelte';
-import { nightBriefing, nightTitle } from '../../../../../client/ui/words/nights.ts';
+import { nightBriefing } from '../../../../../client/ui/words/nights.ts';
 import { canTap, control, page, prompt, settled, tap, warning } from '../../../support/desk.ts';
 import { roomView } from '../../../support/rooms.ts';
 import { chosen, paxos, prepare, promised, type SeatedGame } from '../../../support/seated-game.ts';
@@ -57,8 +57,8 @@ describe('an officer in a stored campaign of Paxos', () => {
   test('resends to the silent generals', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
     await pass(game, 25);
-    await tap(/^Resend.* 2$/, /^Resend.* 3$/);
-    expect(game.moves).toEqual([prepare(1, ['A2']), prepare(1, ['A3'])]);
+    await tap('More', 'Resend to generals 2 and 3');
+    expect(game.moves).toEqual([prepare(1, ['A2', 'A3'])]);
   });
 
   test('plays the night through at the plain desk', async () => {
@@ -93,7 +93,7 @@ describe('a general', () => {
   });
 
   test('reads the night’s briefing until their first move, or for a few seconds', async () => {
-    const briefing = `${nightTitle(castOf({}), 2)} ${nightBriefing(castOf({}), 2)} You’re now general 2.`;
+    const briefing = `${nightBriefing(castOf({}), 2)} ${m.class_now_general()}`;
     await paxos('A2', NIGHT).by('P1', prepare(1)).wait().sit();
     expect(page()).toContain(briefing);
     await tap('Refuse');

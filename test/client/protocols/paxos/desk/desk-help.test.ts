@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { stumbles } from '../../../../../shared/wire/stumbles.ts';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { canTap, page, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';
+import { canTap, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';
 import { accept, crossing, paxos, prepare, type SeatedGame } from '../../../support/seated-game.ts';
 
 afterEach(() => {
@@ -18,10 +18,10 @@ const asked = (level: string) => paxos('A2', { level }).by('P1', prepare(1)).wai
 describe('a warning', () => {
   test('can be dismissed, and goes by itself once a letter makes it untrue', async () => {
     const game = await paxos('P1', { level: 'coached' }).by('P1', prepare(1)).answer('A1').sit();
-    await tap('Propose 06:00', 'Dismiss');
+    await tap('Propose 06:00', m.letter_fix());
     expect(warning()).toBe('');
     await tap('Propose 06:00');
-    expect(warning()).toContain('only 1 promise');
+    expect(warning()).toContain('Only one general has promised #1');
     game.answer('A2');
     await settled();
     expect([warning(), game.moves]).toEqual(['', []]);
@@ -35,11 +35,11 @@ describe('a warning', () => {
     expect([warning(), game.moves[0]?.reply.accepted]).toEqual(['', { n: 2, value: '07:00' }]);
   });
 
-  test('gives the facts, and goes as soon as the player changes anything', async () => {
+  test('gives the facts, and is reported along with the move that replaces it', async () => {
     const game = await crossing(paxos('P1', { level: 'coached' })).sit();
     await tap('Propose 06:00');
-    expect(warning()).toContain('The highest-numbered report is 07:00 under number 2.');
-    await tap('Propose');
+    expect(warning()).toBe(m.remark_O4({ highest_time: '07:00', highest_n: 2 }));
+    await tap(m.letter_fix());
     expect(canTap(m.letter_anyway())).toBe(false);
     await tap('Propose 07:00');
     expect([game.tried, game.moves]).toEqual([[accept(4, '06:00'), accept(4, '07:00')], [accept(4, '07:00')]]);
@@ -49,7 +49,7 @@ describe('a warning', () => {
   test('doesn’t follow the player to another letter', async () => {
     await asked('coached').by('P2', prepare(2)).wait().sit();
     await tap('Refuse');
-    expect(warning()).toContain(m.rule_L1_name());
+    expect(warning()).toBe(m.remark_L1({ n: 1 }));
     await tap('prepare #2, from officer 2');
     expect(warning()).toBe('');
   });
@@ -93,9 +93,9 @@ describe('hints', () => {
   test('say where to look, then the rule, and at the guided level point at the taps without making them', async () => {
     const game = await asked('guided').sit();
     await tap(m.help_button());
-    expect(page()).toContain(m.help_answer_prepare_look());
+    expect(prompt()).toBe(m.help_answer_prepare_look());
     await tap(m.help_more());
-    expect([page(), shown()]).toEqual([expect.stringContaining(m.help_answer_prepare_rule()), []]);
+    expect([prompt(), shown()]).toEqual([m.help_answer_prepare_rule(), []]);
     await tap(m.help_show());
     expect([shown().length, game.moves]).toEqual([2, []]);
     await tap(...shown());

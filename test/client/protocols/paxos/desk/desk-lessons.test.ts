@@ -34,9 +34,9 @@ function paxosTaps(move, { received, notebook, header }): readonly (string | Reg
   if (canTap(m.desk_scripted())) return [m.desk_scripted()];
   switch (move.type) {
     case 'prepare':
-      return [`Ask with #${move.n}`];
+      return [...(canTap('Ask again') ? ['Ask again'] : []), `Ask with #${move.n}`];
     case 'accept':
-      return [`Propose ${move.value}`];
+      return [new RegExp(`^Propose ${move.value}( with #${move.n})?$`)];
     case 'claim':
       return [new RegExp(`^Announce ${move.value}|${move.value} is chosen`)];
     case 'announce':

@@ -2,6 +2,9 @@
 import { cleanup } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
+import { hintWords } from '../../../../../client/ui/words/by-id.ts';
+import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { hintsOn as commitHintsOn } from '../../../../../shared/protocols/two-phase-commit/help.ts';
 import { canTap, page, tap, warning } from '../../../support/desk.ts';
 import {
   accept,
@@ -31,6 +34,7 @@ interface Mistake {
 }
 
 const write = (n: number) => `Write down #${n} as promised`;
+const RESEND = ['More', /^Resend/];
 const VOTE = 'Write down #1 06:00 as accepted';
 
 const asked = (game: SeatedGame) => game.by('P1', prepare(1)).wait();
@@ -114,7 +118,7 @@ const PAXOS: readonly Mistake[] = [
     ...OFFICER,
     after: (game) => asked(game).answer('A1'),
     wrong: ['Propose 06:00'],
-    right: ['Resend prepare #1 to general 3'],
+    right: RESEND,
   },
   {
     rule: 'O1',
@@ -122,15 +126,15 @@ const PAXOS: readonly Mistake[] = [
     ...OFFICER,
     after: (game) => copied(asked(game), 'A1'),
     wrong: ['Propose 06:00'],
-    right: ['Resend prepare #1 to general 3'],
+    right: RESEND,
   },
   {
     rule: 'O2',
     what: 'counting an old reply',
     ...OFFICER,
     after: (game) => asked(game).answer('A1').by('P1', prepare(4)).answer('A2'),
-    wrong: ['Propose 06:00'],
-    right: ['Resend prepare #4 to general 3'],
+    wrong: ['Propose 06:00 with #4'],
+    right: RESEND,
   },
   {
     rule: 'O3',
@@ -153,8 +157,8 @@ const PAXOS: readonly Mistake[] = [
     what: 'two times under one number',
     ...OFFICER,
     after: (game) => reported(game).answer('A3').by('P1', accept(4, '07:00')),
-    wrong: ['Propose 06:00'],
-    right: ['Resend accept #4, 07:00 to general 3'],
+    wrong: ['More', 'Propose 06:00'],
+    right: RESEND,
   },
   {
     rule: 'O7',
@@ -162,7 +166,7 @@ const PAXOS: readonly Mistake[] = [
     ...OFFICER,
     after: halfChosen,
     wrong: ['Announce 06:00'],
-    right: ['Resend accept #1, 06:00 to general 3'],
+    right: RESEND,
   },
   {
     rule: 'O7',
@@ -170,15 +174,15 @@ const PAXOS: readonly Mistake[] = [
     ...OFFICER,
     after: (game) => copied(promised(game).by('P1', accept(1, '06:00')).wait(), 'A1'),
     wrong: ['Announce 06:00'],
-    right: ['Resend accept #1, 06:00 to general 3'],
+    right: RESEND,
   },
   {
     rule: 'X1',
     what: 'ordering without proof',
     ...GENERAL,
     after: (game) => proposedTo(game).answer('A2'),
-    wrong: ['Order', 'Attack at 06:00'],
-    right: ['Order', 'Stay in camp'],
+    wrong: ['More', 'Attack at 06:00'],
+    right: ['More', 'Stay in camp'],
     unblocked: true,
   },
 ];
@@ -238,6 +242,13 @@ const TWO_PHASE_COMMIT: readonly Mistake[] = [
   },
 ];
 
+/** Expects the desk to show the referee's sentence for the move that was stopped. */
+function expectWarning(game: SeatedGame, rule: string): void {
+  const { view } = game.play;
+  const [hint] = (view.header.protocol === undefined ? hintsOn : commitHintsOn)(view, game.aids.at(-1).command);
+  expect([hint.rule, warning()]).toEqual([rule, hintWords(hint)]);
+}
+
 describe.each(
   [
     ...PAXOS.map((mistake) => ({ ...mistake, newGame: paxos })),
@@ -262,11 +273,7 @@ describe.each(
   test.each(['coached', 'guided'])('is explained in words at the %s level', async (level) => {
     const game = await tapped(level, wrong);
     const blocks = level === 'guided' && unblocked === undefined;
-    const name = m[`rule_${rule}_name`]();
-    const objection = blocks ? m.letter_referee_blocks : m.letter_referee_warns;
-    expect(warning()).toContain((rule === 'L1' ? m.letter_referee_advises : objection)({ name }));
-    await tap(m.letter_why());
-    expect(warning()).toContain(m[`rule_${rule}_right`]());
+    expectWarning(game, rule);
     expect(page()).not.toMatch(/\b[GOLXTD]\d{1,2}\b|[Cc]laim/);
     expect([game.moves, game.objections, game.aids]).toMatchObject([[], [rule], [{ type: 'stopped' }]]);
     expect(canTap(m.letter_anyway())).toBe(!blocks);
@@ -292,13 +299,13 @@ test('O8: an announcement without proof is a mistake of its own', async () => {
     .by('P1', claim)
     .sit();
   await tap('Announce 06:00');
-  expect(warning()).toContain(m.rule_O8_name());
+  expect(warning()).toBe(m.remark_O8({ time: '06:00' }));
 });
 
 test('a refusal goes through after a lower number was written and stopped', async () => {
   const game = await asked(outbid(paxos('A2', { level: 'guided' }))).sit();
   await tap(write(1), 'Promise');
-  expect(warning()).toContain(m.rule_G1_name());
+  expectWarning(game, 'G1');
   await tap('Refuse');
   expect([warning(), game.moves]).toMatchObject(['', [{ entry: {}, reply: { kind: 'reject', promised: 2 } }]]);
   expect(game.broken()).toEqual([]);
@@ -306,8 +313,8 @@ test('a refusal goes through after a lower number was written and stopped', asyn
 
 test.each([
   ['G1', paxos, 'A2', (game) => asked(outbid(game)), ['Promise']],
-  ['D1', paxos, 'A2', asked, [write(1), 'No reply']],
-  ['D2', paxos, 'A2', proposedTo, [write(1), VOTE, 'No reply']],
+  ['D1', paxos, 'A2', asked, [write(1), 'More', 'No reply']],
+  ['D2', paxos, 'A2', proposedTo, [write(1), VOTE, 'More', 'No reply']],
   [
     'T11',
     twoPhaseCommit,
@@ -318,7 +325,7 @@ test.each([
 ])('%s: an odd move gets a warning, but is never blocked', async (rule, newGame, seat, after, taps) => {
   const game = await after(newGame(seat, { level: 'guided' })).sit();
   await tap(...taps);
-  expect(warning()).toContain(m.letter_referee_advises({ name: m[`rule_${rule}_name`]() }));
+  expectWarning(game, rule);
   await tap(m.letter_anyway());
   expect([warning(), game.broken()]).toEqual(['', [rule]]);
 });
@@ -329,5 +336,5 @@ test('D4: a time that two empty promises allow is sent at once, although a third
     .sit();
   await tap('Propose 06:00');
   expect(game.broken()).toEqual(['D4']);
-  expect(warning()).toContain('safe only because generals 1 and 3 make a majority');
+  expect(warning()).toMatch(/safe only because .*generals 1 and 3 /);
 });

@@ -8,7 +8,19 @@ import { slipsIn } from '../../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { questionAt } from '../../../../../shared/learning/lessons/scene-questions.ts';
-import { canTap, fill, notebook, page, prompt, showMe, shown, stamps, tap, warning } from '../../../support/desk.ts';
+import {
+  canTap,
+  fill,
+  notebook,
+  page,
+  prompt,
+  showMe,
+  shown,
+  stamps,
+  tap,
+  warning,
+  writeFreely,
+} from '../../../support/desk.ts';
 import { builtIn } from '../../../support/lessons.ts';
 import { quiet, soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
 import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
@@ -56,7 +68,7 @@ describe('prompts', () => {
     expect(prompt()).toBe(m.officer_advice_accept({ n: 1, time: '06:00' }));
     await send(game, 'Propose 06:00');
     expect(game.view().sent.map(({ to }) => to)).toEqual(['A1', 'A2', 'A3', 'A1', 'A2']);
-    expect(prompt()).toBe(m.officer_advice_again({ n: 3 }));
+    expect(prompt()).toContain(m.officer_advice_again({ n: 3 }));
     await send(game, 'Ask with #3');
     expect(game.view().proposer.highest).toBe(3);
   });
@@ -64,16 +76,16 @@ describe('prompts', () => {
   test('move on when officer 2 proposes the reported time again and proves it under number 2', async () => {
     const game = await soloLesson('one-after-another', 'P2');
     await send(game, 'Ask with #2');
-    expect(prompt()).toBe(m.table_what_now());
+    expect(prompt()).toContain(m.table_what_now());
     await send(game, 'Propose 06:00');
     await send(game, '06:00 is chosen');
     expect(game.view().claims).toEqual([{ n: 2, value: '06:00' }]);
-    expect(prompt()).toBe(m.officer_advice_announce({ time: '06:00' }));
+    expect(prompt()).toContain(m.officer_advice_announce({ time: '06:00' }));
   });
 
   test('warn before another officer’s number goes out', async () => {
     const game = await soloLesson('overtaken', 'P2');
-    await tap('More', 'Write freely');
+    await writeFreely();
     await fill({ Number: '3' });
     await tap(m.free_send());
     expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s.'), []]);
@@ -89,7 +101,7 @@ describe('prompts', () => {
   test('ask a general to take up a letter that was put aside', async () => {
     await soloLesson('one-general', 'A2');
     await tap('More', 'No reply');
-    expect(prompt()).toBe(m.desk_letter_aside());
+    expect(prompt()).toContain(m.desk_letter_aside());
     await tap(/^prepare #1, from/);
     expect(canTap('Promise')).toBe(true);
   });
@@ -209,7 +221,7 @@ describe('a closing question', () => {
   });
 });
 
-describe('the board shows', () => {
+describe('the desk tells of', () => {
   test('rain, until the general’s next move', async () => {
     const game = await soloLesson('lost-notebook', 'A2');
     const RAIN = 'Rain has soaked your notebook.';
@@ -219,9 +231,9 @@ describe('the board shows', () => {
     };
     expect(page()).not.toContain(RAIN);
     await answer();
-    expect(page()).toContain(RAIN);
+    expect(prompt()).toContain(RAIN);
     expect(notebook()).not.toContain('#1');
-    expect(page()).toContain('Reply from what’s in the notebook now.');
+    expect(prompt()).toContain('Reply from what’s in the notebook now.');
     await answer();
     expect(page()).not.toContain(RAIN);
   });

@@ -6,7 +6,7 @@ import SeatPicture from '../../../../../client/learning/lessons/SeatPicture.svel
 import { lessonCard } from '../../../../../shared/host/class/assignment-views.ts';
 import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { LESSONS } from '../../../../support/built-in-lessons.ts';
-import { canTap, control, notebook, settled, stamps, tap, warning } from '../../../support/desk.ts';
+import { canTap, control, notebook, settled, stamps, tap } from '../../../support/desk.ts';
 import { render } from '../../../support/render.ts';
 import { soloLesson, type SoloLesson } from '../../../support/solo-lesson.ts';
 
@@ -34,54 +34,33 @@ describe('the controls', () => {
     const game = await soloLesson('one-officer', 'P1');
     expect(stamps()).toEqual(['Ask with #1', 'Ask with #2', 'Ask with #3']);
     await moveOn(game, 2);
-    expect([stamps(), drawers(), canTap('Hint')]).toEqual([['06:00 is chosen'], ['More'], false]);
+    expect([stamps(), drawers()]).toEqual([['06:00 is chosen'], ['Goal', 'Rules', 'Letters', 'More']]);
     cleanup();
     await moveOn(await soloLesson('vanished', 'P2'));
     expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
   });
 
-  test('that are put away are one tap away', async () => {
+  test('of the other steps are under More', async () => {
     await moveOn(await soloLesson('one-officer', 'P1'), 2);
     await tap('More');
-    expect([canTap('Ask'), canTap('Hint')]).toEqual([true, true]);
-    expect(drawers()).toEqual(expect.arrayContaining(['Goal', 'Rules', 'Order', 'Write freely']));
-    await tap('Less');
-    expect(canTap('Ask')).toBe(false);
+    expect(['Ask with #2', 'Propose 06:00', 'Stay in camp'].filter(canTap)).toHaveLength(3);
   });
 
-  test('include a hint once a tap has gone wrong', async () => {
-    await soloLesson('one-general', 'A2');
-    expect(canTap('Hint')).toBe(false);
-    await tap('Promise');
-    expect([warning(), canTap('Hint')]).toEqual([expect.stringContaining(m.rule_G2_name()), true]);
-  });
-
-  test('include every kind of move where choosing it is the point', async () => {
+  test('include every kind of move where choosing it is the point, and a hint before any tap has gone wrong', async () => {
     await moveOn(await soloLesson('one-after-another', 'P2'));
-    for (const [step, stamp] of Object.entries({
-      Ask: 'Ask with #4',
-      Propose: 'Propose 06:00',
-      Announce: '06:00 is chosen',
-    })) {
-      await tap(step);
-      expect(stamps()).toContain(stamp);
-    }
+    expect([stamps(), canTap('Hint')]).toEqual([
+      ['Propose 06:00', 'Propose 07:00', '06:00 is chosen', 'Ask again'],
+      true,
+    ]);
+    await tap('Ask again');
+    expect(stamps()).toEqual(['Ask with #2', 'Ask with #4', 'Ask with #6', 'Not yet']);
+    await tap('Not yet');
+    expect(stamps()).toContain('06:00 is chosen');
   });
 
   test('of a general leave the reply to the player', async () => {
     await soloLesson('one-general', 'A2');
     expect(stamps().slice(-2)).toEqual(['Promise', 'Refuse']);
-  });
-
-  test.each([
-    ['one-general', 'A2', false],
-    ['one-officer', 'A2', true],
-    ['retry', 'P1', true],
-    ['yes-is-a-promise', 'A2', false],
-    ['one-raid', 'A2', true],
-  ])('of %s as %s include the rules only if an earlier lesson taught the role some', async (id, seat, isTaught) => {
-    await soloLesson(id, seat);
-    expect([drawers().includes('Rules'), drawers().includes('Write freely')]).toEqual([isTaught, false]);
   });
 
   test('of two-phase commit are those of the vote, or of telling the decision', async () => {
@@ -111,7 +90,7 @@ describe('the task', () => {
     ['one-general', 'A2', m.task_general_choose],
     ['lost-notebook', 'A2', m.task_general],
     ['two-armies', 'P1', m.task_two_armies],
-    ['stubborn-officer', 'P1', m.task_saboteur_officer],
+    ['stubborn-officer', 'P1', () => 'For your eyes only: send 06:00'],
     ['all-or-none', 'P1', m.tpc_task_officer],
     ['one-raid', 'A2', m.tpc_task_general],
   ])('of %s is that of %s', async (id, seat, words) => {
@@ -121,15 +100,6 @@ describe('the task', () => {
 });
 
 describe('the officers on the board', () => {
-  test('are those of the scene, at the desk and at dawn', async () => {
-    const game = await soloLesson('one-general', 'A2');
-    expect(officers()).toEqual(['P1', 'P2']);
-    await moveOn(game, 5);
-    await screen.findByText(m.question_closing());
-    document.querySelector('.closing').remove();
-    expect(new Set(officers())).toEqual(new Set(['P1', 'P2']));
-  });
-
   test.each(LESSONS.map((lesson) => [lesson.id, lesson]))(
     'are those of the scene in the picture of %s',
     (_, lesson) => {

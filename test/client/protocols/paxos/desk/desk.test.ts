@@ -8,14 +8,15 @@ import {
   canTap,
   control,
   heard,
-  letters,
   notebook,
   page,
   prompt,
+  round,
   settled,
   stamps,
   tap,
   warning,
+  writeFreely,
 } from '../../../support/desk.ts';
 import {
   accept,
@@ -70,7 +71,7 @@ describe('a general', () => {
 
   test('gets one letter at a time, oldest first, and each starts blank', async () => {
     await askedTwice().sit({ names: { P1: 'Ann', P2: 'Bo' } });
-    expect([prompt(), letters()]).toEqual([m.desk_asks({ who: 'Ann' }), ['prepare #2, from Bo']]);
+    expect([prompt(), canTap(/, from Ann/)]).toEqual([m.desk_asks({ who: 'Ann' }), false]);
     await tap(write(1), 'prepare #2, from Bo');
     expect([prompt(), pressed()]).toEqual([m.desk_asks({ who: 'Bo' }), []]);
     await tap(...promise(2));
@@ -87,7 +88,7 @@ describe('a general', () => {
 
   test('can leave a letter without a reply, and take it up again', async () => {
     const game = await asked().sit();
-    await tap('No reply');
+    await tap('More', 'No reply');
     expect([canTap('Promise'), game.moves]).toEqual([false, []]);
     await tap('prepare #1, from officer 1', ...promise(1));
     expect(game.moves).toHaveLength(1);
@@ -95,9 +96,9 @@ describe('a general', () => {
 
   test('can answer again from the history, which marks a copy', async () => {
     const game = await paxos('A2').by('P1', prepare(1)).copy().wait(60_000).sit();
-    await tap(...promise(1));
+    await tap(...promise(1), 'Letters');
     expect(page()).toContain('from officer 1, arrived twice');
-    await tap('Letters', 'Reply to officer 1: prepare #1', 'Promise');
+    await tap('Reply to officer 1: prepare #1', 'Promise');
     expect(game.moves.map(({ entry }) => entry)).toEqual([{ promised: 1 }, {}]);
     expect(canTap('Promise')).toBe(false);
   });
@@ -110,7 +111,7 @@ describe('a general', () => {
     expect(stamps()).toEqual(['Attack at 08:00', 'Stay in camp']);
     await tap('Attack at 08:00');
     expect(page()).toContain(m.order_standing_attack({ value: '08:00' }));
-    await tap('Order', 'Stay in camp');
+    await tap('More', 'Stay in camp');
     expect([page(), screen.queryByRole('dialog')]).toEqual([expect.stringContaining(m.order_standing_hold()), null]);
     expect(game.moves.map(({ value }) => value)).toEqual(['08:00', null]);
   });
@@ -152,34 +153,34 @@ describe('an officer', () => {
     expect(game.broken()).toEqual([]);
   });
 
-  test('resends in one tap, on the hill of a general who hasn’t answered', async () => {
+  test('resends to the generals who haven’t answered', async () => {
     const game = await paxos('P1').by('P1', prepare(1)).answer('A1').sit();
-    await tap('Resend prepare #1 to general 3');
+    await tap('More', 'Resend to generals 2 and 3');
     game.answer('A2').by('P1', accept(1, '06:00')).answer('A2');
-    await tap('Resend accept #1, 06:00 to general 3');
-    expect(game.moves).toEqual([prepare(1, ['A3']), accept(1, '06:00', ['A3'])]);
+    await tap('More', /^Resend/);
+    expect(game.moves).toEqual([prepare(1, ['A2', 'A3']), accept(1, '06:00', ['A1', 'A3'])]);
   });
 
   test('is offered numbers and times that give nothing away', async () => {
     await crossing(paxos('P1', { level: 'guided' })).sit();
-    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00']);
-    await tap('Ask');
-    expect(stamps()).toEqual(['Ask with #4', 'Ask with #7', 'Ask with #10', 'Next: Propose']);
+    expect(stamps()).toEqual(['Propose 06:00', 'Propose 07:00', 'Not yet']);
+    await tap('More');
+    expect([4, 7, 10].map((n) => canTap(`Ask with #${n}`))).toEqual([true, true, true]);
   });
 
   test('can prove a time with the reports in promises', async () => {
     const game = await chosen(paxos('P2')).by('P2', prepare(2)).answer('A1', 'A2').sit();
-    await tap('Announce 06:00');
+    await tap('More', 'Announce 06:00');
     expect(game.moves).toMatchObject([{ type: 'claim', n: 1, value: '06:00' }, { type: 'announce' }]);
     expect(game.broken()).toEqual([]);
   });
 
-  test('keeps a proof on the board, however many replies follow it', async () => {
+  test('keeps a proof, however many replies follow it', async () => {
     const game = chosen(paxos('P1'));
     game.by('P2', prepare(20)).answer(...GENERALS);
     for (const n of [4, 7, 10]) game.by('P1', prepare(n)).answer('A1', 'A2');
     await game.sit();
-    await tap('Announce 06:00');
+    await tap('More', 'Announce 06:00');
     expect(game.play.view.claims).toEqual([{ n: 1, value: '06:00' }]);
   });
 
@@ -189,26 +190,10 @@ describe('an officer', () => {
     await tap('Ask with #6');
     game.answer('A1', 'A5');
     await tap('Propose 06:00');
-    expect(warning()).toContain(m.rule_O1_name());
+    expect(warning()).toContain('Only 2 generals have promised #6, and you need three.');
     game.answer('A4');
     await tap('Propose 06:00');
     expect(game.moves).toEqual([prepare(6, all), accept(6, '06:00', all)]);
-  });
-
-  test('is told what it knows, and what it can’t know', async () => {
-    const game = await paxos('P1')
-      .by('P1', prepare(1))
-      .answer('A3')
-      .sit({ names: { A1: 'Ann', A3: 'Cy' } });
-    await tap('Letters');
-    expect(page()).toContain(m.wait_have_promised({ n: 1, who: 'Cy' }));
-    expect(page()).toContain(m.wait_silent({ who: 'Ann and general 2' }));
-    game.by('P2', { type: 'announce', to: ['P1'], value: '07:00' }).wait();
-    await tap('Close', 'Attack');
-    expect([page(), canTap('Attack at 07:00')]).toEqual([
-      expect.stringContaining('we attack at 07:00, from officer 2'),
-      true,
-    ]);
   });
 
   test('with announcements only, confirms twice and then has to give an order', async () => {
@@ -235,7 +220,7 @@ describe('a move', () => {
     let reconnect;
     game.answerWith = new Promise((resolve) => (reconnect = resolve));
     await game.sit({ connected: false });
-    await tap(...promise(1), 'Promise', write(1), 'Refuse', 'No reply');
+    await tap(...promise(1), 'Promise', write(1), 'Refuse');
     expect([page(), pressed().length]).toEqual([expect.stringContaining(m.letter_kept()), 1]);
     reconnect(null);
     await settled();
@@ -257,10 +242,9 @@ describe('a move', () => {
   test('can’t be made in a pause, or by a partner, who can still read', async () => {
     await asked({ level: 'guided' }).sit({ paused: true });
     expect([stamps(), canTap(m.help_button())]).toEqual([[], false]);
-    expect(page()).toContain(m.letter_prepare_means());
-    await tap('Order');
-    expect(canTap('Stay in camp')).toBe(false);
-    await tap('Close', 'Write freely');
+    expect(page()).toContain(m.letter_prepare_means({ n: 1 }));
+    await writeFreely();
+    expect(['Stay in camp', 'No reply'].filter(canTap)).toEqual([]);
     expect([await screen.findByRole('form'), canTap(m.free_send())]).toEqual([expect.anything(), false]);
   });
 
@@ -282,17 +266,18 @@ describe('at dawn', () => {
     await settled();
     expect(screen.getByRole('timer').textContent).toBe('60 s');
     game.by('P2', prepare(2)).wait();
-    await tap('No reply');
+    await tap('More', 'No reply');
     expect([prompt(), stamps()]).toEqual([m.order_dawn(), ['Attack at 06:00', 'Stay in camp']]);
     await tap('Stay in camp');
     expect([game.moves, canTap('Promise')]).toEqual([[{ type: 'order', value: null }], true]);
   });
 
-  test('a solo player who is done can call it', async () => {
+  test('a solo player is offered it once they are done, and not while they wait for replies', async () => {
     const calls = [];
     await paxos('P1').sit({ ondawn: (done) => calls.push(done) });
-    expect(canTap(m.lesson_dawn())).toBe(false);
-    await tap('Order', 'Stay in camp', m.lesson_dawn());
+    await tap('Ask with #1');
+    expect(stamps()).toEqual([]);
+    await tap('More', 'Stay in camp', m.lesson_dawn());
     expect(calls).toEqual([true]);
   });
 });
@@ -302,10 +287,10 @@ describe('a raid', () => {
     const game = await promised(paxos('P1')).sit();
     game.by('host', { type: 'raid', seat: 'P1' });
     await settled();
-    expect([letters(), stamps(), page()]).toEqual([[], [], expect.stringContaining(m.table_raided())]);
+    expect([round(1), stamps(), prompt()]).toEqual([expect.not.stringContaining('promised'), [], m.table_raided()]);
     game.by('host', { type: 'recover', seat: 'P1' });
     await settled();
-    expect(page()).toContain(m.table_recovered());
+    expect(prompt()).toBe(`${m.table_recovered()} ${m.desk_ask_first()}`);
     await tap('Ask with #4');
     expect(page()).not.toContain(m.table_recovered());
   });
@@ -336,7 +321,7 @@ describe('the fog', () => {
       pages.push(document.body.innerHTML.replaceAll(/\bc\d+\b/g, ''));
       cleanup();
     }
-    expect(pages[0]).toContain(m.desk_no_reply());
+    expect(pages[0]).toContain(m.cell_unknown());
     expect(pages).toEqual([pages[0], pages[0], pages[0]]);
   });
 

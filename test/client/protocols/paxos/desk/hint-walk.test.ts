@@ -2,7 +2,6 @@
 import { cleanup, render, screen } from '../../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
 import { hintWords } from '../../../../../client/ui/words/by-id.ts';
-import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
 import Obstacle from '../../../../../client/game/seat/Obstacle.svelte';
 import { Submission } from '../../../../../client/game/seat/submission.svelte.ts';
@@ -39,9 +38,8 @@ function tryAt(level: HelpLevel, view: PlayerView, command: PlayerCommand): Trie
   submission.submit(command);
   render(Obstacle, { submission });
   const said = screen.queryByRole('alert')?.textContent ?? null;
-  const mayGoOn = screen.queryByRole('button', { name: m.letter_anyway() }) !== null;
   cleanup();
-  return { said, sent: sent.length > 0, mayGoOn };
+  return { said, sent: sent.length > 0, mayGoOn: submission.isWarning };
 }
 
 /** The first act of each sentence that breaks nothing else, while its player still sees what it saw then. */
@@ -63,12 +61,14 @@ function* firsts(): Generator<{ readonly view: PlayerView; readonly command: Pla
 
 test('each rule has its sentence: guided stops what is certain, coached warns, exam is silent', () => {
   const walked = new Map<Sentence, RuleId>();
+  const long: Sentence[] = [];
   for (const { view, command, remark } of firsts()) {
     const { rule, sentence, certain } = remark;
     walked.set(sentence, rule);
     const sentences = new Set<string>();
     for (const spoken of LANGUAGES) {
       language.choose(spoken);
+      if (hintWords(remark).split(' ').length > 25) long.push(sentence);
       for (const level of LEVELS) {
         const where = `${sentence} ${level} ${spoken}`;
         const { said, sent, mayGoOn } = tryAt(level, view, command);
@@ -81,16 +81,13 @@ test('each rule has its sentence: guided stops what is certain, coached warns, e
         const blocks = level === 'guided' && certain && remark.severity !== 'odd';
         expect(mayGoOn, where).toBe(!blocks);
         expect(said, where).toContain(hintWords(remark));
-        const name = m[`rule_${rule}_name` as const]();
-        const objection = blocks ? m.letter_referee_blocks : m.letter_referee_warns;
-        const isSafe = remark.severity === 'odd' || remark.severity === 'slow';
-        expect(said, where).toContain((isSafe ? m.letter_referee_advises : objection)({ name }));
         expect(said, where).not.toMatch(/[{}]|undefined|null|NaN|\b[GOLXD]\d{1,2}\b|[Cc]laim/);
         sentences.add(hintWords(remark));
       }
     }
     expect(sentences.size, `${sentence} says the same in both languages`).toBe(LANGUAGES.length);
   }
+  expect(long.sort(), 'sentences of more than 25 words').toEqual(['D4', 'O6', 'O6_foreign']);
   expect([...walked.keys()].sort()).toEqual([...SENTENCES].sort());
   expect(new Set(walked.values())).toEqual(new Set(RULES.map(({ id }) => id)));
 });

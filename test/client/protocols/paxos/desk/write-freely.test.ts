@@ -2,7 +2,7 @@
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { canTap, fill, tap, warning } from '../../../support/desk.ts';
+import { canTap, fill, tap, warning, writeFreely } from '../../../support/desk.ts';
 import {
   accept,
   chosen,
@@ -17,7 +17,7 @@ afterEach(cleanup);
 
 async function open(game: SeatedGame): Promise<void> {
   await game.sit();
-  await tap('Write freely');
+  await writeFreely();
   await screen.findByRole('form');
 }
 
@@ -119,7 +119,7 @@ describe('in Paxos', () => {
     await open(game);
     await fill({ Move: 'accept', 'Attack time': '06:00' });
     await tap(m.free_send());
-    expect(warning()).toContain(m.rule_O1_name());
+    expect(warning()).toBe(m.remark_O1_unprepared({ n: 1 }));
     await fill({ 'Attack time': '07:00' });
     expect(canTap(m.letter_anyway())).toBe(false);
     await tap(m.free_send(), m.letter_anyway());
