@@ -87,7 +87,7 @@ test('each rule has its sentence: guided stops what is certain, coached warns, e
     }
     expect(sentences.size, `${sentence} says the same in both languages`).toBe(LANGUAGES.length);
   }
-  expect(long.sort(), 'sentences of more than 25 words').toEqual(['D4', 'O6', 'O6_foreign']);
+  expect(long.sort(), 'sentences of more than 25 words').toEqual([]);
   expect([...walked.keys()].sort()).toEqual([...SENTENCES].sort());
   expect(new Set(walked.values())).toEqual(new Set(RULES.map(({ id }) => id)));
 });
