@@ -8,7 +8,6 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
   import type { GameView, RoomView } from '../../../shared/wire/room-view.ts';
-  import { withBase } from '../../platform/browser/base.ts';
   import type { Battle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -160,7 +159,7 @@
     {:else if isBattle && game === undefined}
       <p class="waiting-note heading-5" role="status">{m.dawn_opening()}</p>
     {:else if isBattle && dawn && finished}
-      {@const retry = model.ownSession && withBase(`/replay/${encodeURIComponent(model.ownSession)}/retry`)}
+      {@const retry = model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`}
       {@const onrest = () => void ((judgement = story.headline.words), showResult())}
       <div class="whole">
         <dawn.Battle {...finished} {story} isFresh={isFresh && judgement === null} {retry} {onrest} children={next} />

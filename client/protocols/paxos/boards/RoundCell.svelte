@@ -1,9 +1,21 @@
+<script lang="ts" module>
+  /** What pressing a cell does. */
+  export interface Press {
+    /** For screen readers. */
+    readonly label: string;
+    /** Replaces what the cell says. */
+    readonly title?: string | undefined;
+    readonly pressed?: boolean;
+    readonly hinted?: boolean;
+    readonly onpress: () => void;
+  }
+</script>
+
 <script lang="ts">
   import { armyOf } from '../../../../shared/engine/game/seats.ts';
   import type { Cell } from '../../../../shared/protocols/paxos/table/table.ts';
   import Messenger from '../../../ui/board/Messenger.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import type { Press } from './RoundTable.svelte';
   import { cellFace } from './table-words.ts';
 
   /** One general in one round. What is known is paper, and what isn't is fog. */

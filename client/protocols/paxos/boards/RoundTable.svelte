@@ -1,16 +1,3 @@
-<script lang="ts" module>
-  /** What pressing a cell does. */
-  export interface Press {
-    /** For screen readers. */
-    readonly label: string;
-    /** Replaces what the cell says. */
-    readonly title?: string | undefined;
-    readonly pressed?: boolean;
-    readonly hinted?: boolean;
-    readonly onpress: () => void;
-  }
-</script>
-
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import type { Acceptor, Seat } from '../../../../shared/engine/game/seats.ts';
@@ -20,7 +7,7 @@
   import { castHere } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { ballotLabel } from '../words/letters.ts';
-  import RoundCell from './RoundCell.svelte';
+  import RoundCell, { type Press } from './RoundCell.svelte';
   import { foldWords, officerFaultWords, verdictWords } from './table-words.ts';
 
   /** The table of rounds, drawn on the valley. A board shows the generals' names above it, unless it is `headed`. */

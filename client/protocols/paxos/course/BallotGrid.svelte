@@ -3,7 +3,8 @@
   import type { Cell, Row as TableRow, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { seatLabel } from '../../../ui/words/seats.ts';
-  import RoundTable, { type Press } from '../boards/RoundTable.svelte';
+  import type { Press } from '../boards/RoundCell.svelte';
+  import RoundTable from '../boards/RoundTable.svelte';
   import { pairLabel } from '../words/letters.ts';
   import { CHOSEN, GENERALS, reportsOf, type Row } from './induction.ts';
 

@@ -28,7 +28,8 @@
   import Later from '../../../ui/parts/Later.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { sceneTitle } from '../../../ui/words/story.ts';
-  import RoundTable, { type Press } from '../boards/RoundTable.svelte';
+  import type { Press } from '../boards/RoundCell.svelte';
+  import RoundTable from '../boards/RoundTable.svelte';
   import { slip } from '../experience.ts';
   import { helpWords, rightWords } from '../lessons/decision-words.ts';
   import GlossaryTable from '../lessons/GlossaryTable.svelte';

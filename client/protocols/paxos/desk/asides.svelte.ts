@@ -6,7 +6,7 @@ import { maySuppose, seenTable } from '../../../../shared/protocols/paxos/table/
 import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Press } from '../boards/RoundTable.svelte';
+import type { Press } from '../boards/RoundCell.svelte';
 import { hasMet, meet } from '../experience.ts';
 import { generalsWords } from '../words/letters.ts';
 import { isBattle, type Agenda } from './agenda.ts';

@@ -10,6 +10,7 @@
   import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
   import type { BattleDawnProps } from '../../../game/room/protocol-parts.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isOwnMove } from '../../../replay/viewer/voice.ts';
   import { sceneMoral } from '../../../ui/words/story.ts';
@@ -108,7 +109,9 @@
             {isAsked ? m.what_if_back() : questionWords(part.whatIf)}
           </button>
         {/if}
-        {#if part.mistake !== null && retry !== null}<a class="button plain" href={retry}>{m.dawn_retry()}</a>{/if}
+        {#if part.mistake !== null && retry !== null}<a class="button plain" href={withBase(retry)}>
+            {m.dawn_retry()}
+          </a>{/if}
       </div>
       <div class="stack-1 screen-only">{@render children()}</div>
     {:else}

@@ -266,7 +266,7 @@ test('any battle has one story, rests on at most 32 words, and reads correctly w
     expect(`${headline} ${rest}`.split(/\s/).length, `${id}: ${headline} ${rest}`).toBeLessThanOrEqual(32);
     for (const line of [`${headline}.`, ...beats, rest, ...(whatIf ?? [])]) {
       expect(line, id).toMatch(/^[A-Z#“\d].*[.!?]$/);
-      expect(line, id).not.toMatch(/undefined|NaN|\{|  |[.!] [a-z]|\byou(’s| (was|has|is|does)\b)|[a-z,] You\b/);
+      expect(line, id).not.toMatch(/undefined|NaN|\{| {2}|[.!] [a-z]|\byou(’s| (was|has|is|does)\b)|[a-z,] You\b/);
     }
     expect([...beats, ...sources].join(), id).not.toMatch(new RegExp(`Person-${seat}(?!’s notebook)`));
     addressed += beats.filter((beat) => /\byou\b/i.test(beat)).length;

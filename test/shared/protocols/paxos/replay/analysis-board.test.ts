@@ -7,7 +7,6 @@ import { isProposer, seatsOf } from '../../../../../shared/engine/game/seats.ts'
 import { isMistake } from '../../../../../shared/engine/game/verdict.ts';
 import { readRecord as readAny } from '../../../../../shared/engine/judge/judge.ts';
 import { recordOfLine, sideLineOf } from '../../../../../shared/engine/replay/side-line.ts';
-import { ownMoveIn } from '../../../../../shared/protocols/paxos/account/own-move.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import { isRequest } from '../../../../../shared/protocols/paxos/letters.ts';
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';

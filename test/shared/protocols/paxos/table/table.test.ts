@@ -117,7 +117,7 @@ describe('a player’s table', () => {
           return 'notebook' in event ? { ...event, type: 'wrote' } : [];
         });
         const table = seenTable(viewFrom({ ...log, events }), 'verdicts');
-        expect(seenTable(viewFrom(log), 'verdicts'), `${record.header.id} ${seat}`).toEqual(table);
+        expect(seenTable(viewFrom(log), 'verdicts'), [record.header.id, seat].join(' ')).toEqual(table);
         burnt += log.events.slice(0, raid).filter(({ type }) => type === 'delivered').length;
       }
     }
