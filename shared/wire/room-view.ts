@@ -203,8 +203,8 @@ export interface RoomView {
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;
-  /** Present after a game outside a class, unless the next mission follows by itself. */
-  readonly nextGame?: NextGameView;
+  /** Set after a game outside a class, unless the next mission follows by itself. */
+  readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */

@@ -13,6 +13,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lessonPlayed } from '../model/room-view.ts';
   import { castHere } from '../../ui/parts/cast.ts';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
@@ -74,6 +75,10 @@
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
   const isFresh = untrack(() => since < LONGEST_FILM && !watched.has(session));
   let filming = $state(isFresh && !isBattle && !prefersReducedMotion.current);
+  /** Whoever lingers over the beats still gets to see the result before the next game. */
+  const RESULT_MS = 15_000;
+  const clock = new Ticking(() => performance.now());
+  const isHurried = $derived(clock.now > (model.nextAt ?? Infinity) - RESULT_MS);
   let judgement = $state<string | null>(null);
   $effect(() => {
     const words = road ? story.headline.words : judgement;
@@ -162,7 +167,14 @@
       {@const retry = model.ownSession && `/replay/${encodeURIComponent(model.ownSession)}/retry`}
       {@const onrest = () => void ((judgement = story.headline.words), showResult())}
       <div class="whole">
-        <dawn.Battle {...finished} {story} isFresh={isFresh && judgement === null} {retry} {onrest} children={next} />
+        <dawn.Battle
+          {...finished}
+          {story}
+          isFresh={isFresh && judgement === null && !isHurried}
+          {retry}
+          {onrest}
+          children={next}
+        />
       </div>
     {:else if lesson === null || Debrief === undefined}
       {@render layout(story.headline, lead)}

@@ -69,7 +69,7 @@ export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> exte
 
 export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
   story: Story;
-  /** The reader has just seen the game end, so dawn begins at its first beat. */
+  /** The reader has just seen the game end, and has time for its beats. Otherwise dawn goes to its result. */
   isFresh: boolean;
   /** The address at which the reader can try their mistakes again. */
   retry: string | null;

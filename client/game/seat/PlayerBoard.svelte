@@ -56,6 +56,8 @@
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     help: Help | null;
+    /** A hint has taken the line. */
+    isHinting?: boolean;
     /** The player has nothing to do. */
     waits: boolean;
     /** In a campaign: what the seat is for. */
@@ -83,6 +85,7 @@
     prompt,
     situation,
     help,
+    isHinting = $bindable(),
     waits,
     job,
     forgotten = 0,
@@ -173,6 +176,10 @@
   let screen = $state<{ backToDesk: () => Promise<void> }>();
   let hints = $state(0);
   const isSent = $derived(isLive && sentHint.id !== null);
+
+  $effect(() => {
+    isHinting = hints > 0;
+  });
 
   const topic = $derived([situation, help?.steps].join(' '));
   $effect.pre(() => {

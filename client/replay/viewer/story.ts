@@ -91,6 +91,8 @@ export interface Story {
 export interface Reader {
   readonly cast: NamedCast;
   readonly seat?: Seat | null;
+  /** The reader is “you”, even if they have a name. */
+  readonly isAddressed?: boolean;
   /** What to call the person who commanded the red army. */
   readonly red?: string | null;
   /** People's names by pseudonym, for a seat that changed hands. */

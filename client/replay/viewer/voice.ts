@@ -52,7 +52,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
   const { cast, seat, red = null } = reader;
   function who(by: Violation['by'], seq: number): string {
     const { name, isOwn } = moverOf(account, reader, by, seq);
-    return isOwn && by === seat && name === cast.seat(by) ? m.valley_you() : name;
+    return isOwn && by === seat && (reader.isAddressed === true || name === cast.seat(by)) ? m.valley_you() : name;
   }
   // A person who commands the red army gets no credit for what the valley did.
   const isCommanded = red !== null || account.isCommanded;

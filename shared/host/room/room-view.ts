@@ -124,7 +124,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
     series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
-    ...(awaitsHost(state) && { nextGame: { nextIn: missions.nextIn, ready: state.ready } }),
+    nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
     story,
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,

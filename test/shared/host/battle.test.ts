@@ -311,7 +311,7 @@ describe('a start with notice', () => {
     await wait(4);
     expect(state().phase).toBe('over');
     await wait(1);
-    expect([state().phase, places(), friends[2].view.nextGame]).toEqual(['playing', ['A1', 'P2', null], undefined]);
+    expect([state().phase, places(), friends[2].view.nextGame]).toEqual(['playing', ['A1', 'P2', null], null]);
   });
 
   it('ends its countdown once the last friend is ready', async () => {

@@ -14,6 +14,7 @@
 <script lang="ts">
   import { armyOf } from '../../../../shared/engine/game/seats.ts';
   import type { Cell } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
   import Messenger from '../../../ui/board/Messenger.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { cellFace } from './table-words.ts';
@@ -44,10 +45,18 @@
       ×{arrivals}{/if}
   </b>
   {#if detail !== ''}<small class="full">{detail}</small><small class="brief" aria-hidden="true">{brief}</small>{/if}
+  {#if isLink}<span class="hidden">{m.cell_link()}</span>{/if}
 {/snippet}
 
 {#if press}
-  <button class={look} type="button" aria-label={press.label} aria-pressed={press.pressed} onclick={press.onpress}>
+  <button
+    class={look}
+    type="button"
+    aria-label={press.label}
+    aria-description={detail || undefined}
+    aria-pressed={press.pressed}
+    onclick={press.onpress}
+  >
     {@render face()}
   </button>
 {:else}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { Acceptor, Seat } from '../../../../shared/engine/game/seats.ts';
   import { fold, rowKey, type Cell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -40,6 +41,7 @@
   const cast = castHere();
   const laptop = new MediaQuery('(min-width: 62rem)');
 
+  let scroller = $state<HTMLElement>();
   let isUnfolded = $state(false);
 
   const rowHeight = $derived(laptop.current ? 62 : 50);
@@ -52,6 +54,13 @@
   const focus = $derived(pointed ?? table.findLast((row) => matters(row) || row.verdict !== undefined)?.n);
 
   const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
+
+  /** The button goes with its fold, so the focus moves to the table. */
+  async function unfold(): Promise<void> {
+    isUnfolded = true;
+    await tick();
+    scroller?.focus({ preventScroll: true });
+  }
 
   /** An observer reports after layout, so this forces none. */
   function inSight(row: HTMLElement): () => void {
@@ -74,6 +83,7 @@
   class={['rounds', { headed, many: generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
   style:max-height={room < Infinity ? `${Math.max(room, rowHeight)}px` : undefined}
+  bind:this={scroller}
   role="group"
   aria-label={m.rounds_label()}
   tabindex={table.length * rowHeight > room || isUnfolded ? 0 : undefined}
@@ -127,7 +137,7 @@
         {:else}
           <tr role="row" class="folded">
             <td role="cell" colspan={generals.length + 2}>
-              <button class="bare-button" type="button" onclick={() => (isUnfolded = true)}>
+              <button class="bare-button" type="button" onclick={unfold}>
                 {foldWords(line.folded)}<Icon name="down" />
               </button>
             </td>

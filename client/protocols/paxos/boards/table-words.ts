@@ -10,7 +10,7 @@ import { ballotLabel, pairSign } from '../words/letters.ts';
 interface CellFace {
   readonly icon: IconName | undefined;
   readonly title: string;
-  /** For screen readers, if the title is only a sign. */
+  /** For screen readers, if the title says too little. */
   readonly label?: string;
   readonly detail: string;
   /** The detail for a narrow column. */
@@ -36,7 +36,7 @@ export function cellFace(cell: Cell, showsPromise: boolean): CellFace {
   if (state === 'unasked') return { icon: undefined, title: '–', label: m.cell_unasked(), detail, brief };
   const [icon, title] = STATES[state];
   if (request !== undefined) return { icon, title: '', label: m.cell_waiting(), detail: '', brief: '' };
-  return { icon, title: title(), detail, brief };
+  return { icon, title: title(), detail, brief, ...(state === 'passed' && { label: m.cell_passed_label() }) };
 }
 
 function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, brief?: string] {

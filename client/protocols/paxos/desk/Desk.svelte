@@ -96,6 +96,7 @@
   let shownIn = $state<string | null>(null);
   /** The army's order as of the player's last move. One from the army's other seat mustn't open a letter under a finger. */
   let lastOrder = $state(play.view.order);
+  let isHinting = $state(false);
   /** The request whose wait has run out. A reply that comes later doesn't take back the offer to ask again. */
   let overdue = -1;
 
@@ -216,7 +217,8 @@
 
 {#snippet table(height: number)}
   {@const { objection } = submission}
-  {@const pointed = objection === null ? (letter?.n ?? null) : roundWarnedOf(objection)}
+  {@const hinted = isHinting ? play.view.notebook.promised || play.view.proposer.highest : 0}
+  {@const pointed = objection === null ? hinted || (letter?.n ?? null) : roundWarnedOf(objection)}
   <RoundTable table={asides.table} {generals} you={seat} room={height} {matters} {pointed} live {press} />
 {/snippet}
 
@@ -288,6 +290,7 @@
         ? (isSent: boolean) => step.move && show(step.move, isSent)
         : null,
   }}
+  bind:isHinting
   waits={step.waits}
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
   {rules}

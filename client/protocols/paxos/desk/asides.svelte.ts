@@ -36,13 +36,19 @@ export class Asides {
   readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
   readonly #current = $derived(this.#last?.moment === this.#moment ? this.#last : null);
   readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
-  readonly #isProposing = $derived.by(() => turnOf(this.#agenda()).steps.includes('propose'));
+  /** With too few promises no time is safe, so the desk doesn't ask which is. */
+  readonly #mayChoose = $derived.by(
+    () => this.#isCoached && turnOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
+  );
 
   /** A first battle leads an officer to the “?” in the rows that their promises report. */
   readonly #leadsTo = $derived.by((): readonly Row[] => {
     const { view } = this.#agenda();
-    if (this.#hasSupposed || !this.#isCoached || !this.#isProposing || !hasMajority(view)) return [];
-    return this.table.filter((row) => this.isReported(row) && row.cells.some((cell) => maySuppose(view, row, cell)));
+    if (this.#hasSupposed || !this.#mayChoose) return [];
+    return this.table.filter(
+      (row) =>
+        this.isReported(row) && row.verdict !== 'ruled-out' && row.cells.some((cell) => maySuppose(view, row, cell)),
+    );
   });
 
   readonly #question = $derived.by(() =>
@@ -61,10 +67,11 @@ export class Asides {
   get line(): string | undefined {
     if (this.#current !== null && this.#current.is !== 'asking') return this.#current.words();
     if (this.#question !== null) return m.desk_quiz(this.#question);
-    if (this.#leadsTo.length > 0) return m.desk_suppose_lead();
-    const isSafeAsked =
-      this.#isCoached && this.#isProposing && this.table.some(({ verdict }) => verdict === 'would-be');
-    return isSafeAsked ? m.desk_suppose_safe() : this.#current?.words();
+    const verdicts = this.table.map(({ verdict }) => verdict);
+    if (this.#mayChoose && verdicts.includes('would-be')) return m.desk_suppose_safe();
+    const ruledOut = this.table.findLast(({ verdict }) => verdict === 'ruled-out')?.value;
+    if (typeof ruledOut === 'string') return m.desk_suppose_ruled_out({ value: ruledOut });
+    return this.#leadsTo.length > 0 ? m.desk_suppose_lead() : this.#current?.words();
   }
 
   /** Whether a promise for the officer's latest number reports this row. */
@@ -85,10 +92,10 @@ export class Asides {
     return {
       label: m.desk_suppose({ who: cast.label(cell.general), n: row.n }),
       pressed: cell.state === 'supposed',
-      hinted: this.#leadsTo.includes(row),
+      hinted: this.#leadsTo.includes(row) && cell.state === 'unknown',
       onpress: () => {
         if (!this.#supposed.delete(key)) this.#supposed.add(key);
-        if (this.#isWaiting || !this.isReported(row)) return;
+        if (!this.#mayChoose || !this.table.some((one) => one.verdict === 'would-be' && this.isReported(one))) return;
         this.#hasSupposed = true;
         meet('supposing');
       },

@@ -115,11 +115,13 @@ export function rowStep(progress: Progress | null, step: Progress['current']): '
 }
 
 /** The accepted time of which the general can't know whether it is chosen. Null once something has settled that, and in a raid. */
-export function openQuestion({ notebook, knowledge, order, received, ends, mishap }: PlayerView): Pair | null {
+export function openQuestion({ notebook, knowledge, order, received, sent, ends, mishap }: PlayerView): Pair | null {
   const { accepted } = notebook;
   if (accepted === null || order !== undefined || ends !== null || mishap !== null) return null;
+  // A higher proposal of another time answers the question. After replacing a lower one, the line has more to say.
   const isOvertaken = [...received.values()].some(
     ({ letter }) => letter.kind === 'accept' && letter.n >= accepted.n && letter.value !== accepted.value,
   );
-  return isOvertaken || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
+  const hasReplaced = sent.some((letter) => letter.kind === 'accepted' && letter.value !== accepted.value);
+  return isOvertaken || hasReplaced || knowledge.told.size + knowledge.known.size > 0 ? null : accepted;
 }

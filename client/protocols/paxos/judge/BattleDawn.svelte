@@ -66,7 +66,11 @@
 
   const words = $derived.by(() => {
     if (part === null) return beat?.words ?? '';
-    return whatIf && other ? answerWords(whatIf, other.account) : restingWords(dawn, part, story, telling);
+    return whatIf ? answerWords(whatIf) : restingWords(dawn, part, story, telling);
+  });
+
+  $effect(() => {
+    if (!isFresh) [at, charging] = [Infinity, false];
   });
 
   function advance(): void {
@@ -82,7 +86,9 @@
 
 <section class="dawn" aria-label={m.dawn_film()}>
   <div class="banner">
-    {#if isResting}<ResultHeader headline={whatIf ? { ...headline, words: questionWords(whatIf) } : headline} />
+    {#if isResting}<ResultHeader
+        headline={whatIf ? { ...(seat === null ? { won: null } : headline), words: questionWords(whatIf) } : headline}
+      />
     {:else}
       <h1 class="heading-5">{m.dawn_opening()}</h1>
       <button class="button plain" onclick={() => ([at, charging] = [Infinity, false])}>{m.dawn_skip()}</button>

@@ -1,16 +1,14 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
-import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Reader, Story } from '../../../replay/viewer/story.ts';
-import { moverOf } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
-import { mistakeWords, tellingOf, type Telling } from './point-words.ts';
+import { mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
 import { armiesWords } from './story.ts';
 
 /** How much the board shows. Each stage adds to the one before: the choice, the marks on moves, and the armies' orders. */
@@ -22,16 +20,8 @@ export interface Beat {
 }
 
 /** Dawn speaks to one reader, who is “you” even if they have a name. */
-export function tellingFor(account: Account, reader: Reader): Telling {
-  const telling = tellingOf(account, reader);
-  const who = (by: Violation['by'], seq: number): string =>
-    by === reader.seat && moverOf(account, reader, by, seq).isOwn ? m.valley_you() : telling.who(by, seq);
-  return {
-    ...telling,
-    who,
-    broke: ({ by, seq, rule }) => m.reason_broke({ who: who(by, seq), name: ruleWords(rule) }),
-  };
-}
+export const tellingFor = (account: Account, reader: Reader): Telling =>
+  tellingOf(account, { ...reader, isAddressed: true });
 
 /** The replay has the rest. */
 const TOLD_MISTAKES = 3;
@@ -42,7 +32,13 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
   const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
   const faults = new Set([...rain, ...mistakes.map((one) => mistakeWords(one, telling))]);
-  const moves = faults.size > 0 ? [...faults].slice(0, TOLD_MISTAKES) : [savingWords(dawn, telling)];
+  // Correct players can fall short of a chosen time too, when letters are lost or time runs out.
+  const stalls =
+    account.won || account.outcome !== 'consensus' || faults.size > 0
+      ? []
+      : account.cause.filter(({ type }) => type === 'stall');
+  const causes = [...faults, ...stalls.map((point) => pointWords(point, telling))].slice(0, TOLD_MISTAKES);
+  const moves = causes.length > 0 ? causes : [savingWords(dawn, telling)];
   const beats: readonly Beat[] = [
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
@@ -140,9 +136,7 @@ export function questionWords(whatIf: WhatIf): string {
   return whatIf.type === 'corrected' ? m.what_if_corrected() : m.what_if_unlucky();
 }
 
-/** `account` is that of the other game. */
-export function answerWords(whatIf: WhatIf, { armies }: Account): string {
-  if (whatIf.type === 'corrected') return sentences([ruleWords(whatIf.mistake.rule, 'right'), m.what_if_held()]);
-  const lone = armies.find(({ value }) => value !== null && armies.filter((one) => one.value === value).length === 1);
-  return m.what_if_alone({ army: lone?.army ?? 0, value: lone?.value ?? '' });
+export function answerWords(whatIf: WhatIf): string {
+  if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
+  return sentences([ruleWords(whatIf.mistake.rule, 'right'), m.what_if_held()]);
 }

@@ -6,6 +6,7 @@ import { repairedGame } from '../replay/repaired-game.ts';
 import type { Account } from './account.ts';
 import type { Game } from './ballots.ts';
 import { isSameGuess } from './dawn.ts';
+import type { LoneAttack } from './lone-attack.ts';
 import type { Mistake } from './mistakes.ts';
 import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts';
 
@@ -15,8 +16,9 @@ import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts'
  *  tempted    a right move is replaced by the tempting wrong one
  */
 export type WhatIf = { readonly record: SessionRecord } & (
-  | { readonly type: 'corrected' | 'unlucky'; readonly mistake: Mistake }
-  | { readonly type: 'tempted'; readonly move: OwnMove }
+  | { readonly type: 'corrected'; readonly mistake: Mistake }
+  | ({ readonly type: 'unlucky' } & LoneAttack)
+  | ({ readonly type: 'tempted'; readonly move: OwnMove } & LoneAttack)
 );
 
 export interface Part {
@@ -44,10 +46,10 @@ export function partIn(game: Game, account: Account, culprits: readonly Mistake[
     // A claim without proof can do harm only once it is announced.
     const { seq } = mistake.sequels.find(({ rule }) => rule === 'O8') ?? mistake;
     const risk = account.won ? riskOf(record, verdict, seat, seq) : null;
-    return { mistake, move: null, whatIf: risk && { type: 'unlucky', mistake, record: risk.record } };
+    return { mistake, move: null, whatIf: risk && { type: 'unlucky', ...risk } };
   }
   const move = account.won ? ownMoveIn(record, verdict, seat, isOwn, experience) : null;
-  return { mistake, move, whatIf: move?.sideLine ? { type: 'tempted', move, record: move.sideLine.record } : null };
+  return { mistake, move, whatIf: move?.sideLine ? { type: 'tempted', move, ...move.sideLine } : null };
 }
 
 /** Null unless the judge confirms that the armies would then have kept to one time. */

@@ -46,7 +46,7 @@ function tell({ header, events }, seat, { slips = [], shown = [], names = NAMES,
     beats: words.beatsOf(dawn, telling).map((beat) => said(beat.words)),
     rest: said(words.restingWords(dawn, part, story, telling)),
     sources: dawn.armies.map((army) => words.sourceWords(army, telling).replaceAll('\u00a0', ' ')),
-    whatIf: whatIf && [words.questionWords(whatIf), words.answerWords(whatIf, judged(whatIf.record).account)].map(said),
+    whatIf: whatIf && [words.questionWords(whatIf), words.answerWords(whatIf)].map(said),
   };
 }
 
@@ -73,7 +73,7 @@ const CROSSED = withEvents(CROSSING, CROSSING.events.findLastIndex(({ type }) =>
 
 describe('a battle that is won', () => {
   test('shows the general in both majorities, and who told each army', () => {
-    const carried = 'Any two majorities share a general. Here it was Bo, whose report carried 07:00 from #2 to #3.';
+    const carried = 'Any two majorities share a general. Here Bo carried 07:00 from #2 to #3 by reporting it.';
     expect(tell(CROSSED, 'P1')).toMatchObject({
       headline: 'Consensus reached: 07:00',
       beats: ['Bo and Cy accepted #2 07:00, and so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
@@ -86,7 +86,7 @@ describe('a battle that is won', () => {
   const SENT_TO_ALL = BEGUN.replace('06:00 -> A1\ndeliver accept 1', `06:00 -> ${ALL}\ndeliver accept 1 -> A1`);
   test.each([
     [
-      '#1 was never chosen, but Pia couldn’t know that. The report from Al carried 06:00 to #2.',
+      'Al carried 06:00 to #2 by reporting it. #1 was never chosen, but Pia couldn’t know that.',
       SENT_TO_ALL + ADOPTING,
     ],
     ['Al reported 06:00, so Pia adopted it.', BEGUN + round('P2', 2, ALL) + proposal('P2', 2, '06:00', 'A1 A2')],
@@ -159,7 +159,7 @@ describe('a battle that goes wrong', () => {
       wrong,
     ]);
     expect(whatIf).toEqual([
-      'What if it had been right?',
+      'What if that move had been right?',
       'Use the reported time with the highest number. Then the armies keep to the same time.',
     ]);
     expect(table.map(({ verdict, broke }) => [verdict, broke])).toEqual([

@@ -76,7 +76,7 @@ describe('an officer', () => {
   test('reads what a promise is, what the replies say, and who is silent', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise({ n: 1 }), stamps: [] });
-    expect(desk(game.answer('A1')).line).toBe('A1 has promised, with no time to report.');
+    expect(desk(game.answer('A1')).line).toBe('A1 has promised, reporting nothing.');
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
     expect(desk(game.answer('A1', 'A2')).line).toBe('A1 and A2 have accepted.');

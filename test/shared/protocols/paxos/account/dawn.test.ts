@@ -115,7 +115,7 @@ test('the judge confirms each what-if, which changes nothing before the move tha
         times.some((time) => times.indexOf(time) === times.lastIndexOf(time)),
         id,
       ).toBe(true);
-    const from = whatIf.move?.sideLine.from ?? Math.min(whatIf.mistake.seq, ...culprits.map(({ seq }) => seq));
+    const from = whatIf.from ?? Math.min(whatIf.mistake.seq, ...culprits.map(({ seq }) => seq));
     const past = ({ events }) => events.filter(({ seq }) => seq < from);
     expect(past(whatIf.record), id).toEqual(past(game.index));
   }
