@@ -43,7 +43,11 @@ const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: R
     moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' },
   },
   {
-    files: ['pages/ReplayPage.svelte', 'protocols/paxos/viewer.ts', 'protocols/paxos/march/viewer.ts'],
+    files: [
+      ...['pages/ReplayPage.svelte', 'protocols/paxos/viewer.ts', 'protocols/paxos/march/viewer.ts'],
+      // A puzzle puts the table into `game`, which a replay loads.
+      'protocols/paxos/boards/RoundTable.svelte',
+    ],
     moves: {
       ...OF_GAMES,
       start: 'first',

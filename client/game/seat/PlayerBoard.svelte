@@ -256,8 +256,10 @@
     {:else if narration !== null}
       <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
     {:else if mishap !== null}{sentences([mishap, question])}
-    {:else if isBriefing && inbox.open === null}
-      <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{job}
+    {:else if isBriefing}
+      <span class="told">{nightBriefing(cast, play.header.mission ?? 1)}</span>{sentenceGap()}{inbox.open
+        ? prompt
+        : job}
     {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}

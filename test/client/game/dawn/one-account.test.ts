@@ -260,8 +260,9 @@ describe.each([false, true])('random nights of the march, with slips: %s', (slip
       }
       const stars = [...pages[0].querySelector('ul').children];
       expect(stars.map((star) => star.querySelector('.earned') !== null)).toEqual(Object.values(march.stars(verdict)));
-      for (const part of [stars[2], pages[1].querySelector('h3')])
-        expect(countIn(part.textContent)).toBe(account.mistakes.length);
+      // A missed star gives only its reason, which needn't be a mistake.
+      expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
+      expect(countIn(pages[1].querySelector('h3').textContent)).toBe(account.mistakes.length);
       expect(pages[0].textContent.includes('The turncoat wins')).toBe(
         verdict.turncoat !== null &&
           taken < verdict.goals[1] &&

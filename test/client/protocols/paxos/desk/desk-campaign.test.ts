@@ -93,9 +93,9 @@ describe('a general', () => {
   });
 
   test('reads the night’s briefing until their first move, or for a few seconds', async () => {
-    const briefing = `${nightBriefing(castOf({}), 2)} ${m.class_now_general()}`;
+    const briefing = nightBriefing(castOf({}), 2);
     await paxos('A2', NIGHT).by('P1', prepare(1)).wait().sit();
-    expect(page()).toContain(briefing);
+    expect(page()).toContain(`${briefing} Officer 1 asks for your promise`);
     await tap('Refuse');
     expect(page()).not.toContain(briefing);
     cleanup();

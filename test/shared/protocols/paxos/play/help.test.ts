@@ -82,7 +82,7 @@ describe('hintsOn', () => {
     const mayBeNone = new Set(['written', 'named', 'promised', 'have']);
     for (const { view, command, where } of acts(GAMES)) {
       for (const { sentence, facts } of hintsOn(view, command)) {
-        for (const [, name = ''] of (messages[`remark_${sentence}`] ?? '').matchAll(/\{(\w+)\}/g)) {
+        for (const [, name = ''] of (messages[`remark_${sentence}`] ?? '').matchAll(/(?<!=\d )\{(\w+)\}/g)) {
           expect(facts, `${where} ${sentence}`).toHaveProperty(name);
           if (!mayBeNone.has(name)) expect(facts[name], `${where} ${sentence} ${name}`).toBeTruthy();
         }
