@@ -1,6 +1,6 @@
 /** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
 import { Dice } from '../../shared/engine/game/dice.ts';
-import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { acceptorsOf, isAcceptor, isProposer, quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { battleSettings } from '../../shared/engine/room/battle.ts';
 import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 import type { Room } from '../../shared/host/room/room.ts';
@@ -29,6 +29,10 @@ export interface Company {
   readonly settings?: Partial<RoomSettings>;
   /** People take this many times as long over each move. */
   readonly slowness?: number;
+  /** How much longer a general takes over each letter. */
+  readonly dawdling?: number;
+  /** Officers resend a request that gets no answer, unless this is false. */
+  readonly resends?: boolean;
   /** How long an officer who hasn't been refused waits before a new round, if not as long as the desk advises. */
   readonly patience?: number;
   /** The most of its own numbers that an officer skips. */
@@ -43,9 +47,11 @@ export interface PlayedBattle {
 const RESEND_MS = 30_000;
 const LONGEST_BACK_OFF_MS = 10_000;
 
-function generalMove(view: PlayerView, belief?: Misconception): PlayerCommand | null {
+function generalMove(view: PlayerView, now: number, { mistaken, dawdling = 0 }: Company): PlayerCommand | null {
+  const belief = mistaken?.[view.seat];
   const [move, [letter]] = [generalBot(view), unanswered(view)];
   if (move?.type !== 'answer') return move;
+  if (dawdling > 0 && now - Math.max(view.lastSentAt, view.received.get(move.re)?.firstAt ?? 0) < dawdling) return null;
   if (belief === 'accepts-all' && letter?.kind === 'accept') {
     const entry = { ...move.entry, accepted: { n: letter.n, value: letter.value } };
     return { ...move, entry, reply: { kind: 'accepted' } };
@@ -60,7 +66,7 @@ function officerMove(view: PlayerView, now: number, company: Company): PlayerCom
   const wish = header.wish ?? '';
   // Its whims last for a round.
   const dice = new Dice(`${company.seed} ${header.id} ${seat} ${proposer.highest}`);
-  const advised = patienceInBattle(view, false);
+  const advised = patienceInBattle(view, company.seats.filter(isProposer).length > 1);
   const patience = isRefused(view) ? advised + dice.below(LONGEST_BACK_OFF_MS) : (company.patience ?? advised);
   // A resent letter doesn't restart the time-out. The advice already allows for that.
   const resends = isRefused(view) || company.patience === undefined ? 0 : timesSent(view) - 1;
@@ -73,7 +79,7 @@ function officerMove(view: PlayerView, now: number, company: Company): PlayerCom
     const skipped = dice.below(3) === 0 ? dice.below((company.skips ?? 2) + 1) : 0;
     return { ...move, n: move.n + skipped * header.armies };
   }
-  if (move?.type !== 'accept') return move ?? resend(view, now);
+  if (move?.type !== 'accept') return move ?? (company.resends === false ? null : resend(view, now));
   const reports = [...(proposer.promises.get(move.n)?.values() ?? [])].slice(0, quorumOf(header.armies));
   if (belief === 'first-report') return { ...move, value: reports.find((one) => one !== null)?.value ?? wish };
   return belief === 'own-time' ? { ...move, value: wish } : move;
@@ -108,7 +114,7 @@ export class BattleTable {
 
   /** The page's battle, with help off unless `settings` say otherwise. */
   static async open(company: Company): Promise<BattleTable> {
-    const { seed, seats, settings, mistaken, slowness = 1 } = company;
+    const { seed, seats, settings, slowness = 1 } = company;
     const world = new SimulatedHost(seed);
     const room = await world.host.rooms.open({ ...battleSettings(outline), level: 'exam', ...settings });
     const friends = await gather(world, room, seats.length, {
@@ -116,7 +122,7 @@ export class BattleTable {
       catches: 'first',
       lapse: 25_000 * slowness,
       choose: (view, now) =>
-        isAcceptor(view.seat) ? generalMove(view, mistaken?.[view.seat]) : officerMove(view, now, company),
+        isAcceptor(view.seat) ? generalMove(view, now, company) : officerMove(view, now, company),
     });
     for (const friend of friends) friend.arrange({ type: 'stand' });
     seats.forEach((seat, i) => friends[i]?.arrange({ type: 'sit', seat }));

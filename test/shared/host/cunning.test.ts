@@ -165,6 +165,36 @@ describe('a first battle', () => {
   });
 });
 
+describe('an officer who follows the advice', () => {
+  it('finds out the time after missing the announcement, although their idle general was told', async () => {
+    const table = await afterBattles(0, { seed: 'missed', seats: ['P1', 'P2', 'A2'] });
+    const [first, officer, general] = table.friends;
+    const announcement = () => first.play.sent.find(({ kind, to }) => kind === 'announce' && to === 'P2');
+    officer.idle = true;
+    while (announcement() === undefined) await table.wait(0.25);
+    table.room.game.act({ type: 'capture', letter: announcement().id, copy: 1 }, { role: 'host' }, null);
+    [officer.idle, general.idle] = [false, true];
+    await table.wait(120);
+    expect(table.room.state.phase).toBe('over');
+  });
+
+  it.each([true, false])('comes to wait long enough for slow generals, with cunning %s', async (cunning) => {
+    const seats = ['P1', 'P2', 'A1', 'A2', 'A3'];
+    const battle = await playBattle({ seed: 's', seats, settings: { cunning }, dawdling: 70_000, resends: false });
+    expect(judgeRecord(battle).battle.outcome).toBe('victory');
+  });
+
+  it('does not bury a slow general by resending', async () => {
+    const table = await afterBattles(0, { seed: 'buried', seats: ['P1', 'A1', 'A2'], patience: 600_000 });
+    const [officer, ...generals] = table.friends;
+    for (const general of generals) general.idle = true;
+    await table.wait(150);
+    expect(officer.play.sent.filter(({ to }) => to === 'A1').length).toBeGreaterThan(3);
+    for (const { play } of generals)
+      expect([...play.received.values()].filter(({ letter }) => letter.from === 'P1')).toHaveLength(1);
+  });
+});
+
 const officersAt = ({ friends }) => friends.filter(({ play }) => !isAcceptor(play.seat));
 const askAgain = (officer) =>
   officer.act({ type: 'prepare', to: acceptorsOf(officer.play.header.armies), n: nextNumber(officer.play) });

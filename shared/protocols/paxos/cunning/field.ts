@@ -52,12 +52,15 @@ export class Field {
     const { referee } = this.state;
     const order = referee.orders.get(army);
     if (order !== undefined) return order.value;
-    const { known, told } = knowledgeOf(referee, proposerOf(army));
+    const officer = proposerOf(army);
+    const { known, told } = knowledgeOf(referee, officer);
     const heard = firstKnownAt(known) ?? firstKnownAt(told);
     if (this.survey.doubting.has(army)) return heard?.value;
-    return (
-      this.survey.announced.get(army) ?? (heard ?? firstKnownAt(knowledgeOf(referee, acceptorOf(army)).told))?.value
-    );
+    // A person who has missed the announcement goes on asking, whatever their general was told, and needs answers.
+    const isLeftOut =
+      this.isPerson(officer) && !this.survey.underWay.some(({ kind, to }) => kind === 'announce' && to === officer);
+    const toldGeneral = isLeftOut ? null : firstKnownAt(knowledgeOf(referee, acceptorOf(army)).told);
+    return this.survey.announced.get(army) ?? (heard ?? toldGeneral)?.value;
   }
 
   /** When the seat last moved or got a letter. */

@@ -22,6 +22,8 @@ const RETIREMENT = 170_000;
 const LAST_STAND = 180_000;
 /** If nothing has happened for this long and nobody has a move, it lets the letters go. */
 const LULL = 13_000;
+/** A resent request waits for a lull this long. Otherwise resends could pile up faster than a slow general answers. */
+const LONG_LULL = 120_000;
 
 /** Only a host plays the red army. A replay or a fork sees its holds as ordinary `diverted` events. */
 export function withCunning(protocol: Protocol): Protocol {
@@ -112,12 +114,15 @@ function nextMove(state: CunningState): Happening | null {
   if (hasEnded(state)) return null;
   const { shelved, held } = state.memory;
   // Any sooner, the shelved prepares would bury the round that can end the battle.
-  if (hasLeft(state)) return releaseAll(state, state.at, state.decidedAt === undefined ? held : [...shelved, ...held]);
+  if (hasLeft(state)) {
+    const all = heldIn(state, state.decidedAt === undefined ? held : [...shelved, ...held]);
+    return diverting(state.at, all, state.at + state.header.valley.walk[1]);
+  }
   const arrival = nextArrival(state) ?? Infinity;
   for (let now = state.at; now < Infinity;) {
     const field = fieldAt(state, now);
-    if (arrival === Infinity && isLull(field)) return endLull(field, now);
-    const move = now < arrival ? release(field, now) : intercept(field, now);
+    const step = now >= arrival ? intercept : arrival === Infinity && isLull(field) ? endLull : release;
+    const move = step(field, now);
     if (move !== null || now >= arrival) return move;
     now = Math.min(field.alarm, arrival);
   }
@@ -133,13 +138,23 @@ function isLull(field: Field): boolean {
 /** The requests of abandoned rounds would only swamp the generals, so they go last. */
 function endLull(field: Field, now: number): Happening | null {
   const { state, survey } = field;
+  const idsOf = (test: (letter: Letter) => boolean): ReadonlySet<string> =>
+    new Set(survey.underWay.filter(test).map(({ id }) => id));
   const isAbandoned = (letter: Letter): boolean => {
     const round = isRequest(letter) ? survey.roundOf(letter) : undefined;
     return round !== undefined && !field.isCurrent(round);
   };
-  const abandoned = new Set(survey.underWay.filter(isAbandoned).map(({ id }) => id));
-  const useful = heldIn(state).filter(({ letter }) => !abandoned.has(letter));
-  return diverting(now, useful, now) ?? releaseAll(state, now);
+  const firstLike = (letter: Letter): Letter | undefined =>
+    survey.underWay.find(
+      (one) => one.kind === letter.kind && one.to === letter.to && survey.roundOf(one) === survey.roundOf(letter),
+    );
+  const isResent = (letter: Letter): boolean =>
+    isRequest(letter) && (survey.isRepeat(letter) || firstLike(letter) !== letter);
+  const waiting = idsOf((letter) => isResent(letter) && !field.hasCome(state.at + LONG_LULL));
+  const abandoned = idsOf(isAbandoned);
+  const free = heldIn(state).filter(({ letter }) => !waiting.has(letter));
+  const useful = free.filter(({ letter }) => !abandoned.has(letter));
+  return diverting(now, useful, now) ?? diverting(now, free, now + state.header.valley.walk[1]);
 }
 
 function holder(field: Field): (messenger: Messenger) => boolean {
@@ -152,8 +167,7 @@ function holder(field: Field): (messenger: Messenger) => boolean {
     const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     // A general needn't answer a resent request while the first answer is on its way.
-    const progress = isRequest(letter) ? survey.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
-    return (progress !== undefined && progress !== 'under-way') || plan.holds(letter);
+    return survey.isRepeat(letter) || plan.holds(letter);
   };
 }
 
@@ -182,6 +196,3 @@ function release(field: Field, now: number): Happening | null {
   const freed = held.find((one) => !isHeld(one));
   return freed === undefined ? null : diverting(now, [freed], now);
 }
-
-const releaseAll = (state: CunningState, now: number, keys?: Iterable<string>): Happening | null =>
-  diverting(now, heldIn(state, keys), now + state.header.valley.walk[1]);

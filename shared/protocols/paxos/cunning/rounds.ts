@@ -90,6 +90,12 @@ export class Survey {
     return this.#roundOf.get('re' in letter ? letter.re : letter.id);
   }
 
+  /** Whether the general has had this request before, and no reply to it was lost. */
+  isRepeat(letter: Letter): boolean {
+    const progress = isRequest(letter) ? this.roundOf(letter)?.[letter.kind].get(letter.to) : undefined;
+    return progress !== undefined && progress !== 'under-way';
+  }
+
   promisedBy(general: Acceptor): number {
     return generalIn(this.#state.referee, general).acceptor.promised;
   }

@@ -40,7 +40,7 @@ function patienceInMission(view: PlayerView): number {
 export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
   const start = lastProgressAt(view) - view.lastSentAt;
   if (view.header.cunning) return start + patienceWithCunning(view);
-  if (!isRefused(view)) return start + SILENCE;
+  if (!isRefused(view)) return start + Math.max(SILENCE, waitForSlowGenerals(view));
   const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
   return hasRivalPerson ? start + BACKOFF * turns : 0;
 }
@@ -73,7 +73,21 @@ function patienceWithCunning(view: PlayerView): number {
   if (isRefused(view)) return backOff;
   if (highestSeen > proposer.highest) return backOff + CUNNING.outbid;
   const slowestReply = Math.max(asked.slowestReply, lastProgressAt(view) - asked.at);
-  return backOff + Math.min(SILENCE, Math.max(CUNNING.silence, slowestReply));
+  return backOff + Math.max(CUNNING.silence, Math.min(SILENCE, slowestReply), waitForSlowGenerals(view));
+}
+
+/**
+ * If a majority last took longer to reply than the usual wait allows, each new round would spoil the one that they are still
+ * answering. The officer then waits twice as long as they took. That is settled when the officer asks, so no later letter adds to it.
+ */
+function waitForSlowGenerals({ received, sentAt, asked, header }: PlayerView): number {
+  const took = new Map<number, number>();
+  for (const { letter, firstAt } of received.values()) {
+    if ('re' in letter && firstAt <= asked.at)
+      took.set(armyOf(letter.from), firstAt - (sentAt.get(letter.re) ?? firstAt));
+  }
+  const majority = [...took.values()].sort((a, b) => a - b)[quorumOf(header.armies) - 1] ?? 0;
+  return majority > SILENCE ? 2 * majority : 0;
 }
 
 /** A wait restarts with every letter, because the generals may be working through a queue. */

@@ -17,6 +17,8 @@ export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Note
   highestSeen: number;
   /** The game time of the officer's latest request, and `slowestReply` as it was then. Sending one again doesn't count. */
   asked: { readonly at: number; readonly slowestReply: number };
+  /** The game time at which each request was sent, by its id. */
+  readonly sentAt: Map<string, number>;
   /** What the general remembers having granted. It forgets this if the world erases its notebook. */
   acceptor: AcceptorState;
   readonly proposer: ProposerState;
@@ -33,6 +35,7 @@ export function newView(header: PlayerHeader, seat: Seat): PlayerView {
     ...blankView<Letter, PlayerHeader, Notebook, Cue>(header, seat, EMPTY_NOTEBOOK),
     highestSeen: 0,
     asked: { at: 0, slowestReply: 0 },
+    sentAt: new Map(),
     acceptor: newAcceptorState(),
     proposer: newProposerState(),
     knowledge: newKnowledge(),
@@ -85,6 +88,7 @@ function noteRequest(view: PlayerView, request: Request): void {
   const { proposer, at, slowestReply } = view;
   const isNew = !(request.kind === 'prepare' ? proposer.prepared : proposer.accepts).has(request.n);
   if (isNew) view.asked = { at, slowestReply };
+  view.sentAt.set(request.id, at);
   if (request.kind === 'prepare') notePrepare(proposer, request.n);
   else noteAccept(proposer, request.n, request.value);
 }
