@@ -140,7 +140,7 @@ test('five armies and twelve rounds fit a small phone, and a stamp that a letter
     expect(x).toBeLessThan(place[0]);
     await expect(officer.cells(11, 'promised')).toHaveCount(4);
   });
-  await expect(officer.button(/more rounds?$/).first()).toBeAttached();
+  await expect(officer.button(/^Show #/).first()).toBeAttached();
   await expect.soft(officer.round(11)).toBeInViewport({ ratio: 1 });
   await expectToFit(officer, 'officer');
 

@@ -188,8 +188,8 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   const blame = 'proposed 06:00, although the highest-numbered report was #2 07:00.';
   await expect(dawnOn(first.page)).toContainText(`You ${blame}`);
   await expect(dawnOn(third.page)).toContainText(`Olga ${blame}`);
-  await expect(first.page.getByRole('link', { name: 'Try that move again' })).toBeVisible();
-  await first.button('What if that move had been right?').click();
+  await expect(first.page.getByRole('link', { name: 'Try again' })).toBeVisible();
+  await first.button('What if the rule had been kept?').click();
   await expect(dawnOn(first.page)).toContainText('Then the armies keep to the same time.');
   await third.button('Replay the game').click();
   await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();

@@ -60,10 +60,11 @@
     height: calc(1.5rem + var(--grow));
   }
   .kind {
-    flex: none;
+    flex: 0 1000 auto;
     margin-left: auto;
   }
-  .sender b {
+  .sender b,
+  .kind {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

@@ -52,8 +52,7 @@
   <button
     class={look}
     type="button"
-    aria-label={press.label}
-    aria-description={detail || undefined}
+    aria-label={detail === '' ? press.label : `${press.label} (${detail})`}
     aria-pressed={press.pressed}
     onclick={press.onpress}
   >

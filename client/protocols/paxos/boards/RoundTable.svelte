@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { Acceptor, Seat } from '../../../../shared/engine/game/seats.ts';
+  import { isAcceptor, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
   import { fold, rowKey, type Cell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
@@ -19,6 +19,8 @@
     headed?: boolean;
     /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
     room?: number;
+    /** How much more it may cover before it scrolls. */
+    slack?: number;
     matters?: (row: Row) => boolean;
     /** The number whose row the desk is speaking of. */
     pointed?: number | null;
@@ -32,6 +34,7 @@
     you = null,
     headed = false,
     room = Infinity,
+    slack = 0,
     matters = () => false,
     pointed = null,
     live = false,
@@ -82,7 +85,7 @@
 <div
   class={['rounds', { headed, many: generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
-  style:max-height={room < Infinity ? `${Math.max(room, rowHeight)}px` : undefined}
+  style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
   bind:this={scroller}
   role="group"
   aria-label={m.rounds_label()}
@@ -116,7 +119,7 @@
                 {#if officer !== null}
                   {#if nameOf(officer) === null}<Badge seat={officer} />{/if}
                   <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
-                {/if}
+                {:else if live && you !== null && !isAcceptor(you)}{m.rounds_rival()}{/if}
               </span>
               <b aria-hidden={value === null}>{value ?? '…'}</b>
             </th>
@@ -250,6 +253,9 @@
     --ink: var(--on-gold);
     background: var(--chosen);
     color: var(--on-gold);
+  }
+  .clash {
+    box-shadow: inset 0 0 0 2px var(--fault);
   }
   .chosen + .chosen,
   .chosen + .clash,

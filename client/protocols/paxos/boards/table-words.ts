@@ -36,7 +36,7 @@ export function cellFace(cell: Cell, showsPromise: boolean): CellFace {
   if (state === 'unasked') return { icon: undefined, title: '–', label: m.cell_unasked(), detail, brief };
   const [icon, title] = STATES[state];
   if (request !== undefined) return { icon, title: '', label: m.cell_waiting(), detail: '', brief: '' };
-  return { icon, title: title(), detail, brief, ...(state === 'passed' && { label: m.cell_passed_label() }) };
+  return { icon, title: title(), detail, brief };
 }
 
 function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, brief?: string] {
@@ -45,7 +45,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
-  if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy })];
+  if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut()];
   if (state === 'promised' && report) return [m.cell_reports({ pair: pairSign(report) }), pairSign(report)];
   if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
   if (promise === undefined || state === 'supposed') return [''];
@@ -97,5 +97,5 @@ export function verdictWords({ verdict, value, provers }: Row, nameOf: (seat: Se
 export function foldWords(rows: Table): string {
   const [first = 0, last = first] = [rows[0]?.n, rows.at(-1)?.n];
   const numbers = first === last ? ballotLabel(first) : `${ballotLabel(first)}–${ballotLabel(last)}`;
-  return m.rounds_folded({ numbers, count: rows.length });
+  return m.rounds_folded({ numbers });
 }

@@ -130,7 +130,7 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
 });
 
 /** The same words for too few as for enough, and the reports in the order of the clock. Empty before the first yes. */
-function yesWords({ view, cast }: Agenda, request: Request): string {
+function yesWords({ view, cast, detail }: Agenda, request: Request): string {
   const generals = sendersOf(view, yesTo(request));
   const last = repliesSince(view).findLast(({ kind }) => kind === yesTo(request));
   if (last === undefined) return '';
@@ -139,10 +139,11 @@ function yesWords({ view, cast }: Agenda, request: Request): string {
       who: cast.label(last.from),
       n: last.n,
     });
-  if (last.kind === 'accepted') return m.desk_accepted(named(generals, cast));
   const reports = [...(view.proposer.promises.get(request.n)?.values() ?? [])];
   const times = [...new Set(reports.flatMap((report) => report?.value ?? []))].sort();
-  return times.length === 0
-    ? m.desk_promised(named(generals, cast))
-    : m.desk_promised_reports({ ...named(generals, cast), times: listed(times) });
+  const promised = times.length === 0 ? m.desk_promised : m.desk_promised_reports;
+  return sentences([
+    (last.kind === 'accepted' ? m.desk_accepted : promised)({ ...named(generals, cast), times: listed(times) }),
+    detail === 'verdicts' && m.desk_needed({ quorum: quorumOf(view.header.armies) }),
+  ]);
 }

@@ -2,6 +2,7 @@
 import { acceptorsOf, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import { nextNumber, roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
@@ -123,13 +124,17 @@ function numbersOf({ agenda: { view, asked }, given }: Hand): readonly number[] 
 function asking(hand: Hand): readonly Offer[] {
   const { agenda, shown, sender } = hand;
   const { prepared } = agenda.view.proposer;
-  const numbers = numbersOf(hand);
+  const { seat, header } = agenda.view;
+  const [numbers, isAgain] = [numbersOf(hand), prepared.size > 0 && isBattle(header)];
+  // The first retry skips some numbers, and says why.
+  const own =
+    isAgain && prepared.size === 1 ? m.desk_own_numbers({ own: firstOwnNumbers(seat, header).join(', ') }) : '';
   return numbers.map((n) => {
-    const label = (prepared.size > 0 && isBattle(agenda.view.header) ? m.desk_ask_again_with : m.desk_ask_label)({ n });
+    const label = (isAgain ? m.desk_ask_again_with : m.desk_ask_label)({ n });
     return {
       key: `ask ${n}`,
       title: numbers.length === 1 ? label : ballotLabel(n),
-      detail: prepared.has(n) ? m.desk_used() : '',
+      detail: prepared.has(n) ? m.desk_used() : own,
       label,
       hinted: shown?.type === 'prepare' && shown.n === n,
       onpress: () => sender.submit({ type: 'prepare', to: generalsFor(agenda, 'prepare'), n }),

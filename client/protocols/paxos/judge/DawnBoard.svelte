@@ -52,6 +52,7 @@
         {generals}
         {you}
         {room}
+        slack={60}
         matters={({ n }: Round) => named.includes(n)}
       />{/snippet}
     {#snippet ground(layout)}
@@ -89,7 +90,7 @@
     grid-auto-flow: column;
     padding: 2px;
   }
-  .ahead p {
+  .ahead {
     visibility: hidden;
   }
   li {

@@ -67,7 +67,7 @@ function savingWords({ carry, overtaken }: Dawn, { account: { chosen }, who }: T
   return (fate === 'chosen' ? m.dawn_carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
-function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
+function ordersWords({ armies }: Dawn, { account, who, cast }: Telling): string {
   const told = new Map<string, { teller: string; value: string; armies: Dawn['armies'] }>();
   for (const army of armies) {
     const { source, value } = army;
@@ -78,7 +78,7 @@ function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
   const guessers = armies.filter(({ source }) => source === 'guess');
   const all = [...told.values()].map((one) => m.dawn_told({ ...one, armies: armiesWords(one.armies) }));
   if (guessers.length > 0) all.push(m.dawn_army_guessed({ armies: armiesWords(guessers) }));
-  return sentences(all.slice(0, 2).map(cast.sentence));
+  return sentences([account.isParted && m.dawn_own_orders(), ...all.slice(0, 2).map(cast.sentence)]);
 }
 
 /** What stands under an army's order. It is red if the army has erred, so then it names nobody else. */

@@ -92,9 +92,9 @@ function officersRows(view: PlayerView, detail: Detail): Table {
 }
 
 /** Another officer's round, of which a refusal may name the promise. */
-function hearsay({ n }: Round, general: Acceptor, replies: readonly Received<Reply>[]): Cell {
+function hearsay({ n, value }: Round, general: Acceptor, replies: readonly Received<Reply>[]): Cell {
   const isNamed = replies.some(({ letter }) => letter.kind === 'reject' && letter.promised === n);
-  return { general, state: 'unknown', promise: isNamed ? {} : undefined };
+  return isNamed && value === null ? { general, state: 'promised', promise: {} } : { general, state: 'unknown' };
 }
 
 function answered(

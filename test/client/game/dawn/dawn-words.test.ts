@@ -77,7 +77,7 @@ describe('a battle that is won', () => {
     expect(tell(CROSSED, 'P1')).toMatchObject({
       headline: 'Consensus reached: 07:00',
       beats: ['Bo and Cy accepted #2 07:00, and so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
-      sources: ['own proof', 'own proof', 'told by you'],
+      sources: ['saw a majority', 'saw a majority', 'told by you'],
       rest: carried,
       whatIf: ['What if you had proposed 06:00?', 'Then army 1 could have marched alone at 06:00.'],
     });
@@ -159,7 +159,7 @@ describe('a battle that goes wrong', () => {
       wrong,
     ]);
     expect(whatIf).toEqual([
-      'What if that move had been right?',
+      'What if the rule had been kept?',
       'Use the reported time with the highest number. Then the armies keep to the same time.',
     ]);
     expect(table.map(({ verdict, broke }) => [verdict, broke])).toEqual([
@@ -188,7 +188,9 @@ describe('a battle that goes wrong', () => {
       rest: 'Ann called 06:00 chosen, but it never was.',
       story: { stars: { agreed: { earned: false } } },
     });
-    expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
+    expect(told.beats.at(-1)).toBe(
+      'Each army gave its own order. Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.',
+    );
   });
 
   test('by one hasty tap tells one mistake, and corrects its order too', () => {

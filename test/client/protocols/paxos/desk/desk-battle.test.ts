@@ -173,7 +173,7 @@ describe('a general', () => {
   test('writes and replies in one tap, and sees a promise shut the lower numbers in their own column', async () => {
     const game = await promised(battle('A2')).by('P2', prepare(2)).wait().sit();
     await tap('Write #2 and promise');
-    expect(round(1)).toMatch(/unknown \? promised (shut by #2)+ unknown \?$/);
+    expect(round(1)).toMatch(/unknown \? promised (shut out)+ unknown \?$/);
     game.by('P2', accept(2, '07:00')).wait();
     await tap('Write it and accept');
     game.by('P1', prepare(4)).wait();

@@ -85,7 +85,8 @@ describe('a player’s table', () => {
             const holds = {
               accepted: votedBy(referee),
               passed: !votedBy(final),
-              promised: has('promise'),
+              // A refusal names the promise that an acceptance implies too.
+              promised: has('promise') || (officer === null && generalIn(referee, general).acceptor.votes.has(n)),
               refused: has('reject'),
               unasked: !has(value === null ? 'prepare' : 'accept'),
             }[state];
