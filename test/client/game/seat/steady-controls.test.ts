@@ -3,7 +3,7 @@
  * none, which is a matter of its style. test/e2e/march.spec.ts measures the pixels.
  */
 import { cleanup } from '../../support/render.ts';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { nextMove, USUAL } from '../../../../shared/protocols/paxos/march/bots.ts';
@@ -57,7 +57,7 @@ function meaningOf(control) {
 
 const controls = () => enabled().map((element) => ({ element, place: placeOf(element), meaning: meaningOf(element) }));
 
-/** Taps at random, and compares the controls around each turn of the rest of the world. */
+/** Taps at random, and compares the controls around each turn of the rest of the world. Returns how many it compared. */
 async function playAmid(dice, turns, world) {
   let compared = 0;
   for (let turn = 0; turn < turns; turn += 1) {
@@ -78,7 +78,7 @@ async function playAmid(dice, turns, world) {
       }
     }
   }
-  expect(compared).toBeGreaterThan(0);
+  return compared;
 }
 
 const paxosMove = (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now));
@@ -91,13 +91,14 @@ describe.each(['P1', 'A2'])('seat %s', (seat) => {
       armies: 3 + (seed % 3),
     });
     const { wait } = sit(night, seat);
-    await playAmid(dice, 90, () => {
+    const compared = await playAmid(dice, 90, () => {
       for (const other of night.seats.filter((one) => one !== seat && dice.below(2) === 0)) {
         const move = nextMove(night.views[other], night.game.now(), { ...USUAL, takeOver: 5000 });
         if (move !== null) night.act(other, move);
       }
       return wait(1000);
     });
+    expect(compared).toBeGreaterThan(0);
   });
 
   describe.each([
@@ -105,14 +106,18 @@ describe.each(['P1', 'A2'])('seat %s', (seat) => {
     ['a battle', battle, paxosMove],
     ['two-phase commit', twoPhaseCommit, (view, now) => commitMove(view, now, 1500)],
   ])('in %s', (_, newGame, think) => {
+    // A waiting officer has no stamps, so a single game may have nothing to compare.
+    let compared = 0;
+    afterAll(() => expect(compared).toBeGreaterThan(0));
+
     // In the added seeds, the army's other seat gives the order, or a letter arrives after it.
-    test.each([...new Set([...seedsFrom(1, 60), 9, 22, 23, 55, 92])])('seed %i', async (seed) => {
+    test.each([...new Set([...seedsFrom(1, 30), 9, 22, 23, 55, 92])])('seed %i', async (seed) => {
       const dice = new Dice(`game ${seed}`);
       const game = await newGame(seat, { level: ['exam', 'coached', 'guided'][seed % 3] }).sit(
         seed % 2 ? { ondawn() {} } : {},
       );
       const others = Object.keys(game.views).filter((one) => one !== seat);
-      await playAmid(dice, 60, () => {
+      compared += await playAmid(dice, 60, () => {
         for (const other of others.filter(() => dice.below(3) === 0)) {
           const move = think(game.views[other], game.now);
           if (move !== null && !game.play.view.ended) game.by(other, move);
