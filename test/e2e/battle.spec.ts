@@ -61,7 +61,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   });
 
   await test.step('the seats have said little, and dawn rests on one screen', async () => {
-    expect((await watchDawn(ann.page)).join(' ')).toMatch(/accepted #2\s07:00.*report carried 07:00 from #2 to #4/);
+    expect((await watchDawn(ann.page)).join(' ')).toMatch(/accepted #2\s07:00.*carried 07:00 from #2 to #4/);
     await skipDawn(bo.page);
     for (const noted of prose) {
       const shown = await noted();

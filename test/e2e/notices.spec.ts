@@ -99,7 +99,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       await expectHarmless('Connection lost');
       await check(page, 'notices');
 
-      if (screen === 'phone') await page.getByRole('button', { name: /^\d notices/ }).press('Enter');
+      // An officer's valley has room for them, and a general's doesn't.
+      if (screen === 'phone' && seat.startsWith('A'))
+        await page.getByRole('button', { name: /^\d notices/ }).press('Enter');
       await person.press(person.button('Dismiss'));
       await expect(page.getByText('Your move arrived too late')).toHaveCount(0);
       close();

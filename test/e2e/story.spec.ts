@@ -88,7 +88,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
     await expect(olga.cell(3, 'A2')).toContainText('reports #2 07:00');
     const rounds = olga.page.getByRole('table', { name: 'What each general did in each round' });
     await expect(rounds.getByRole('columnheader')).toHaveText(['Round', 'Ann', 'Bo', 'Cem', 'Result']);
-    await expect(rounds.getByRole('rowheader')).toHaveText([/#1\s+You\s+06:00/, /#2\s+07:00/, /#3\s+You/]);
+    await expect(rounds.getByRole('rowheader')).toHaveText([/#1\s+You\s+06:00/, /#2\s+rival\s+07:00/, /#3\s+You/]);
     await check(olga.page, 'three rounds');
     await propose(olga, 3, '07:00');
     for (const general of [ann, bo]) await accept(general, 3, '07:00');

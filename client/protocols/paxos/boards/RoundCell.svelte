@@ -199,7 +199,7 @@
     }
   }
   /* A phone's narrow columns have room for the word or the sign, but not for both. */
-  @media (max-width: 36rem) {
+  @media (max-width: 36rem), (max-height: 500px) {
     :global(.many) b {
       font-size: var(--text-1);
       letter-spacing: -0.02em;
