@@ -144,7 +144,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
     await expect(person.page.getByRole('heading', { name: 'Consensus reached: 06:00' })).toBeVisible();
-  await expect(dawnOn(table.at('A3').page)).toContainText('Your report warned the next officer that 06:00');
+  await expect(dawnOn(table.at('A3').page)).toContainText('Too few armies attacked at 06:00');
 });
 
 test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
