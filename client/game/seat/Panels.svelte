@@ -32,6 +32,7 @@
     }
     .tall :global(.stamp) {
       padding-inline: 1px;
+      word-break: keep-all;
     }
   }
 </style>

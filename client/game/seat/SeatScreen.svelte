@@ -35,6 +35,8 @@
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     isClosed: boolean;
+    /** Set if a phone has little room for the line, which is then smaller there. */
+    isTight?: boolean;
     drawers: readonly Drawer[];
     /** Above the board, drawn in the valley, beside the line, and beside the board on a laptop. */
     top: Snippet;
@@ -50,6 +52,7 @@
     line,
     situation,
     isClosed,
+    isTight = false,
     drawers,
     top,
     scenery,
@@ -157,7 +160,7 @@
     </FogBoard>
   </div>
   <section class="desk" aria-labelledby="{uid}-prompt">
-    <div class="prompt row-2" class:hidden={past !== null && !isStopped}>
+    <div class="prompt row-2" class:tight={isTight} class:hidden={past !== null && !isStopped}>
       <h2
         class={['no-outline capital', { hidden: isStopped }]}
         id="{uid}-prompt"
@@ -333,6 +336,15 @@
   .laptop :is(.field, .desk) {
     --grow: clamp(0px, min((100vh - 34rem) / 16, (100vw - 52rem) / 28), 1.375rem);
     font-size: var(--text-3);
+  }
+  @media (max-width: 36rem) {
+    .tight > h2,
+    .tight > :global(p[role='alert']) {
+      font-size: var(--text-2);
+    }
+    .tight > :global(p[role='alert']) {
+      padding: var(--s-1) var(--s-2);
+    }
   }
   @media (min-width: 62rem) {
     .desk {

@@ -131,8 +131,8 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 2.8fr);
   }
   @media (max-width: 36rem) {
-    /* The slip is too narrow for both the crest and the name, and its edge has the army's colour. */
-    .long :global(.sender .badge) {
+    /* The slip has room only for the name. Its edge has the army's colour, and the line says what it asks. */
+    .long :global(.sender :is(.badge, .kind)) {
       display: none;
     }
   }

@@ -304,6 +304,7 @@
     walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
     situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
     {isClosed}
+    isTight={general !== null}
     {drawers}
   >
     {#snippet scenery()}<Scenery {at} news={showsNews ? headline : undefined} />{/snippet}
