@@ -75,8 +75,12 @@ async function check(browser: DrivenBrowser, state: string): Promise<void> {
 /** Answers a general's first letter, a prepare, with a promise. */
 async function promise(browser: DrivenBrowser, state: string): Promise<void> {
   const stamp = /^Write down #1 as promised$/;
-  await browser.click('button', stamp);
-  await browser.see('button[aria-pressed=true]', stamp);
+  // WebDriver clicks without waiting for the letter to come to rest, and may miss.
+  const isWritten = () => browser.run(() => document.querySelector('article [aria-pressed=true]') !== null);
+  await expect(async () => {
+    if (!(await isWritten())) await browser.click('button', stamp);
+    expect(await isWritten()).toBe(true);
+  }).toPass();
   await check(browser, state);
   await browser.click('.desk button', /^Promise$/);
 }
