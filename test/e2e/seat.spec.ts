@@ -140,6 +140,8 @@ test('five armies and twelve rounds fit a small phone, and a stamp that a letter
     expect(x).toBeLessThan(place[0]);
     await expect(officer.cells(11, 'promised')).toHaveCount(4);
   });
+  const word = officer.page.getByRole('cell').getByText('promised', { exact: true }).last();
+  expect((await word.boundingBox())?.width).toBeGreaterThan(30);
   await expect(officer.button(/^Show #/).first()).toBeAttached();
   await expect.soft(officer.round(11)).toBeInViewport({ ratio: 1 });
   await expectToFit(officer, 'officer');

@@ -200,20 +200,27 @@
   }
   /* A phone's narrow columns have room for the word or the sign, but not for both. */
   @media (max-width: 36rem), (max-height: 500px) {
-    :global(.many) b {
+    :global(.rounds.many) b {
       font-size: var(--text-1);
-      letter-spacing: -0.02em;
+      font-weight: 400;
+      letter-spacing: -0.04em;
     }
-    :global(.many:not(.packed)) b :global(.icon),
-    :global(.packed) .brief {
+    :global(.rounds.many) .link {
+      box-shadow:
+        inset 0 0 0 1px var(--valley-deep),
+        0 0 0 2px var(--valley-deep),
+        0 0 0 3px var(--on-valley);
+    }
+    :global(.rounds.many:not(.packed)) b :global(.icon),
+    :global(.rounds.packed) .brief {
       display: none;
     }
-    :global(.many:not(.packed)) .brief {
+    :global(.rounds.many:not(.packed)) .brief {
       display: block;
       letter-spacing: -0.03em;
     }
-    :global(.many) .full,
-    :global(.packed) .word {
+    :global(.rounds.many) .full,
+    :global(.rounds.packed) .word {
       position: absolute;
       width: 1px;
       height: 1px;

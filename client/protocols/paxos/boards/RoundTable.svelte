@@ -187,6 +187,9 @@
     padding: 3px;
     border-radius: var(--r-control);
   }
+  .many tr {
+    column-gap: 2px;
+  }
   th,
   td {
     display: grid;
