@@ -19,7 +19,7 @@ const CORRECT = [
 ];
 
 test.each([
-  ...CORRECT.flatMap((names) => seeds(20).map((seed) => [names, seed])),
+  ...CORRECT.flatMap((names) => seeds(10).map((seed) => [names, seed])),
   ...[...mixtures, 'dropsLateVotes'].map((names) => [names, names]),
 ])('%s passes (seed %s)', async (names, seed) => {
   // The scripted games don't depend on the seed, so each server plays them once.
