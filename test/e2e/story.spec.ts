@@ -190,7 +190,7 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   await expect(dawnOn(third.page)).toContainText(`Olga ${blame}`);
   await expect(first.page.getByRole('link', { name: 'Try again' })).toBeVisible();
   await first.button('What if the rule had been kept?').click();
-  await expect(dawnOn(first.page)).toContainText('Then the armies keep to the same time.');
+  await expect(dawnOn(first.page)).toContainText('Then no second attack time is chosen.');
   await third.button('Replay the game').click();
   await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();
 });

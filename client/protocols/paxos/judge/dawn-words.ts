@@ -138,5 +138,6 @@ export function questionWords(whatIf: WhatIf): string {
 
 export function answerWords(whatIf: WhatIf): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
-  return sentences([ruleWords(whatIf.mistake.rule, 'right'), m.what_if_held()]);
+  const { rule, severity } = whatIf.mistake;
+  return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);
 }

@@ -160,7 +160,7 @@ describe('a battle that goes wrong', () => {
     ]);
     expect(whatIf).toEqual([
       'What if the rule had been kept?',
-      'Use the reported time with the highest number. Then the armies keep to the same time.',
+      'Use the reported time with the highest number. Then no second attack time is chosen.',
     ]);
     expect(table.map(({ verdict, broke }) => [verdict, broke])).toEqual([
       ['chosen', undefined],
@@ -197,7 +197,7 @@ describe('a battle that goes wrong', () => {
     const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
     const { beats, whatIf } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
     expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
-    expect(whatIf?.[1]).toMatch(/Then the armies keep to the same time\.$/);
+    expect(whatIf?.[1]).toBe('Then the armies wait for proof, and none attacks at the wrong time.');
   });
 
   test('by guesses blames those who gave the orders, each for their own', () => {
