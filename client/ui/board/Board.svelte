@@ -1,12 +1,8 @@
 <script lang="ts" generics="F extends Flight">
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
-  import Icon from '../parts/Icon.svelte';
-  import Term from '../parts/Term.svelte';
-  import { absenceHere } from './absence.ts';
+  import Camps, { CROWDED, NARROW } from './Camps.svelte';
   import Landscape from './Landscape.svelte';
   import { floorOf, keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
@@ -72,15 +68,11 @@
     children,
   }: Props = $props();
 
-  /** The widths of a camp below which it loses the textbook's term, its name shrinks, and the name goes under the badge. */
-  const WIDE = 240;
-  const NARROW = 170;
-  const CROWDED = 110;
+  /** The width of a camp below which it has no padding to spare. */
   const PACKED = 64;
 
   const uid = $props.id();
   const cast = castHere();
-  const absenceOf = absenceHere();
 
   let [width, tableHeight] = $state([0, 0]);
   const gutter = $derived(table && (grand ? 104 : 68));
@@ -108,35 +100,11 @@
 </script>
 
 {#snippet camps(seats: readonly Seat[])}
-  {@const many = (table ? room * 1.25 : layout.width / seats.length) < CROWDED}
-  <ul class="row camps" class:many class:named={!table && seats.some((seat) => cast.player(seat) !== null)}>
-    {#each seats as seat (seat)}
-      {@const name = seat === you ? m.board_you() : cast.player(seat)}
-      {@const absence = name === null ? null : absenceOf(seat)}
-      <li class:down={down.includes(seat)} data-seat={seat} style:--sender={colourOf(seat)}>
-        <p class="name" data-cuts>
-          <Badge {seat} />
-          <span class:hidden={(many || compact) && name === null}>
-            <b class:capital={name === null}>
-              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{name ?? cast.label(seat)}
-            </b>
-            {#if absence !== null}
-              <small class="absence" class:hidden={many || table}>
-                {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
-              </small>
-            {:else if name !== null && !table}<small>{cast.seat(seat)}</small>{/if}
-          </span>
-          {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
-          {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
-        </p>
-        {@render camp?.(seat)}
-      </li>
-    {/each}
-  </ul>
+  <Camps {seats} {down} {you} {camp} {compact} {room} width={layout.width} isHeading={table !== undefined} />
 {/snippet}
 
 {#snippet gates(seats: readonly Seat[])}
-  <div class="row gates">
+  <div class="gates">
     {#each seats as seat (seat)}<div style:--sender={colourOf(seat)}>{@render gate?.(seat)}</div>{/each}
   </div>
 {/snippet}
@@ -150,7 +118,6 @@
       compact,
       grand,
       tabled: table,
-      wide: room >= WIDE,
       narrow: compact || room < NARROW,
       crowded: room < CROWDED,
       packed: room < PACKED,
@@ -193,7 +160,7 @@
       {:else}{@render gates(far)}{/if}
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
-      {#if queue}<div class="row gates queues">
+      {#if queue}<div class="gates queues">
           {#each far as seat (seat)}<div style:--sender={colourOf(seat)}>{@render queue(seat)}</div>{/each}
         </div>{/if}
     </div>
@@ -215,22 +182,25 @@
     overflow-x: auto;
     background: var(--paper);
   }
-  .row {
+  .gates,
+  .board > :global(.camps) {
     display: grid;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
   }
-  .row > * {
+  .gates > *,
+  .board > :global(:where(.camps) > *) {
     display: grid;
     grid-template-columns: minmax(0, calc(12rem + 4 * var(--grow)));
     place-content: start center;
     gap: calc(var(--s-1) + 0.25 * var(--grow));
     padding: var(--s-1) 3px;
   }
-  .packed .row > * {
+  .packed .gates > *,
+  .packed > :global(.camps > *) {
     padding-inline: 1px;
   }
-  .camps:first-child {
+  .board > :global(.camps:first-child) {
     padding-left: var(--gutter);
   }
   .tabled {
@@ -244,90 +214,9 @@
   .tabled .valley {
     contain: size;
   }
-  .camps > li {
-    position: relative;
-  }
   /* A reply takes four lines here, and the valley shouldn't jump when it comes. */
-  .fog.crowded .camps :global(button.face) {
+  .fog.crowded :global(.camps button.face) {
     min-height: 4.5rem;
-  }
-  .compact .camps > * {
-    grid-auto-columns: minmax(0, 9rem);
-    grid-auto-flow: column;
-    grid-template-columns: auto;
-    column-gap: 2px;
-  }
-  .name {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: var(--s-1);
-    line-height: 1.15;
-  }
-  /* A player's name takes two lines, and a bot's beside it lines up with it. */
-  .named .name {
-    min-height: 2.5em;
-  }
-  .name > span {
-    min-width: 0;
-  }
-  /* A name with its term may run past the cards, which have room beside them. */
-  .wide .name {
-    margin-inline: -1.5rem;
-    white-space: nowrap;
-  }
-  .wide .camps {
-    overflow-x: clip;
-  }
-  .name :is(b, small) {
-    display: block;
-    overflow: hidden;
-    line-height: 1.15;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  small {
-    color: var(--ink-2);
-    font-size: var(--text-1);
-  }
-  .absence,
-  b :global(.icon) {
-    color: var(--away);
-    font-weight: 700;
-  }
-  b :global(.icon) {
-    display: inline-block;
-    width: 1em;
-    height: 1em;
-    margin-right: 0.15em;
-    vertical-align: top;
-  }
-  .down b {
-    color: var(--violation);
-    text-decoration: line-through;
-  }
-  /* A crowded camp may show nothing but its badge. */
-  .down :global(.badge) {
-    border-radius: 50%;
-    outline: 2px dashed var(--violation);
-    opacity: 0.6;
-  }
-  .narrow .name {
-    font-size: var(--text-1);
-  }
-  .narrow .name > :global(.badge) {
-    width: 1.5rem;
-    height: 1.5rem;
-  }
-  .many .name {
-    flex-direction: column;
-    gap: 0;
-  }
-  .many .name > span {
-    max-width: 100%;
-  }
-  .many small:not(.absence) {
-    display: none;
   }
   /* In a container without a height of its own, the valley grows with what lies over it. */
   .valley {
