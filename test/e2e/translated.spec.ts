@@ -62,7 +62,7 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.getByRole('button', { name: 'Start the battle' }).click();
   const officer = new Person(page, 'Li');
   await ask(officer, 1);
-  await expect(officer.cells(1, 'promised').first()).toContainText('no time yet');
+  await expect(officer.cells(1, 'promised').first()).toContainText('reports nothing');
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden();

@@ -211,6 +211,7 @@
         0 0 0 2px var(--valley-deep),
         0 0 0 3px var(--on-valley);
     }
+    :global(.rounds:not(.packed)) .passed :global(.icon),
     :global(.rounds.many:not(.packed)) b :global(.icon),
     :global(.rounds.packed) .brief {
       display: none;

@@ -111,7 +111,7 @@
           {@const { row } = line}
           {@const { n, value, officer, verdict, broke } = row}
           {@const above = table[table.indexOf(row) - 1]}
-          {@const tag = verdictWords(row, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
+          {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
             <th role="rowheader" scope="row" class:broke>
               <span class="whose" data-cuts>
@@ -129,12 +129,12 @@
               </td>
             {/each}
             <td role="cell" class={tag === '' && broke === undefined ? 'hidden' : 'tag'}>
+              {#if broke !== undefined}<span class="broke"><Icon name="warn" />{officerFaultWords(broke)}</span>{/if}
               {#if tag !== ''}<span>
                   {#if verdict !== 'short' && verdict !== 'ruled-out'}<svg aria-hidden="true">
                       <use href="#lozenge" />
                     </svg>{/if}{tag}
                 </span>{/if}
-              {#if broke !== undefined}<span class="broke"><Icon name="warn" />{officerFaultWords(broke)}</span>{/if}
             </td>
           </tr>
         {:else}

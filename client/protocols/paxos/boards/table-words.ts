@@ -45,7 +45,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
-  if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut()];
+  if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
   if (state === 'promised' && report) return [m.cell_reports({ pair: pairSign(report) }), pairSign(report)];
   if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
   if (promise === undefined || state === 'supposed') return [''];
@@ -76,13 +76,20 @@ const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
 export const officerFaultWords = (rule: RuleId): string => (OFFICERS_FAULTS[rule] ?? m.fault_other)();
 
 /** Empty for a row without a verdict. */
-export function verdictWords({ verdict, value, provers }: Row, nameOf: (seat: Seat) => string): string {
+export function verdictWords(
+  { n, verdict, value, provers }: Row,
+  table: Table,
+  nameOf: (seat: Seat) => string,
+): string {
   switch (verdict) {
     case undefined:
       return '';
-    case 'chosen':
+    case 'chosen': {
       if (provers === undefined) return m.round_chosen();
-      return provers.length === 0 ? m.round_unseen() : m.round_proved({ who: listed(provers.map(nameOf)) });
+      const isAgain = table.some((row) => row.verdict === 'chosen' && row.n < n);
+      if (provers.length === 0) return isAgain ? m.round_again() : m.round_unseen();
+      return (isAgain ? m.round_again_proved : m.round_proved)({ who: listed(provers.map(nameOf)) });
+    }
     case 'clash':
       return m.round_clash();
     case 'would-be':

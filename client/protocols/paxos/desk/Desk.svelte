@@ -38,7 +38,7 @@
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
-  import { kindWords, letterWords } from '../words/letters.ts';
+  import { letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
   import { agendaOf, isBattle, stepFor } from './agenda.ts';
   import { Asides } from './asides.svelte.ts';
@@ -258,7 +258,7 @@
 {#snippet announcement()}
   {@const told = announcementsTo(play.view).at(-1)?.letter}
   {#if told !== undefined}
-    {#key told.id}<Slip from={told.from} kind={kindWords(told.kind)} words={m.letter_announce_means(told)} />{/key}
+    {#key told.id}<Slip from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
   {:else if isGeneral}<div class="vacant"></div>{/if}
 {/snippet}
 

@@ -71,7 +71,8 @@ export class Asides {
     if (this.#mayChoose && verdicts.includes('would-be')) return m.desk_suppose_safe();
     const ruledOut = this.table.findLast(({ verdict }) => verdict === 'ruled-out')?.value;
     if (typeof ruledOut === 'string') return m.desk_suppose_ruled_out({ value: ruledOut });
-    return this.#leadsTo.length > 0 ? m.desk_suppose_lead() : this.#current?.words();
+    const lead = this.#leadsTo.at(-1);
+    return lead ? m.desk_suppose_lead({ n: lead.n }) : this.#current?.words();
   }
 
   /** Whether a promise for the officer's latest number reports this row. */

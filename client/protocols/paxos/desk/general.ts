@@ -54,10 +54,12 @@ export function replyOffers(
     return [offer('accept', m.desk_write_accept(), entry, { kind: 'accepted' }), refusal];
   }
   const reports = reportsOf(view);
-  const promises = reports.map(({ source, report }) => ({
-    ...offer(`promise ${source}`, m.desk_write_promise({ n }), { promised: n }, { kind: 'promise', accepted: report }),
-    detail: reports.length === 1 ? '' : m.desk_enclose_label({ entry: reportWords(report) }),
-  }));
+  const promises = reports.map(({ source, report }) => {
+    const [words, enclosed] = [m.desk_write_promise({ n }), m.desk_enclose_label({ entry: reportWords(report) })];
+    const promise = offer(`promise ${source}`, words, { promised: n }, { kind: 'promise', accepted: report });
+    // What tells two promises apart gets the large type.
+    return reports.length === 1 ? promise : { ...promise, title: enclosed, detail: words };
+  });
   return [...promises, refusal];
 }
 

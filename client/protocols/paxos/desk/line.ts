@@ -5,6 +5,7 @@
 import { isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
+import { nextNumber } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
@@ -111,7 +112,9 @@ function officersLine(agenda: Agenda): string {
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
   if (request === undefined)
-    return header.uncoached ? m.desk_uncoached() : m.desk_job_officer({ quorum: quorumOf(header.armies) });
+    return header.uncoached
+      ? m.desk_uncoached()
+      : m.desk_job_officer({ quorum: quorumOf(header.armies), n: nextNumber(view) });
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
@@ -121,7 +124,7 @@ function officersLine(agenda: Agenda): string {
   if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n))
     return m.desk_refused(from('reject'));
   if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
-  return proposer.prepared.size === 1 && request.kind === 'prepare' ? m.desk_round_promise(request) : m.desk_crossing();
+  return proposer.prepared.size === 1 && request.kind === 'prepare' ? m.desk_round_promise() : m.desk_crossing();
 }
 
 const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
@@ -144,6 +147,8 @@ function yesWords({ view, cast, detail }: Agenda, request: Request): string {
   const promised = times.length === 0 ? m.desk_promised : m.desk_promised_reports;
   return sentences([
     (last.kind === 'accepted' ? m.desk_accepted : promised)({ ...named(generals, cast), times: listed(times) }),
-    detail === 'verdicts' && m.desk_needed({ quorum: quorumOf(view.header.armies) }),
+    detail === 'verdicts' &&
+      generals.length < view.header.armies &&
+      m.desk_needed({ quorum: quorumOf(view.header.armies) }),
   ]);
 }

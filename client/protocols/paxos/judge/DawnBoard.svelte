@@ -111,15 +111,11 @@
     white-space: nowrap;
   }
   @media (max-width: 36rem) {
-    li > :global(.badge) {
-      width: 1.375rem;
-      height: 1.375rem;
-    }
     /* The flags above them tell the armies apart. */
-    .many li > :global(.badge) {
+    li > :global(.badge) {
       display: none;
     }
-    .many li {
+    li {
       align-items: start;
       text-align: center;
     }

@@ -38,7 +38,7 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
       ? []
       : account.cause.filter(({ type }) => type === 'stall');
   const causes = [...faults, ...stalls.map((point) => pointWords(point, telling))].slice(0, TOLD_MISTAKES);
-  const moves = causes.length > 0 ? causes : [savingWords(dawn, telling)];
+  const moves = causes.length > 0 ? [overlapWords(dawn, telling), ...causes] : [savingWords(dawn, telling)];
   const beats: readonly Beat[] = [
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
@@ -57,6 +57,12 @@ function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string
   return row.provers?.length === 0 ? m.dawn_chosen_unseen(about) : m.dawn_chosen(about);
 }
 
+/** What the outlined cells of a broken agreement mean. It names nobody, because that general may have played correctly. */
+function overlapWords({ table }: Dawn, { account }: Telling): string {
+  const value = table.find(({ cells }) => cells.some(({ isLink }) => isLink))?.value;
+  return account.outcome === 'broken' && value ? m.dawn_overlap({ value }) : '';
+}
+
 /** How the rounds came to one time. Empty if no other round had a part in it. */
 function savingWords({ carry, overtaken }: Dawn, { account: { chosen }, who }: Telling): string {
   if (carry === null)
@@ -67,7 +73,7 @@ function savingWords({ carry, overtaken }: Dawn, { account: { chosen }, who }: T
   return (fate === 'chosen' ? m.dawn_carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
-function ordersWords({ armies }: Dawn, { account, who, cast }: Telling): string {
+function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
   const told = new Map<string, { teller: string; value: string; armies: Dawn['armies'] }>();
   for (const army of armies) {
     const { source, value } = army;
@@ -78,7 +84,7 @@ function ordersWords({ armies }: Dawn, { account, who, cast }: Telling): string 
   const guessers = armies.filter(({ source }) => source === 'guess');
   const all = [...told.values()].map((one) => m.dawn_told({ ...one, armies: armiesWords(one.armies) }));
   if (guessers.length > 0) all.push(m.dawn_army_guessed({ armies: armiesWords(guessers) }));
-  return sentences([account.isParted && m.dawn_own_orders(), ...all.slice(0, 2).map(cast.sentence)]);
+  return sentences(all.slice(0, 2).map(cast.sentence));
 }
 
 /** What stands under an army's order. It is red if the army has erred, so then it names nobody else. */

@@ -94,7 +94,7 @@ function officersRows(view: PlayerView, detail: Detail): Table {
 /** Another officer's round, of which a refusal may name the promise. */
 function hearsay({ n, value }: Round, general: Acceptor, replies: readonly Received<Reply>[]): Cell {
   const isNamed = replies.some(({ letter }) => letter.kind === 'reject' && letter.promised === n);
-  return isNamed && value === null ? { general, state: 'promised', promise: {} } : { general, state: 'unknown' };
+  return { general, state: isNamed && value === null ? 'promised' : 'unknown', ...(isNamed && { promise: {} }) };
 }
 
 function answered(

@@ -51,7 +51,7 @@ export type RowVerdict = 'chosen' | 'clash' | 'would-be' | 'short' | 'ruled-out'
 export interface Row extends Round {
   readonly cells: readonly Cell[];
   readonly verdict?: RowVerdict | undefined;
-  /** In a whole game: who could prove this choice, and the rule that the round's officer broke. */
+  /** In a whole game: who found out the time from this round, and the rule that the round's officer broke. */
   readonly provers?: readonly Proposer[];
   readonly broke?: RuleId | undefined;
 }

@@ -108,11 +108,14 @@ function fateOf(trails: readonly Trail<Letter>[], until: number): CellState {
   return trails.some(({ captured }) => captured !== undefined) ? 'captured' : 'burnt';
 }
 
+/** A proof that is completed after its officer already knew the time tells them nothing. */
 function proversOf(game: Game, pair: Pair, voters: readonly Seat[], until: number): readonly Proposer[] {
   const { armies, tent } = game.index.header;
-  const evidence = game.trails.filter((trail) => samePair(voteIn(trail.letter), pair) && arrivedBy(trail, until));
+  const evidence = game.trails.filter((trail) => samePair(voteIn(trail.letter), pair));
   return proposersOf(armies).filter((officer) => {
-    const written = evidence.flatMap(({ letter }) => (letter.to === officer ? letter.from : []));
+    const known = game.verdict.knows[officer];
+    const by = Math.min(until, known?.value === pair.value ? known.seq : Infinity);
+    const written = evidence.flatMap((one) => (one.letter.to === officer && arrivedBy(one, by) ? one.letter.from : []));
     const watched = voters.filter((general) => tent === 'shared' && general === acceptorOf(armyOf(officer)));
     return new Set([...written, ...watched]).size >= game.quorum;
   });

@@ -155,7 +155,11 @@ describe('a battle that goes wrong', () => {
     const { beats, rest, whatIf, table } = tell(example('break-o3'), 'A3');
     const wrong = 'Pia proposed 07:00, although a promise had reported #1 06:00.';
     expect([beats, rest]).toEqual([
-      ['A majority accepted #1 06:00, and another majority accepted #2 07:00.', wrong],
+      [
+        'A majority accepted #1 06:00, and another majority accepted #2 07:00.',
+        'Any two majorities share a general, through whom 06:00 should have reached the later round.',
+        wrong,
+      ],
       wrong,
     ]);
     expect(whatIf).toEqual([
@@ -176,7 +180,7 @@ describe('a battle that goes wrong', () => {
     const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
     const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
     const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
-    expect(beats.slice(1)).toEqual(['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`));
+    expect(beats.slice(2)).toEqual(['Al', 'You'].map((who) => `${who} had accepted a time, but reported “nothing”.`));
     expect(rest).toBe('You had accepted a time, but reported “nothing”. It took 2 mistakes together.');
   });
 
@@ -188,9 +192,7 @@ describe('a battle that goes wrong', () => {
       rest: 'Ann called 06:00 chosen, but it never was.',
       story: { stars: { agreed: { earned: false } } },
     });
-    expect(told.beats.at(-1)).toBe(
-      'Each army gave its own order. Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.',
-    );
+    expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
   });
 
   test('by one hasty tap tells one mistake, and corrects its order too', () => {
@@ -224,7 +226,7 @@ describe('a battle that goes wrong', () => {
     };
     const lost = withEvents(rained, events.length - 1, { type: 'ordered', army: 2, by: 'P2', value: '07:00' });
     const { beats, rest, table } = tell(lost, 'A2');
-    expect([beats[1], rest]).toEqual([
+    expect([beats[2], rest]).toEqual([
       'Rain erased Bo’s notebook.',
       'It wasn’t your fault: rain erased your notebook.',
     ]);

@@ -65,7 +65,7 @@ const tell = (game, to, from = 'P3') => game.by(from, { type: 'announce', to: [t
 const order = (game, by) => game.by(by, { type: 'order', value: '06:00' });
 
 test.each([
-  ['P1', {}, m.desk_job_officer({ quorum: 2 }), ['Ask with #1']],
+  ['P1', {}, m.desk_job_officer({ quorum: 2, n: 1 }), ['Ask with #1']],
   ['A2', {}, m.desk_job_general({ quorum: 2 }), []],
   ['P1', UNCOACHED, m.desk_uncoached(), ['Ask with #1']],
 ])('a battle opens by telling %s the job, with %j', (seat, told, line, stamps) => {
@@ -75,7 +75,7 @@ test.each([
 describe('an officer', () => {
   test('reads what a promise is, what the replies say, and who is silent', () => {
     const game = asking(battle('P1'));
-    expect(desk(game)).toMatchObject({ line: m.desk_round_promise({ n: 1 }), stamps: [] });
+    expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
     expect(desk(game.answer('A1')).line).toBe('A1 has promised, reporting nothing. It takes two.');
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
@@ -108,7 +108,7 @@ describe('an officer', () => {
     expect([one.line, one.aside]).toEqual(['A1 has promised, reporting 06:00. It takes two.', undefined]);
     expect(desk(crossing(battle('P1')))).toMatchObject({
       line: 'A1 and A2 have promised, reporting 06:00 and 07:00. It takes two.',
-      aside: m.desk_suppose_lead(),
+      aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
     });
   });

@@ -42,7 +42,7 @@ async function pass(game, seconds) {
 
 describe.each([
   ['G3', 'A2', lateProposal, 'Write it and accept', '2', 'two different attack times could be chosen'],
-  ['G4', 'A2', (game) => chosen(game).by('P2', prepare(2)).wait(), /promise Report nothing$/, '1', 'only from you'],
+  ['G4', 'A2', (game) => chosen(game).by('P2', prepare(2)).wait(), /^Report nothing/, '1', 'only from you'],
   [
     'O3',
     'P3',
@@ -101,7 +101,7 @@ describe('an officer', () => {
     await tap('Ask with #1');
     game.wait().reply('A1').copy().reply('A2').wait(20_000);
     await settled();
-    expect(round(1)).toMatch(/promised ?×2.*promised no time yet.*unknown/);
+    expect(round(1)).toMatch(/promised ?×2.*promised reports nothing.*unknown/);
     await tap('Propose 06:00');
     game.answer('A1', 'A2');
     await tap(ATTACK);
@@ -146,7 +146,7 @@ describe('an officer', () => {
 
   test('is led to suppose in their first battle, which sends nothing and ends with their move', async () => {
     const game = await crossing(battle('P1')).sit();
-    expect(prompt()).toBe(m.desk_suppose_lead());
+    expect(prompt()).toBe(m.desk_suppose_lead({ n: 2 }));
     await tap('Suppose that general 3 accepted #2');
     expect([round(2), prompt(), game.moves]).toEqual([
       expect.stringContaining(m.round_would_be({ value: '07:00' })),
@@ -158,6 +158,16 @@ describe('an officer', () => {
     cleanup();
     await crossing(battle('P1')).sit();
     expect(prompt()).toContain('have promised');
+  });
+
+  test('isn’t asked which time is safe before a majority has promised, and is still led to suppose afterwards', async () => {
+    const game = promised(battle('P3')).by('P1', accept(1, '06:00', ['A1']));
+    await game.answer('A1').by('P3', prepare(3)).answer('A1').sit();
+    await tap('Suppose that general 2 accepted #1');
+    expect(round(1)).toContain(m.round_would_be({ value: '06:00' }));
+    expect(prompt()).toContain('has promised');
+    await pass(game.answer('A2'), 0);
+    expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });
 
   test('reads of a raid only until the next letter', async () => {
@@ -173,11 +183,11 @@ describe('a general', () => {
   test('writes and replies in one tap, and sees a promise shut the lower numbers in their own column', async () => {
     const game = await promised(battle('A2')).by('P2', prepare(2)).wait().sit();
     await tap('Write #2 and promise');
-    expect(round(1)).toMatch(/unknown \? promised (shut out)+ unknown \?$/);
+    expect(round(1)).toMatch(/unknown \? promised outbid by #2.* unknown \?$/);
     game.by('P2', accept(2, '07:00')).wait();
     await tap('Write it and accept');
     game.by('P1', prepare(4)).wait();
-    await tap('Write #4 and promise Report #2 07:00');
+    await tap('Report #2 07:00 Write #4 and promise');
     expect([game.moves.length, game.play.view.notebook]).toEqual([
       3,
       { promised: 4, accepted: { n: 2, value: '07:00' } },
@@ -192,6 +202,14 @@ describe('a general', () => {
     cleanup();
     await chosen(battle('A2')).sit();
     expect(stamps()).toEqual([]);
+  });
+
+  test('reads why replacing a time was safe, instead of being asked', async () => {
+    const game = promised(battle('A1')).by('P1', accept(1, '06:00', ['A1']));
+    game.answer('A1').by('P2', prepare(2, ['A2', 'A3']));
+    await game.answer('A2', 'A3').by('P2', accept(2, '07:00')).wait().sit();
+    await tap('Write it and accept');
+    expect([prompt(), stamps()]).toEqual([expect.stringContaining('Replacing 06:00 is safe'), []]);
   });
 
   test('leaves the order to a person who is their officer for 15 s after the first announcement', async () => {

@@ -218,7 +218,11 @@ describe('a whole game’s table', () => {
           hasVoted(generalIn(referee, general).acceptor, n, value) !== (state === 'accepted');
         expect(votes.filter(hasErred), id).toEqual([]);
         for (const row of chosen) {
-          const proves = (seat) => isProposer(seat) && canProve(knowledgeOf(referee, seat), row, game.quorum);
+          const proves = (seat) => {
+            const first = game.verdict.knows[seat];
+            const then = first?.value === row.value && first.seq < until ? refereeAt(record, first.seq) : referee;
+            return isProposer(seat) && canProve(knowledgeOf(then, seat), row, game.quorum);
+          };
           expect(row.provers, id).toEqual(seatsOf(record.header.armies).filter(proves));
           expect(row.verdict, id).toBe(row.value === referee.chosen[0].value ? 'chosen' : 'clash');
         }
