@@ -42,6 +42,7 @@
   header h2 {
     flex: 1 1 12rem;
     min-width: 0;
+    text-wrap: balance;
   }
   .idea {
     padding-left: var(--s-3);

@@ -251,6 +251,10 @@
   .tabled.sunrise .valley {
     background: linear-gradient(to top, #e9bd86, #8d7f93 5.5rem, #3b4c78 8rem, var(--valley));
   }
+  .sunrise .table {
+    background: rgb(31 44 73 / 0.85);
+    box-shadow: 0 0 0.5rem 0.25rem rgb(31 44 73 / 0.85);
+  }
   .tabled.overcast .valley {
     background: linear-gradient(to top, #5a3340, var(--valley-deep) 9rem);
   }

@@ -162,6 +162,7 @@
   .line {
     align-content: center;
     min-height: 4.25rem;
+    padding-block: var(--s-1) var(--s-2);
     font: 600 var(--text-3) / 1.25 var(--font-display);
   }
   .asides {
