@@ -27,7 +27,10 @@ async function share(page: Page): Promise<{ link: string; code: string }> {
 
 function serveNotes(info: TestInfo, html: string): Promise<StaticHost> {
   mkdirSync(info.outputPath('notes'), { recursive: true });
-  writeFileSync(info.outputPath('notes/index.html'), `<!doctype html><h1>Week 5</h1>${html}`);
+  writeFileSync(
+    info.outputPath('notes/index.html'),
+    `<!doctype html><link rel="icon" href="data:,"><h1>Week 5</h1>${html}`,
+  );
   return serveFolder(info.outputPath('notes'));
 }
 

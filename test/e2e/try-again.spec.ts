@@ -2,6 +2,7 @@
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { skipDawn } from './table/dawn.ts';
 import { propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { fromMenu } from './table/replay.ts';
@@ -29,6 +30,7 @@ test('bots go on from the moment, to another verdict', async ({ page }) => {
   await page.getByRole('button', { name: 'Start the clock' }).click();
   // A bot in the officer's seat carries on with the time that was reported.
   await expect(happened.filter({ hasText: 'officer 1 sends accept #3, 07:00' }).first()).toBeVisible();
+  await skipDawn(page);
   await page.getByRole('button', { name: 'Replay the game' }).click();
   await expect(page.locator('.result h2')).toHaveText('Consensus reached: 07:00');
 });
