@@ -1,81 +1,120 @@
 /**
- * npm run --silent bench -- battle [BATTLES] [SLOWNESS] [PATIENCE_SECONDS]
+ * npm run --silent bench -- battle [SETS] [SLOWNESS] [PATIENCE_SECONDS]
  *
- * Simulated people play a room's first battle, with help off. Each seating plays this many correct battles, and as many in which
+ * Simulated people play a room's first set, with help off. Each size of group plays this many correct sets, and as many in which
  * one person has a misconception. Prints tables, then one line of JSON.
  */
 import { Dice } from '../shared/engine/game/dice.ts';
-import { acceptorsOf, isAcceptor, isProposer, proposersOf, type Seat } from '../shared/engine/game/seats.ts';
-import { deedsOf, isParted, longestSilence, secondsOf } from './support/battle-figures.ts';
-import { MISCONCEPTIONS, playBattle, type Misconception, type PlayedBattle } from './support/battle-table.ts';
+import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '../shared/engine/game/seats.ts';
+import { TRICKS } from '../shared/engine/room/battle-set.ts';
+import { featsOf, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
+import { MOMENTS, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
+import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from './support/battle-table.ts';
 
-const [BATTLES = 100, slowness = 1, patience] = process.argv.slice(2).map(Number);
-/** How many officers and generals are people. */
-const SEATINGS = { officer: [1, 0], general: [0, 1], pair: [1, 1], four: [2, 2], six: [3, 3] } as const;
+const [SETS = 40, slowness = 1, patience] = process.argv.slice(2).map(Number);
+const GROUPS = [1, 2, 3, 4, 6];
 
-interface Trial {
-  readonly seating: string;
-  readonly seats: readonly Seat[];
-  readonly belief: Misconception;
-  readonly correct: PlayedBattle;
-  readonly parted: boolean;
+async function play(company: Company, sets: number): ReturnType<BattleTable['playSet']> {
+  const table = await BattleTable.open(company);
+  const battles = [];
+  for (let set = 0; set < sets; set += 1) battles.push(...(await table.playSet()));
+  await table.world.host.stop();
+  return battles;
 }
+
+async function trialOf(size: number, number: number) {
+  const seed = `${size} ${number}`;
+  const dice = new Dice(`${seed} seats`);
+  const officers = Math.floor((size + (number % 2)) / 2);
+  const seats = [
+    ...dice.shuffled(proposersOf(3)).slice(0, officers),
+    ...dice.shuffled(acceptorsOf(3)).slice(0, size - officers),
+  ];
+  const company: Company = {
+    seed,
+    seats,
+    slowness,
+    sets: true,
+    ...(patience !== undefined && { patience: patience * 1000 }),
+  };
+  // Half of the misconceptions are about the role that their holder takes in the second battle.
+  const [culprit, isAtOnce] = [dice.pick(seats), number % 4 < 2];
+  const belief = dice.pick<Misconception>(MISCONCEPTIONS[isAcceptor(culprit) === isAtOnce ? 'general' : 'officer']);
+  const mistaken = await play({ ...company, mistaken: { [culprit]: belief } }, 1);
+  const exposed = mistaken
+    .filter((_, i) => (i % 2 === 0) === isAtOnce)
+    .map((one) => ({ trick: one.header.ambush?.trick, isParted: isParted(one) }));
+  // Three officers can't all have their own time chosen in the two battles that one set gives them.
+  const correct = (await play(company, size > 4 ? 2 : 1)).map((battle) => {
+    const game = gameIn(battle);
+    const people = battle.people.map(({ seat, busy }) => ({
+      ...{ seat, feats: featsOf(game, seat), refuted: refutedFor(game, seat) },
+      ...{ waits: 1 - busy / 1000 / secondsOf(battle), silence: longestSilence(battle, seat) },
+    }));
+    return {
+      trick: battle.header.ambush?.trick,
+      people,
+      seconds: secondsOf(battle),
+      isParted: isParted(battle),
+      isUnchosen: followsUnchosen(game),
+    };
+  });
+  return { size, seats, exposed, correct };
+}
+
+type Trial = Awaited<ReturnType<typeof trialOf>>;
+type Figures = Record<string, number>;
 
 const trials: Trial[] = [];
-for (const [seating, [officers, generals]] of Object.entries(SEATINGS)) {
-  for (let i = 0; i < BATTLES; i += 1) {
-    const seed = `${seating} ${i}`;
-    const dice = new Dice(`${seed} seats`);
-    const seats = [
-      ...dice.shuffled(proposersOf(3)).slice(0, officers),
-      ...dice.shuffled(acceptorsOf(3)).slice(0, generals),
-    ];
-    const culprit = dice.pick(seats);
-    const belief = dice.pick<Misconception>(MISCONCEPTIONS[isAcceptor(culprit) ? 'general' : 'officer']);
-    const company = { seed, seats, slowness, ...(patience !== undefined && { patience: patience * 1000 }) };
-    const parted = isParted(await playBattle({ ...company, mistaken: { [culprit]: belief } }));
-    trials.push({ seating, seats, belief, parted, correct: await playBattle(company) });
-  }
-}
+for (const size of GROUPS) for (let number = 0; number < SETS; number += 1) trials.push(await trialOf(size, number));
 
-const share = (facts: readonly boolean[]): number | null =>
-  facts.length === 0 ? null : Math.round((100 * facts.filter(Boolean).length) / facts.length) / 100;
+const mean = (values: readonly (number | boolean)[]): number =>
+  Math.round((100 * values.map(Number).reduce((sum, one) => sum + one, 0)) / values.length) / 100;
 const quantile = (values: readonly number[], q: number): number =>
   Math.round(values.toSorted((a, b) => a - b)[Math.ceil(q * values.length) - 1] ?? NaN);
 
-function figuresOf(some: readonly Trial[]): Record<string, number | null> {
-  const deeds = (inRole: (seat: Seat) => boolean, deed: keyof ReturnType<typeof deedsOf>): number | null =>
-    share(some.flatMap(({ seats, correct }) => seats.filter(inRole).map((seat) => deedsOf(correct, seat)[deed])));
-  const lengths = some.map(({ correct }) => secondsOf(correct));
-  const silences = some.flatMap(({ seats, correct }) => seats.map((seat) => longestSilence(correct, seat)));
+function ofBattles(battles: Trial['correct']): Figures {
+  const [people, lengths] = [battles.flatMap((one) => one.people), battles.map(({ seconds }) => seconds)];
   return {
-    refuse: deeds(isAcceptor, 'refuses'),
-    report: deeds(isAcceptor, 'reports'),
-    propose: deeds(isProposer, 'proposes'),
-    adopt: deeds(isProposer, 'adopts'),
-    parted: share(some.map(({ parted }) => parted)),
-    partedIfCorrect: share(some.map(({ correct }) => isParted(correct))),
-    inFourMinutes: share(lengths.map((seconds) => seconds <= 240)),
+    partedIfCorrect: mean(battles.map((one) => one.isParted)),
+    unchosen: mean(battles.map((one) => one.isUnchosen)),
+    inFourMinutes: mean(lengths.map((seconds) => seconds <= 240)),
     medianS: quantile(lengths, 0.5),
-    silenceP90S: quantile(silences, 0.9),
-    silenceMaxS: quantile(silences, 1),
+    officersWait: mean(people.flatMap(({ seat, waits }) => (isProposer(seat) ? waits : []))),
+    silenceP90S: quantile(
+      people.map(({ silence }) => silence),
+      0.9,
+    ),
   };
 }
 
-const bySeating = <T>(read: (some: readonly Trial[]) => T): Record<string, T> =>
-  Object.fromEntries(
-    Object.keys(SEATINGS).map((name) => [name, read(trials.filter(({ seating }) => seating === name))]),
+function ofSets(some: readonly Trial[]): Figures {
+  const met = some.flatMap(({ seats, correct }) =>
+    seats.map((_, i) => correct.flatMap(({ people }) => people[i]?.feats ?? [])),
   );
-const partedBy = (belief: Misconception): Record<string, number | null> =>
-  bySeating((some) => share(some.filter((one) => one.belief === belief).map(({ parted }) => parted)));
+  const refuted = some.map(({ correct }) => correct.flatMap(({ people }) => people.flatMap((one) => one.refuted)));
+  return {
+    allSix: mean(met.map((feats) => MOMENTS.every((moment) => feats.includes(moment)))),
+    shortcuts: Math.min(...SHORTCUTS.map((shortcut) => mean(refuted.map((all) => all.includes(shortcut))))),
+    partedInSet: mean(some.map(({ exposed }) => exposed.some((one) => one.isParted))),
+    partedInFirst: partedIn(some, 'delay'),
+    ...ofBattles(some.flatMap(({ correct }) => correct)),
+  };
+}
 
-const [seatings, all] = [bySeating(figuresOf), figuresOf(trials)];
-console.table({ ...seatings, all });
-console.table(
-  Object.fromEntries(
-    Object.values(MISCONCEPTIONS)
-      .flat()
-      .map((belief) => [belief, partedBy(belief)]),
-  ),
+const partedIn = (some: readonly Trial[], trick: string): number =>
+  mean(some.flatMap(({ exposed }) => exposed.flatMap((one) => (one.trick === trick ? one.isParted : []))));
+
+const groups = Object.fromEntries(GROUPS.map((size) => [size, ofSets(trials.filter((one) => one.size === size))]));
+const tricks = Object.fromEntries(
+  TRICKS.map((trick) => [
+    trick,
+    {
+      parted: partedIn(trials, trick),
+      ...ofBattles(trials.flatMap(({ correct }) => correct.filter((one) => one.trick === trick))),
+    },
+  ]),
 );
-console.log(JSON.stringify({ battles: BATTLES, ...all, seatings }));
+console.table({ ...groups, all: ofSets(trials) });
+console.table(tricks);
+console.log(JSON.stringify({ sets: SETS, ...ofSets(trials), groups, tricks }));

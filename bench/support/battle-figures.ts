@@ -1,6 +1,10 @@
 /** What a battle's record says about the experience of its players. */
-import type { Proposer, Seat } from '../../shared/engine/game/seats.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
+import { gameOf, type Game } from '../../shared/protocols/paxos/account/ballots.ts';
+import { FEATS, featsIn, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
+import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import type { Letter } from '../../shared/protocols/paxos/letters.ts';
+import { sessionIndexOf } from '../../shared/protocols/paxos/replay/session-index.ts';
 import type { PlayedBattle } from './battle-table.ts';
 
 export function lettersIn({ events }: PlayedBattle): ReadonlyMap<string, Letter> {
@@ -18,19 +22,34 @@ export function isParted({ events }: PlayedBattle): boolean {
   return new Set([...orders.values()].filter((value) => value !== null)).size > 1;
 }
 
-export function deedsOf(
-  battle: PlayedBattle,
-  seat: Seat,
-): Record<'refuses' | 'reports' | 'proposes' | 'adopts', boolean> {
-  const letters = lettersIn(battle);
-  const own = [...letters.values()].filter(({ from }) => from === seat);
-  return {
-    refuses: own.some((one) => one.kind === 'reject' && letters.get(one.re)?.kind === 'accept'),
-    reports: own.some((one) => one.kind === 'promise' && one.accepted !== null),
-    proposes: own.some(({ kind }) => kind === 'accept'),
-    adopts: own.some((one) => one.kind === 'accept' && one.value !== battle.header.wishes[seat as Proposer]),
-  };
+export const gameIn = (battle: PlayedBattle): Game => gameOf(sessionIndexOf(battle), judgeRecord(battle));
+
+export const MOMENTS = FEATS.slice(0, 6);
+
+export const featsOf = (game: Game, seat: Seat): readonly Feat['type'][] =>
+  featsIn(game).flatMap((feat) => (feat.seat === seat ? feat.type : []));
+
+export const SHORTCUTS = ['my own time', 'the later hour', 'the left button', 'never change my time'] as const;
+
+/** The shortcuts that would have been wrong at a move of this correct player. A desk offers times in the order of the clock. */
+export function refutedFor(game: Game, seat: Seat): readonly (typeof SHORTCUTS)[number][] {
+  const feats = featsOf(game, seat);
+  const differences = game.ballots.flatMap(({ officer, proposal, promises, gaveUp }) => {
+    const times = [gaveUp, ...promises.map(({ letter }) => letter.accepted?.value)];
+    return officer === seat && proposal ? times.map((time) => time?.localeCompare(proposal.value)) : [];
+  });
+  const isWrong = [
+    feats.includes('adopted'),
+    differences.includes(1),
+    differences.includes(-1),
+    feats.includes('replaced'),
+  ];
+  return SHORTCUTS.filter((_, i) => isWrong[i]);
 }
+
+/** Whether an officer followed a report of a proposal that never was chosen. */
+export const followsUnchosen = ({ ballots, verdict }: Game): boolean =>
+  ballots.some(({ report }) => report !== null && !verdict.chosen.some(({ n }) => n === report.letter.accepted?.n));
 
 /** The longest time, in seconds, from a move or a letter of this seat to the next letter that reaches it, or to the end. */
 export function longestSilence(battle: PlayedBattle, seat: Seat): number {

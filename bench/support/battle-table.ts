@@ -1,6 +1,7 @@
 /** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, isProposer, quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
+import { TRICKS } from '../../shared/engine/room/battle-set.ts';
 import { battleSettings } from '../../shared/engine/room/battle.ts';
 import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 import type { Room } from '../../shared/host/room/room.ts';
@@ -25,7 +26,10 @@ export type Misconception = (typeof MISCONCEPTIONS)[keyof typeof MISCONCEPTIONS]
 export interface Company {
   readonly seed: string;
   readonly seats: readonly Seat[];
+  /** A misconception belongs to the person who begins at that seat. */
   readonly mistaken?: Readonly<Partial<Record<Seat, Misconception>>>;
+  /** The room plays sets, as the page asks it to. */
+  readonly sets?: true;
   readonly settings?: Partial<RoomSettings>;
   /** People take this many times as long over each move. */
   readonly slowness?: number;
@@ -44,11 +48,21 @@ export interface PlayedBattle {
   readonly events: readonly GameEvent[];
 }
 
+/** Where a person sat in a battle, and for how many milliseconds they had a move to make. */
+interface Person {
+  readonly seat: Seat;
+  readonly busy: number;
+}
+
 const RESEND_MS = 30_000;
 const LONGEST_BACK_OFF_MS = 10_000;
 
-function generalMove(view: PlayerView, now: number, { mistaken, dawdling = 0 }: Company): PlayerCommand | null {
-  const belief = mistaken?.[view.seat];
+function generalMove(
+  view: PlayerView,
+  now: number,
+  { dawdling = 0 }: Company,
+  belief?: Misconception,
+): PlayerCommand | null {
   const [move, [letter]] = [generalBot(view), unanswered(view)];
   if (move?.type !== 'answer') return move;
   if (dawdling > 0 && now - Math.max(view.lastSentAt, view.received.get(move.re)?.firstAt ?? 0) < dawdling) return null;
@@ -60,9 +74,8 @@ function generalMove(view: PlayerView, now: number, { mistaken, dawdling = 0 }: 
   return hides ? { ...move, reply: { kind: 'promise', accepted: null } } : move;
 }
 
-function officerMove(view: PlayerView, now: number, company: Company): PlayerCommand | null {
+function officerMove(view: PlayerView, now: number, company: Company, belief?: Misconception): PlayerCommand | null {
   const { seat, header, proposer } = view;
-  const belief = company.mistaken?.[seat];
   const wish = header.wish ?? '';
   // Its whims last for a round.
   const dice = new Dice(`${company.seed} ${header.id} ${seat} ${proposer.highest}`);
@@ -112,17 +125,24 @@ export class BattleTable {
     [this.world, this.room, this.friends] = [world, room, friends];
   }
 
-  /** The page's battle, with help off unless `settings` say otherwise. */
+  /** A room with the cunning red army, and with help off unless `settings` say otherwise. */
   static async open(company: Company): Promise<BattleTable> {
     const { seed, seats, settings, slowness = 1 } = company;
     const world = new SimulatedHost(seed);
-    const room = await world.host.rooms.open({ ...battleSettings(outline), level: 'exam', ...settings });
-    const friends = await gather(world, room, seats.length, {
+    const room = await world.host.rooms.open({
+      ...battleSettings(outline, company.sets === true),
+      level: 'exam',
+      ...settings,
+    });
+    const friends: readonly Friend[] = await gather(world, room, seats.length, {
       pace: [3000 * slowness, 8000 * slowness],
       catches: 'first',
       lapse: 25_000 * slowness,
-      choose: (view, now) =>
-        isAcceptor(view.seat) ? generalMove(view, now, company) : officerMove(view, now, company),
+      choose(view, now) {
+        const first = seats[friends.findIndex(({ play }) => play === view)];
+        const belief = first && company.mistaken?.[first];
+        return view.down ? null : (isAcceptor(view.seat) ? generalMove : officerMove)(view, now, company, belief);
+      },
     });
     for (const friend of friends) friend.arrange({ type: 'stand' });
     seats.forEach((seat, i) => friends[i]?.arrange({ type: 'sit', seat }));
@@ -132,6 +152,17 @@ export class BattleTable {
   async start(swap = false): Promise<void> {
     this.friends[0]?.arrange({ type: 'start', ...(swap && { swap }) });
     await this.world.settle();
+  }
+
+  /** As on the page, the players swap roles within a set, and keep them from one set to the next. */
+  async playSet(): Promise<readonly (PlayedBattle & { readonly people: readonly Person[] })[]> {
+    const battles = [];
+    for (const place of TRICKS.keys()) {
+      await this.start(place > 0);
+      const played = await this.finish();
+      battles.push({ ...played, people: this.friends.map(({ play, busy }) => ({ seat: play?.seat ?? 'P1', busy })) });
+    }
+    return battles;
   }
 
   /** Lets up to this many seconds of the battle pass. */

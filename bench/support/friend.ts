@@ -18,7 +18,7 @@ import type { Member } from '../../shared/engine/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
-import type { LogFrame } from '../../shared/wire/wire.ts';
+import { WIRE_VERSION, type LogFrame } from '../../shared/wire/wire.ts';
 import type { SimulatedHost } from './simulated-host.ts';
 
 export interface Habits {
@@ -104,6 +104,8 @@ export class Friend {
   /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
   moves = 0;
   longestWait = 0;
+  /** Tonight's time with a move to make. */
+  busy = 0;
   /** An idle friend makes no move and never says that they are ready. */
   idle = false;
   readonly refusals: Refused[] = [];
@@ -125,8 +127,9 @@ export class Friend {
     this.enter(room);
   }
 
-  enter(room: Room): void {
+  enter(room: Room, version = WIRE_VERSION): void {
     [this.#room, this.#session] = [room, null];
+    Object.assign(this.#subscriber, { version });
     room.presence.enter(this.#subscriber);
   }
 
@@ -156,6 +159,7 @@ export class Friend {
       return;
     }
     this.#waitsSince = now;
+    this.busy += STEP_MS;
     this.#movesAt ??= now + this.#thinkingTime();
     if (now < this.#movesAt) return;
     this.#movesAt = null;
@@ -178,6 +182,7 @@ export class Friend {
     const { game, you } = view;
     if (game === null || game.session === this.#session) return;
     [this.#session, this.moves, this.longestWait, this.#waitsSince, this.#movesAt] = [game.session, 0, 0, 0, null];
+    this.busy = 0;
     this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightView);
     this.#lookout = new Lookout(view.armies);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {

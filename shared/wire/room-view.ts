@@ -1,4 +1,5 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
+import type { Trick, Winner } from '../engine/room/battle-set.ts';
 import type { Parent, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
@@ -86,6 +87,16 @@ export interface SeriesView {
   readonly nextIn: number | null;
   /** It starts early once every player who is connected is ready. */
   readonly ready: readonly Member[];
+}
+
+/** The set of four to which the room's current or last battle belongs. */
+export interface SetView {
+  /** The trick of that battle. */
+  readonly trick: Trick;
+  /** Its finished battles. */
+  readonly battles: readonly { readonly session: string; readonly trick: Trick; readonly winner: Winner }[];
+  /** Between two of them: the trick of the next, if the players swap roles. */
+  readonly next: Trick | null;
 }
 
 /** The pause after a game among friends, which their host ends. */
@@ -203,6 +214,7 @@ export interface RoomView {
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;
+  readonly set?: SetView;
   /** Set after a game outside a class, unless the next mission follows by itself. */
   readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */

@@ -86,6 +86,8 @@ export const DATES_SINCE = 9;
 export const DAYS_SINCE = 10;
 /** A battle's messengers walk slowly if the red army's commander has this version. */
 export const SLOW_FOR_RED_SINCE = 10;
+/** The first version that knows sets of battles, in which the red army also captures and raids. */
+export const SETS_SINCE = 10;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

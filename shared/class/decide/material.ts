@@ -81,7 +81,9 @@ function* weighing({ gradeBy, leftOutMeetings, columns }: Weights, earlierColumn
 function isUntouched(protocols: ClassProtocols, state: ClassState): boolean {
   const [only, another] = meetingSummaries(state);
   if (state.meeting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
-  const contentOf = (steps: readonly StoredStep[]): string => digestOf(steps.map(withoutId));
+  // Earlier releases prepared the same plans without `sets`.
+  const contentOf = (steps: readonly StoredStep[]): string =>
+    digestOf(steps.map((step) => ({ ...withoutId(step), sets: undefined })));
   const prepared = [
     FIRST_STEPS,
     ...[0, 1].flatMap((earlier) => preparedPlans(meetingProtocol(protocols, state).outline, earlier)),

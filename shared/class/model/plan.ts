@@ -38,6 +38,8 @@ interface MayBeOptional {
 export interface BattlesStep extends StepBase<'battles'>, MayBeOptional {
   /** Each room acts out the scenes of the story before it goes on to battles. */
   readonly story?: true;
+  /** The battles come in sets of four, as with the room setting of that name. */
+  readonly sets?: true;
 }
 
 export interface MissionsStep extends StepBase<'missions'>, MayBeOptional {
@@ -189,14 +191,14 @@ export const PLANS = {
 } satisfies Readonly<Record<string, readonly Step[]>>;
 
 const withBattles = (steps: readonly Step[]): readonly Step[] =>
-  steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes } : step));
+  steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes, sets: true } : step));
 
 /** The same for a first meeting on a protocol that has battles. Its campaign is left for the second. */
 export const BATTLE_PLANS = {
   20: withBattles(PLANS[20]),
   50: withBattles(PLANS[50]),
   90: withBattles(PLANS[90]),
-  free: stepsOf(['arrive', null], ['battles', null], ['discuss', null], ['ticket', null], ['end', null]),
+  free: withBattles(stepsOf(['arrive', null], ['missions', null], ['discuss', null], ['ticket', null], ['end', null])),
 } satisfies Readonly<Record<keyof typeof PLANS, readonly Step[]>>;
 
 /** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */

@@ -4,6 +4,7 @@ import type { Outline } from '../../engine/game/outline.ts';
 import { armyOf, isProposer, type Seat } from '../../engine/game/seats.ts';
 import { otherRole } from '../../engine/room/battle-seating.ts';
 import { battleSettings, storySettings } from '../../engine/room/battle.ts';
+import { TRICKS } from '../../engine/room/battle-set.ts';
 import { ringOf } from '../../engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import type { BattleSet, ClassEvent } from '../model/events.ts';
@@ -18,7 +19,7 @@ import { gamesIn } from './traits.ts';
 const flag = v.exactOptional(v.literal(true));
 
 export const battles: StepRules<BattlesStep> = {
-  schema: () => stepSchema('battles', { story: flag, optional: flag }),
+  schema: () => stepSchema('battles', { story: flag, optional: flag, sets: flag }),
   activity: playing,
   games: {
     // The story and the red army are written for the usual armies, and an earlier step may have had others.
@@ -31,10 +32,11 @@ export const battles: StepRules<BattlesStep> = {
     latecomer: () => null,
   },
   // The meeting after the prepared first one goes on to the campaign.
-  repeat: (step) =>
-    step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined
-      ? step
-      : { ...step, kind: 'missions' },
+  repeat(step) {
+    const { sets: _, ...rest } = step;
+    const isOwn = step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined;
+    return isOwn ? step : { ...rest, kind: 'missions' };
+  },
 };
 
 /** Whether the class is at a step of battles, and its rooms may start their next ones. */
@@ -44,8 +46,16 @@ export function startsBattles({ plan }: ClassState): boolean {
 
 /** The story's scenes come first, if the step has them. */
 export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
-  const scene = 'story' in (plan.steps[plan.at] ?? {}) ? outline.story?.scenes[earlier] : undefined;
-  return scene === undefined ? battleSettings(outline) : storySettings(outline, scene);
+  const step = plan.steps[plan.at] ?? {};
+  const scene = 'story' in step ? outline.story?.scenes[earlier] : undefined;
+  return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
+}
+
+/** Players keep their roles from one set to the next, and so meet each trick from the other side. */
+function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): boolean {
+  const step = plan.steps[plan.at] ?? {};
+  const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
+  return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
 }
 
 /** The seats that have a part in a room's game, if it has played this many in the step. */
@@ -140,8 +150,9 @@ export function decideNextBattle(
   const earlier = last === undefined ? 0 : last.earlier + 1;
   const number = (state.battles?.get(room)?.number ?? 0) + 1;
   const [ring, parts] = [ringOf(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
+  const swaps = number > 1 && !followsSet(outline, state, earlier);
   const wanted = players.map(
-    ([student, { seat }]) => [student, seat && number > 1 ? otherRole(outline, seat, ring) : seat] as const,
+    ([student, { seat }]) => [student, seat && swaps ? otherRole(outline, seat, ring) : seat] as const,
   );
   const seats = new Map(wanted.flatMap(([student, seat]) => (seat && parts.includes(seat) ? [[student, seat]] : [])));
   // The story has no part for one of the seats.

@@ -25,12 +25,17 @@ export function withoutDays(view: ClassView, version: number): ClassView {
 export function withPackedDays(meeting: Material['meetings'][number], version: number): Material['meetings'][number] {
   if (version >= DAYS_SINCE || meeting.dates === undefined) return meeting;
   const ids = [...new Set(meeting.dates.flatMap(({ at, day }) => (day === undefined ? [] : `v10-${at}-${day}`)))];
-  const steps = meeting.steps.map((step, i) => (ids[i] === undefined ? step : { ...step, id: ids[i] }));
+  // A step's id may already end in what `packed` has taken from it.
+  const steps = meeting.steps.map((step, i) =>
+    ids[i] === undefined ? step : { ...step, id: `${ids[i]}${step.id?.split('-')[2] ?? ''}` },
+  );
   return { ...meetingForVersion(meeting, version), steps };
 }
 
 /** The day that these steps' ids give to a time. */
 export function packedDay(ids: readonly unknown[], at: number): string | undefined {
   const prefix = `v10-${at}-`;
-  return ids.find((id): id is string => typeof id === 'string' && id.startsWith(prefix))?.slice(prefix.length);
+  return ids
+    .find((id): id is string => typeof id === 'string' && id.startsWith(prefix))
+    ?.slice(prefix.length, prefix.length + 'YYYY-MM-DD'.length);
 }

@@ -14,19 +14,19 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { CLASS_BATTLES_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, SETS_SINCE } from '../../wire/wire.ts';
 import { packedDay } from './days.ts';
 
 /** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {
   ...{ rich: 7, puzzle: 7, clock: 7, firstNight: 8 },
-  ...{ story: 9, optional: 9, concepts: 9 },
+  ...{ story: 9, optional: 9, concepts: 9, sets: SETS_SINCE },
 };
 
 const isUnknown = (version: number, field: string): boolean => version < (SINCE[field] ?? 0);
 
 /** Earlier releases sent every client the other fields, and it may pass them on. A file must not have `concepts` either. */
-const HIDDEN = ['story', 'optional'];
+const HIDDEN = ['story', 'optional', 'sets'];
 const HIDDEN_IN_MATERIAL = [...HIDDEN, 'concepts'];
 
 /** The same object, unless the step has something that this version isn't shown. */
@@ -38,7 +38,8 @@ export function shownTo<One extends StoredStep>(version: number, step: One, hidd
 }
 
 /** A step stays optional whoever starts it, so that nobody loses a mark for a game that they were told wouldn't count. */
-export const startedBy = (version: number, step: StoredStep): StoredStep => shownTo(version, step, ['story']);
+export const startedBy = (version: number, step: StoredStep): StoredStep =>
+  version < CLASS_BATTLES_SINCE ? shownTo(version, step, ['story', 'sets']) : step;
 
 export function stepsForVersion<One extends StoredStep>(steps: readonly One[], version: number): readonly One[] {
   const shown = steps.map((step) => shownTo(version, step));
@@ -46,14 +47,15 @@ export function stepsForVersion<One extends StoredStep>(steps: readonly One[], v
 }
 
 export function withoutBattles(view: ClassView, version: number): ClassView {
-  if (version >= CLASS_BATTLES_SINCE) return view;
+  const knowsBattles = version >= CLASS_BATTLES_SINCE;
+  if (version >= SETS_SINCE || (knowsBattles && view.role === 'student')) return view;
   if (view.role === 'student')
     return view.activity.kind === 'battles' ? { ...view, activity: { ...view.activity, kind: 'play' } } : view;
   const { agenda, counting, ...rest } = view;
   const [steps, previous] = [agenda.steps, agenda.previous];
   return {
     ...rest,
-    ...(counting && !isPlay(counting.activity) && { counting }),
+    ...(counting && (knowsBattles || !isPlay(counting.activity)) && { counting }),
     agenda: {
       ...agenda,
       steps: stepsForVersion(steps, version),
@@ -86,7 +88,7 @@ export function withHiddenFields(
   command: ClassCommand,
   version: number,
 ): ClassCommand {
-  if (version >= CLASS_BATTLES_SINCE) return command;
+  if (version >= SETS_SINCE) return command;
   const { type } = command;
   if (type === 'add-material') {
     const meetings = command.material.meetings.map((one) => ({
@@ -130,12 +132,13 @@ function restored(sent: Step, steps: readonly Step[], version: number): Step {
 /*
  * Material is copied to classes that don't have the original, perhaps by way of a file. Its steps have no ids, so a step
  * that loses something gets one that says what: a digit in base 36 for each of the words below. Files keep these ids, so new
- * words can only be appended. An id that carries a day has no digits.
+ * words can only be appended. An id that carries a day has them after it.
  */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
 const wordsOf = (protocols: Outlined): readonly string[] => [
   ...['battles', 'story', 'optional', 'concepts'],
   ...allConcepts(protocols),
+  'sets',
 ];
 
 export function packed(protocols: Outlined, steps: readonly Step[], version: number): readonly Step[] {
@@ -197,6 +200,7 @@ function unpackedStep(protocols: Outlined, { id: _, ...step }: Raw, digits: stri
   const lost = Array.from(digits, (digit) => words[parseInt(digit, 36)] ?? '');
   const isBattles = lost.includes('battles') && step['kind'] === 'play' && !('lesson' in step || 'settings' in step);
   return {
+    ...((isBattles || step['kind'] === 'battles') && lost.includes('sets') && { sets: true }),
     ...(isBattles && lost.includes('story') && { story: true }),
     ...((isBattles || step['kind'] === 'missions') && lost.includes('optional') && { optional: true }),
     ...(step['kind'] === 'ticket' && lost.includes('concepts') && { concepts: lost.slice(1) }),

@@ -1,11 +1,12 @@
 /** Who plays where in a battle among friends, and how much they have played before. */
 import type { Outline } from '../game/outline.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
+import { NO_SETS } from './battle-set.ts';
 import { neededSeat } from './campaign-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
 import type { Experience } from './hosting.ts';
 import { placeAfter, ringOf } from './rotation.ts';
-import { programSeats, type RoomState } from './state.ts';
+import { programSeats, seatOf, type RoomState } from './state.ts';
 
 /** Those of these seats that have a part in the room's next game. */
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
@@ -57,7 +58,8 @@ export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: read
  * A veteran has faced the cunning red army in both roles. The coach leaves each veteran alone, and the opening varies once half
  * of the people are veterans, so that one latecomer doesn't make everyone start again.
  */
-export function experienceOf({ settings, chairs, seatsFought }: RoomState): Experience {
+export function experienceOf(room: RoomState): Experience {
+  const { settings, chairs, seatsFought, sets = NO_SETS } = room;
   const people = [...chairs].flatMap(([seat, { member, program }]) =>
     member === null || program ? [] : [{ seat, member }],
   );
@@ -66,5 +68,16 @@ export function experienceOf({ settings, chairs, seatsFought }: RoomState): Expe
   return {
     isVaried: veterans.length > 0 && 2 * veterans.length >= people.length,
     uncoached: settings.level === 'coached' && !settings.keepLevel ? veterans : [],
+    // A class's single games keep no score.
+    sets:
+      settings.sets && (room.class === null || room.series !== undefined)
+        ? { ...sets, members: new Map(people.map(({ seat, member }) => [seat, member])) }
+        : null,
   };
+}
+
+/** Whether a seat has a program or an older client, which expects the red army only to delay and copy. */
+export function isLossless(room: RoomState): boolean {
+  const isSeated = (member: Member): boolean => seatOf(room, member) !== null || room.partners.has(member);
+  return programSeats(room).length > 0 || room.older?.some(isSeated) === true;
 }

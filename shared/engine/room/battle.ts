@@ -29,9 +29,9 @@ export function slowedForRed(valley: NetworkSettings): NetworkSettings {
   return { ...valley, walk: [Math.max(shortest, valley.walk[0]), Math.max(longest, valley.walk[1])] };
 }
 
-export const battleSettings = (outline: Outline): RoomSettings => ({
+export const battleSettings = (outline: Outline, sets = true): RoomSettings => ({
   ...asBattle(defaultSettings(outline)),
-  ...(outline.hasCunning && { cunning: true }),
+  ...(outline.hasCunning && { cunning: true, ...(sets && { sets }) }),
 });
 export const storySettings = (outline: Outline, story: string): RoomSettings => ({
   ...asBattle(defaultSettings(outline)),

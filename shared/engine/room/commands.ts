@@ -1,5 +1,6 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
+import type { BattleResult } from './battle-set.ts';
 import type { Aid, Member, Reply, Reaction, Score } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
@@ -52,7 +53,7 @@ export type InternalRoomCommand =
   /** Pauses the game for a question. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
-  | { readonly type: 'close' }
+  | { readonly type: 'close'; readonly result?: BattleResult }
   | { readonly type: 'score'; readonly session: string; readonly score: Score }
   /** Closes the records of the nights and battles to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }

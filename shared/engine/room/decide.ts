@@ -261,6 +261,6 @@ export function decideRoomInternal(room: RoomState, command: InternalRoomCommand
         ? done()
         : done({ type: 'withheld', on: command.on });
     case 'close':
-      return done(...(room.phase === 'playing' ? [{ type: 'over' } as const] : []));
+      return done(...(room.phase === 'playing' ? [{ ...command, type: 'over' } as const] : []));
   }
 }

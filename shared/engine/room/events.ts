@@ -1,6 +1,7 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
+import type { BattleResult } from './battle-set.ts';
 import type { RoomSettings } from './settings.ts';
 import type { Progress, Stars } from '../game/verdict.ts';
 
@@ -58,9 +59,11 @@ export type RoomEvent =
       readonly attempt?: number;
     }
   /** The room's class has set it up for this battle of a series, counted from 1. The next `settled` ends the series. */
-  | { readonly type: 'in-series'; readonly number: number }
+  | { readonly type: 'in-series'; readonly number: number; readonly newSet?: true }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
+  /** In a room that plays sets: the members whose clients are too old to know them. */
+  | { readonly type: 'older-clients'; readonly members: readonly Member[] }
   /** The member is the host from now on. */
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
@@ -90,7 +93,7 @@ export type RoomEvent =
   | (Reply & { readonly type: 'replied' })
   /** `seq` is the game's last event at that time. */
   | (Hunch & { readonly type: 'guessed'; readonly seq: number })
-  | { readonly type: 'over' }
+  | { readonly type: 'over'; readonly result?: BattleResult }
   /** A night of a campaign has been judged. */
   | { readonly type: 'scored'; readonly session: string; readonly score: Score }
   | { readonly type: 'readied'; readonly member: Member; readonly on: boolean; readonly again?: true }

@@ -7,6 +7,8 @@ import type { Header, NightRules } from '../game/header.ts';
 import type { ErasedTypes, Narrowed } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
+import type { BattleResult, Sets } from './battle-set.ts';
+import type { Member } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 type Types = Readonly<Partial<Record<'move' | 'event' | 'view' | 'state', unknown>>>;
@@ -50,9 +52,14 @@ export interface Experience {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached: readonly Seat[];
+  /** Who plays each seat by hand, and what they have played so far. Null unless the room plays sets. */
+  readonly sets: (Sets & { readonly members: ReadonlyMap<Seat, Member> }) | null;
 }
 
-export type BattleTable = Pick<NightTable, 'people' | 'settings' | 'previous' | 'red'> & Experience;
+export interface BattleTable extends Pick<NightTable, 'people' | 'settings' | 'previous' | 'red'>, Experience {
+  /** A seat's client expects the red army only to delay and copy. */
+  readonly isLossless: boolean;
+}
 
 /** It replaces the room's settings in the game's header. A protocol may add its own secrets. */
 export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {
@@ -73,6 +80,10 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly takeRaid?: () => Seat | null;
   /** How long an idle player and an absent one may leave a move undone, in game time, if not the usual times. */
   readonly coverAfter?: { readonly idle: number; readonly absent: number };
+  /** Tells a running battle whether it `isLossless` now. */
+  readonly setLossless?: (on: boolean) => void;
+  /** How a finished game counts. Null unless it is a battle of a set. */
+  readonly result?: () => BattleResult<Seat> | null;
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
   /** Returns the same objects until a part changes, so that its player needs no update. */

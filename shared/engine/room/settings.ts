@@ -29,6 +29,8 @@ export const COMMON_SETTINGS = {
 const CUNNING_SETTINGS = {
   /** The server plays the red army, and the room's battles grow harder. */
   cunning: { is: [true], plot: true },
+  /** Its battles come in sets of four. See battle-set.ts. */
+  sets: { is: [true], plot: true },
   /** The host has chosen the level, so the coach stays however many battles people have played. */
   keepLevel: { is: [true], plot: true },
 } as const satisfies SettingTable;

@@ -1,5 +1,6 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
+import { NO_SETS, withResult, type BattleResult, type Sets } from './battle-set.ts';
 import { bestRun, type BestRun } from './best-run.ts';
 import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './events.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
@@ -84,6 +85,10 @@ export interface RoomState {
   readonly nights: readonly FinishedNight[];
   /** The room's last battles, oldest first. Absent before the first, and in a class outside a series. */
   readonly battles?: readonly Pick<FinishedNight, 'session' | 'witnesses'>[];
+  /** Absent until a battle of a set has ended. */
+  readonly sets?: Sets;
+  /** The members whose clients don't know sets. */
+  readonly older?: readonly Member[];
   /** It outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -255,7 +260,13 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       };
     }
     case 'in-series':
-      return { ...room, series: event.number };
+      return {
+        ...room,
+        series: event.number,
+        ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
+      };
+    case 'older-clients':
+      return { ...room, older: event.members };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
@@ -295,7 +306,9 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'over': {
       const intermission = (room.settings.mission ?? room.series) === undefined ? null : 'counting';
       const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
-      const played = isCampaign ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) } : withBattle(room);
+      const played = isCampaign
+        ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) }
+        : withBattle(room, event.result);
       return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
     }
     case 'scored': {
@@ -339,13 +352,14 @@ function withPresentSeats({ members, chairs }: RoomState, before: SeatsByMember 
   return seats;
 }
 
-function withBattle(room: RoomState): RoomState {
-  const { settings, session, members, battles = [] } = room;
+function withBattle(room: RoomState, result: BattleResult | undefined): RoomState {
+  const { settings, session, members, battles = [], sets = NO_SETS } = room;
   if (!settings.battle || session === null || (room.class !== null && room.series === undefined)) return room;
   const isCunning = settings.cunning && settings.story === undefined;
   return {
     ...room,
     ...(isCunning && { seatsFought: withPresentSeats(room, room.seatsFought) }),
+    ...(result && { sets: withResult(sets, { ...result, session }, (one) => members.has(one)) }),
     battles: [...battles, { session, witnesses: [...members.keys()] }].slice(-GAMES_KEPT),
   };
 }

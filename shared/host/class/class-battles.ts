@@ -63,7 +63,11 @@ export class ClassBattles {
     // A new step doesn't wait for the countdown after an earlier step's game.
     if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
     if (set?.after === after)
-      return classControl.beginBattle(settingsOfBattle(this.#outline, durable, set.earlier), set.number);
+      return classControl.beginBattle(
+        settingsOfBattle(this.#outline, durable, set.earlier),
+        set.number,
+        set.earlier === 0,
+      );
     const whereabouts = (student: Student) => this.#presence.whereabouts(student).is;
     const events = decideNextBattle(this.#outline, decided, { room: code, after }, whereabouts);
     if (events.length > 0) this.#log.append(null, () => events);

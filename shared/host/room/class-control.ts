@@ -95,10 +95,13 @@ export class ClassControl {
   }
 
   /** Starts a battle of the room's series, with bots on the empty seats. */
-  async beginBattle(settings: RoomSettings, number: number): Promise<void> {
+  async beginBattle(settings: RoomSettings, number: number, isFirstOfStep: boolean): Promise<void> {
     if (this.#pending.playing) return;
     this.settle(settings);
-    this.#pending.add([{ type: 'in-series', number }], null);
+    this.#pending.add(
+      [{ type: 'in-series', number, ...(isFirstOfStep && this.#pending.state.sets && { newSet: true }) }],
+      null,
+    );
     await this.begin(this.#deps.ids.session());
   }
 
@@ -143,7 +146,7 @@ export class ClassControl {
     if (game === null || !playing) return;
     this.#pending.arrive();
     game.act({ type: 'end' }, { role: 'host' }, null);
-    this.#pending.runInternal({ type: 'close' });
+    this.#pending.close();
   }
 
   settle(settings: RoomSettings): void {

@@ -185,7 +185,7 @@ export class MissionTimers {
   noteEnd(): void {
     const { state } = this.#pending;
     if (state.settings.mission === undefined || state.settings.campaign || state.class !== null) return;
-    this.#pending.runInternal({ type: 'close' });
+    this.#pending.close();
     this.#pending.add([{ type: 'lingered' }], null);
   }
 

@@ -90,6 +90,11 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     return this.#absence?.host === host && this.#absence.isLong;
   }
 
+  /** The wire versions of the member's tabs. */
+  versionsOf(member: Member): readonly number[] {
+    return [...this.sent.keys()].flatMap((one) => (one.member === member ? (one.version ?? []) : []));
+  }
+
   tabsOf(member: Member): number {
     let tabs = 0;
     for (const { member: other } of this.sent.keys()) if (other === member) tabs += 1;

@@ -1,14 +1,24 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
-import type { Seat } from '../../engine/game/seats.ts';
+import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
+import { isLossless } from '../../engine/room/battle-seating.ts';
+import { nextTrick, NO_SETS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { PartView } from '../../engine/room/hosting.ts';
 import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
-import type { CampaignView, LessonView, NightView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
+import type {
+  CampaignView,
+  LessonView,
+  NightView,
+  RoomView,
+  SeatView,
+  SetView,
+  WatcherView,
+} from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { DurableRoom } from './uncommitted-room.ts';
 
@@ -84,6 +94,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
   const own = seatOf(state, member);
   const coveredUntil = missions.coveredUntil.get(member);
   const seat: Seat | null = own ?? partners.get(member) ?? null;
+  const played = game?.view(seat) ?? null;
   const isHost = member === host;
   let role: RoomView['you']['role'] = isHost ? 'instructor' : 'spectator';
   if (own !== null) role = 'player';
@@ -115,7 +126,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
       ...(coveredUntil !== undefined && { coveredUntil }),
       stopped: state.aids.filter((one) => one.member === member && one.aid.type === 'stopped').length,
     },
-    game: game?.view(seat) ?? null,
+    game: played,
     lesson: lessonOf(room),
     mission:
       mission === undefined
@@ -124,6 +135,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
     series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
+    ...(played && 'trick' in played.header && { set: setOf(state, played.header.trick as Trick) }),
     nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
     story,
     fork: game?.header.parent ?? null,
@@ -131,6 +143,19 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     stalled: room.stalled,
     claims: room.claims,
     record: phase === 'over' && getsRecord(state, member),
+  };
+}
+
+/** Who has had which part stays out, because it would tell a player their part in the next battle. */
+function setOf(state: RoomState, current: Trick): SetView {
+  const { phase, chairs, sets = NO_SETS } = state;
+  const battles = phase === 'playing' ? setSoFar(sets) : sets.battles;
+  const hasGeneral = [...chairs].some(([seat, { member, program }]) => isAcceptor(seat) && member !== null && !program);
+  const goesOn = phase !== 'playing' && setSoFar(sets).length > 0;
+  return {
+    trick: current,
+    battles: battles.map(({ session, trick, winner }) => ({ session, trick, winner })),
+    next: goesOn ? nextTrick(sets, hasGeneral, isLossless(state)) : null,
   };
 }
 

@@ -6,7 +6,7 @@ import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { Seen, WireCommand } from '../../wire/schemas.ts';
-import { WIRE_VERSION } from '../../wire/wire.ts';
+import { SETS_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import type { HeldStream } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
 import type { Running } from '../base/registry.ts';
@@ -89,6 +89,7 @@ export class Room implements Running {
       viewFor: (viewer) => this.viewFor(viewer),
       entered: ({ member, version = WIRE_VERSION }) => {
         pending.versions.set(member, version);
+        if (version < SETS_SINCE) pending.noteOlder([...new Set(pending.state.older).add(member)]);
         this.wake();
       },
       arrived: (member) => this.missions.noteActivity(member, 'entry'),
@@ -160,7 +161,7 @@ export class Room implements Running {
       if (command.type === 'start' && this.missions.giveNotice(command)) return false;
       if (command.type === 'settle') this.missions.withdrawNotice();
       this.#pending.add(decision.events, own);
-      if (command.type === 'start') this.#pending.begin(session);
+      if (command.type === 'start') this.#begin(session);
       else this.#pending.seatInGame(before);
       this.#pending.game?.setSpeed(this.#pending.state.speed);
       return decision.events.length > 0;
@@ -168,6 +169,18 @@ export class Room implements Running {
     // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
+  }
+
+  /** A member who has upgraded counts as such from the next game on, so entering again and again can't grow the log. */
+  #begin(session: string): void {
+    const { state, versions } = this.#pending;
+    const isOlder = (member: Member): boolean => {
+      const last = versions.get(member);
+      if (last === undefined) return state.older?.includes(member) === true;
+      return Math.min(last, ...this.presence.versionsOf(member)) < SETS_SINCE;
+    };
+    this.#pending.noteOlder([...state.members.keys()].filter(isOlder));
+    this.#pending.begin(session);
   }
 
   /** `session` is the id for a game that the command begins. */
@@ -330,7 +343,7 @@ export class Room implements Running {
     if (this.#writer.full) this.classControl.end();
     const { game, playing } = this.#pending;
     if (game?.over !== true) return;
-    if (playing) this.#pending.runInternal({ type: 'close' });
+    if (playing) this.#pending.close();
     if (this.state.phase !== 'over' || this.#announced === game.session) return;
     this.#announced = game.session;
     this.presence.tellVerdict(game);

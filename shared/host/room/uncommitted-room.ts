@@ -7,7 +7,7 @@ import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { experienceOf } from '../../engine/room/battle-seating.ts';
+import { experienceOf, isLossless } from '../../engine/room/battle-seating.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redIn } from '../../engine/room/finished-nights.ts';
@@ -141,6 +141,24 @@ export class UncommittedRoom {
     this.fillBots();
   }
 
+  /** The log has these, so that a restart doesn't forget a client that is slow to come back. */
+  noteOlder(members: readonly Member[]): void {
+    const { settings, older = [] } = this.state;
+    if (!settings.sets || members.join() === older.join()) return;
+    this.add([{ type: 'older-clients', members }], null);
+    this.#game?.hosted.setLossless?.(isLossless(this.state));
+    this.changed();
+  }
+
+  /** Ends the room's game, which is over. A battle of a set is scored in the same event. */
+  close(): void {
+    const played = this.#game?.hosted.result?.() ?? null;
+    const parts = Object.entries(played?.parts ?? {}).map(
+      ([part, seats]) => [part, seats.flatMap((seat) => this.state.chairs.get(seat)?.member ?? [])] as const,
+    );
+    this.runInternal({ type: 'close', ...(played && { result: { ...played, parts: Object.fromEntries(parts) } }) });
+  }
+
   /** Records seat changes in the game's log too. */
   seatInGame(before: RoomState): void {
     const game = this.#game;
@@ -154,8 +172,11 @@ export class UncommittedRoom {
     this.fillBots();
   }
 
+  /** Brings the server's own players, the bots and the red army, into line with the seats. */
   fillBots(): void {
-    if (this.#game !== null && this.playing) this.bots.fill(this.#game, this.state);
+    if (this.#game === null || !this.playing) return;
+    this.bots.fill(this.#game, this.state);
+    this.#game.hosted.setLossless?.(isLossless(this.state));
   }
 
   /** A bot has a seat but no membership. Returns false if the command is refused. */
@@ -221,7 +242,13 @@ function singleHeader(room: UncommittedRoom, session: string, seed: string): Gam
   const { settings: chosen, chairs, red } = state;
   const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_FOR_RED_SINCE;
   const settings = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
-  const table = { settings, people: peopleIn(chairs), red: red !== null, previous: clients.previous };
+  const table = {
+    settings,
+    people: peopleIn(chairs),
+    red: red !== null,
+    previous: clients.previous,
+    isLossless: isLossless(state),
+  };
   const plot = settings.battle && hosting.dealBattle?.({ ...table, ...experienceOf(state) }, new Dice(`${seed} plot`));
   return gameHeader(outline, { ...settings, ...plot }, session, seed);
 }

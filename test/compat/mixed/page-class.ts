@@ -12,7 +12,7 @@ export const STEP_FIELDS = {
   brief: { slideNotes: { roles: 'Point at the map.' } },
   slides: { slides: ['One', 'Two'], rich: true },
   'warm-up': { puzzle: 'first-report' },
-  battles: { story: true, optional: true },
+  battles: { story: true, optional: true, sets: true },
   missions: { optional: true, clock: 'relaxed', firstNight: 2 },
   play: { lesson: null, settings: undefined },
   discuss: {},

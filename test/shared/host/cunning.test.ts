@@ -1,5 +1,12 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { deedsOf, isParted, lettersIn, longestSilence, secondsOf } from '../../../bench/support/battle-figures.ts';
+import {
+  featsOf,
+  gameIn,
+  isParted,
+  lettersIn,
+  longestSilence,
+  secondsOf,
+} from '../../../bench/support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, playBattle } from '../../../bench/support/battle-table.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
@@ -15,6 +22,17 @@ import { seedsFrom } from '../../support/seeds.ts';
 const { valley } = battleSettings(hosted.outline);
 const beliefsOf = (seat) => MISCONCEPTIONS[isAcceptor(seat) ? 'general' : 'officer'];
 const heldIn = (table) => [...table.room.game.state.messengers.values()].filter(({ due }) => due === null);
+
+function deedsOf(battle, seat) {
+  const game = gameIn(battle);
+  const [refuses, reports, adopts] = ['refused', 'reported', 'adopted'].map((one) => featsOf(game, seat).includes(one));
+  return {
+    refuses,
+    reports,
+    adopts,
+    proposes: game.ballots.some(({ officer, proposal }) => officer === seat && proposal),
+  };
+}
 
 /** Ends this many battles at once, with roles swapped in between, and starts another. */
 async function afterBattles(count, company) {
@@ -225,6 +243,16 @@ describe('a duel of hasty officers', () => {
     await duel(table, others, 120);
     expect(table.room.state.phase).toBe('over');
     expect(judgeRecord(await table.finish())).toMatchObject({ violations: [], battle: { outcome: 'victory' } });
+  });
+
+  it.each([0, 1, 2, 3])('ends in the same way after %i battles of a set', async (earlier) => {
+    const table = await afterBattles(earlier, { seed: 'set duel', seats: seatsOf(3), sets: true });
+    await table.wait(20 * earlier);
+    const [patient, ...others] = officersAt(table);
+    await duel(table, [patient, ...others], 150);
+    patient.idle = false;
+    await duel(table, others, 150);
+    expect(table.room.state.sets.battles[earlier]).toMatchObject({ winner: 'blue' });
   });
 
   it('does not starve a patient officer while the trap waits for slow people', async () => {
@@ -448,53 +476,69 @@ describe('later battles', () => {
 });
 
 describe.each(seedsFrom(1, 300))('any correct battle, seed %i', (seed) => {
-  it('ends in agreement with no letter held, and is the same after a restart', async () => {
-    const dice = new Dice(`any ${seed}`);
-    const armies = dice.pick([3, 3, 4, 5]);
-    const seats = dice.shuffled(seatsOf(armies)).slice(0, 1 + dice.below(2 * armies));
-    const faults = dice.pick([{}, {}, {}, { walk: [0, 0] }, { capture: 0.15 }, { delay: 0.15, copy: 0.4 }]);
-    const settings = { armies, valley: { ...valley, ...faults }, tent: dice.pick(['separate', 'separate', 'shared']) };
-    const habits = {
-      slowness: dice.pick([0.1, 1, 1, 2]),
-      skips: dice.pick([0, 2, 18]),
-      patience: dice.pick([undefined, 20_000, 60_000]),
-    };
-    const table = await afterBattles(dice.pick([0, 2]), { seed: `any ${seed}`, seats, settings, ...habits });
-    await table.wait(dice.below(15));
+  it.each([false, true])(
+    'ends in agreement with no letter held, and is the same after a restart; sets: %s',
+    async (sets) => {
+      const dice = new Dice(`any ${seed}`);
+      const armies = dice.pick([3, 3, 4, 5]);
+      const seats = dice.shuffled(seatsOf(armies)).slice(0, 1 + dice.below(2 * armies));
+      const faults = dice.pick([{}, {}, {}, { walk: [0, 0] }, { capture: 0.15 }, { delay: 0.15, copy: 0.4 }]);
+      const settings = {
+        armies,
+        valley: { ...valley, ...faults },
+        tent: dice.pick(['separate', 'separate', 'shared']),
+      };
+      const habits = {
+        slowness: dice.pick([0.1, 1, 1, 2]),
+        skips: dice.pick([0, 2, 18]),
+        patience: dice.pick([undefined, 20_000, 60_000]),
+      };
+      const earlier = sets ? seed % 4 : dice.pick([0, 2]);
+      const table = await afterBattles(earlier, { seed: `any ${seed}`, seats, settings, sets, ...habits });
+      await table.wait(dice.below(sets ? 60 : 15));
 
-    const { world } = table;
-    const before = table.room.game.state;
-    await world.restart();
-    table.room = await world.host.rooms.find(table.room.code);
-    expect(table.room.game.state.memory).toEqual(before.memory);
-    expect(hosted.nextHappening(table.room.game.state)).toEqual(hosted.nextHappening(before));
-    for (const friend of table.friends) friend.enter(table.room);
+      const { world } = table;
+      const before = table.room.game.state;
+      await world.restart();
+      table.room = await world.host.rooms.find(table.room.code);
+      expect(table.room.game.state.memory).toEqual(before.memory);
+      expect(hosted.nextHappening(table.room.game.state)).toEqual(hosted.nextHappening(before));
+      for (const friend of table.friends) friend.enter(table.room);
 
-    await table.wait(dice.below(60));
-    const [, second, ...others] = table.friends;
-    if (second !== undefined && dice.below(4) === 0) second.idle = true;
-    for (const friend of others) if (dice.below(4) === 0) friend.leave();
-    const battle = await table.finish();
-    expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
-    expect(isParted(battle)).toBe(false);
-    expect(heldIn(table)).toEqual([]);
-    await world.host.stop();
-  });
+      await table.wait(dice.below(60));
+      const [, second, ...others] = table.friends;
+      if (second !== undefined && dice.below(4) === 0) second.idle = true;
+      for (const friend of others) if (dice.below(4) === 0) friend.leave();
+      const battle = await table.finish();
+      expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
+      expect(isParted(battle)).toBe(false);
+      expect(heldIn(table)).toEqual([]);
+      await world.host.stop();
+    },
+  );
 });
 
 it.each(seedsFrom(1, 40))('lets every letter go if everyone stops playing, seed %i', async (seed) => {
   const dice = new Dice(`stop ${seed}`);
   const seats = dice.shuffled(seatsOf(3)).slice(0, 1 + dice.below(6));
-  const table = await afterBattles(0, { seed: `stop ${seed}`, seats });
+  const table = await afterBattles(seed % 5, { seed: `stop ${seed}`, seats, sets: seed % 5 > 0 });
   while (heldIn(table).length === 0) await table.wait(1);
   await table.wait(dice.below(30));
   for (const friend of table.friends) friend.idle = true;
-  await table.wait(300);
+  await table.wait(420);
   expect(heldIn(table)).toEqual([]);
 });
 
-it.each([3, 4, 5])('gives a seat the same bytes for the same deliveries, with %i armies', async (armies) => {
-  const battle = await playBattle({ seed: 'bytes', seats: ['P1', 'A2'], settings: { armies } });
+it.each([
+  [3, 0],
+  [4, 0],
+  [5, 0],
+  [3, 1],
+  [3, 2],
+  [3, 3],
+])('gives a seat the same bytes for the same deliveries, with %i armies after %i battles', async (armies, earlier) => {
+  const company = { seed: 'bytes', seats: ['P1', 'A2'], settings: { armies }, sets: earlier > 0 };
+  const battle = await (await afterBattles(earlier, company)).finish();
   const bytesOf = ({ header, events }, seat) => {
     const state = newGame(hosted, header);
     const redact = newRedactor(hosted, state.referee);
@@ -506,10 +550,15 @@ it.each([3, 4, 5])('gives a seat the same bytes for the same deliveries, with %i
     return JSON.stringify([hosted.playerHeader(header, seat), seen]);
   };
   const { ambush } = battle.header;
-  const other = {
-    header: { ...battle.header, ambush: { ...ambush, few: ambush.many, many: ambush.few, officers: [] } },
-    events: battle.events.filter(({ type }) => type !== 'diverted').map((event, i) => ({ ...event, seq: i + 1 })),
+  const header = {
+    ...battle.header,
+    ambush: { ...ambush, few: ambush.many, many: ambush.few, officers: [], hero: 'P9' },
   };
-  expect(other.events.length).toBeLessThan(battle.events.length);
-  for (const seat of seatsOf(armies)) expect(bytesOf(other, seat)).toBe(bytesOf(battle, seat));
+  for (const seat of seatsOf(armies)) {
+    const isUnseen = (event) =>
+      ['diverted', 'captured', 'crashed', 'recovered'].includes(event.type) && event.seat !== seat;
+    const events = battle.events.filter((event) => !isUnseen(event)).map((event, i) => ({ ...event, seq: i + 1 }));
+    expect(events.length).toBeLessThan(battle.events.length);
+    expect(bytesOf({ header, events }, seat)).toBe(bytesOf(battle, seat));
+  }
 });

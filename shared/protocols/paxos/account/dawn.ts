@@ -15,6 +15,7 @@ import { votersOf, wholeTable } from '../table/whole.ts';
 import type { Account, Army } from './account.ts';
 import type { Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
+import { strikeIn, withStrike, type Strike } from './strike.ts';
 
 /** A general's report, which took the chosen time from one round into a later one. */
 export interface Carry {
@@ -47,6 +48,7 @@ export interface Dawn {
   readonly culprits: readonly Mistake[];
   /** The story told its player to make them. */
   readonly isScripted: boolean;
+  readonly strike: Strike | null;
   readonly carry: Carry | null;
   /** A lower-numbered proposal of another time, which some generals accepted, but too few. */
   readonly overtaken: Pair | null;
@@ -58,7 +60,8 @@ export interface Dawn {
 /** `reader` only decides between facts that explain the game equally well. */
 export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
   const { outcome, mistakes } = account;
-  const plain = wholeTable(game, mistakes);
+  const strike = strikeIn(game, reader);
+  const plain = withStrike(wholeTable(game, mistakes), strike);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
@@ -70,6 +73,7 @@ export function dawnOf(game: Game, account: Account, reader: Seat | null = null)
     // The only scene that lets this rule be broken also orders it.
     isScripted:
       account.isScene && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
+    strike,
     carry,
     overtaken: agreed ? overtakenIn(plain, agreed) : null,
     unaware: agreed ? unawareIn(game, agreed) : null,

@@ -1,6 +1,7 @@
 /** The cunning red army's secrets, which are dealt before a battle and kept in its header. */
 import type { Dice } from '../../../engine/game/dice.ts';
-import { acceptorsOf, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import { nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
 import type { BattleTable } from '../../../engine/room/hosting.ts';
 import type { Ambush, GameHeader } from '../play/header.ts';
 import { SETTINGS, type OwnSettings } from '../settings.ts';
@@ -32,29 +33,97 @@ export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
   'stale-promise': { stalePromise: true },
 };
 
+const OPENING_OF: Readonly<Record<Trick, Ambush['opening']>> = {
+  delay: 'later-report',
+  copy: 'copied-promise',
+  capture: 'own-time',
+  raid: 'earlier-report',
+};
+
 type Dealt = Pick<GameHeader, 'valley' | 'ambush'> & Partial<Pick<OwnSettings, 'wishes'>>;
+/** `wishes` is left out if the usual ones will do. */
+type Plot = Ambush & Partial<Pick<OwnSettings, 'wishes'>>;
+
+const USUAL_WISHES: readonly string[] = SETTINGS.wishes.default;
 
 /** Null where the red army stands down, because someone else controls the valley or its rules don't suit this many armies. */
 export function dealAmbush(table: BattleTable, dice: Dice): Dealt | null {
-  const { settings, people, red, isVaried, previous } = table;
+  const { settings, red, sets } = table;
   const { armies, valley } = settings;
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
+  const { wishes, ...ambush } = sets === null ? singlePlot(table, dice) : plotInSet(table, sets, dice);
+  // With other times, nobody can win by remembering the last verdict. Times that the host has set stay.
+  const isUsual = (settings as typeof settings & OwnSettings).wishes.every((wish, i) => wish === USUAL_WISHES[i]);
+  return { valley: { ...valley, ownCampAtOnce: false }, ...(isUsual && wishes && { wishes }), ambush };
+}
+
+/** The few are these generals, and then bots. Among the many, people come last, where their answers matter most. */
+function divide(
+  { settings: { armies }, people }: BattleTable,
+  few: readonly Seat[],
+  dice: Dice,
+): Pick<Ambush, 'few' | 'many'> {
+  const rank = (seat: Seat): number => (few.includes(seat) ? -1 : Number(people.includes(seat)));
+  const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => rank(a) - rank(b));
+  return { few: generals.slice(0, -quorumOf(armies)), many: generals.slice(-quorumOf(armies)) };
+}
+
+function singlePlot(table: BattleTable, dice: Dice): Plot {
+  const { settings, isVaried, previous } = table;
   const [first, ...others] = Object.keys(OPENINGS) as [Ambush['opening'], ...Ambush['opening'][]];
+  const officers = proposersOf(settings.armies);
+  if (!isVaried) return { opening: first, ...divide(table, [], dice), officers };
   const last = (previous as GameHeader | null)?.ambush?.opening;
   // The first battle without a coach must feel new, and still have reports to weigh.
   const isFit = (one: Ambush['opening']): boolean =>
     last === first ? OPENINGS[one].lonePart === 'follower' : one !== last;
-  const opening = isVaried ? dice.pick(others.filter(isFit)) : first;
-  // With other times, nobody can win by remembering the last verdict. Times that the host has set stay.
-  const usual = SETTINGS.wishes.default;
-  const hasUsualWishes = (settings as typeof settings & OwnSettings).wishes.every((wish, i) => wish === usual[i]);
-  const rank = (seat: Seat): number => Number(people.includes(seat));
-  const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => rank(a) - rank(b));
-  const officers = isVaried ? dice.shuffled(proposersOf(armies)) : proposersOf(armies);
-  const fewCount = armies - quorumOf(armies);
   return {
-    valley: { ...valley, ownCampAtOnce: false },
-    ...(isVaried && hasUsualWishes && { wishes: dice.shuffled(usual) }),
-    ambush: { opening, few: generals.slice(0, fewCount), many: generals.slice(fewCount), officers },
+    opening: dice.pick(others.filter(isFit)),
+    ...divide(table, [], dice),
+    officers: dice.shuffled(officers),
+    wishes: dice.shuffled(USUAL_WISHES),
+  };
+}
+
+/** Two parts go round: the hero, whose own time wins, and the few, who have to replace the time that they accepted. */
+function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, dice: Dice): Plot {
+  const { settings, people, isLossless } = table;
+  const { members, turns } = sets;
+  const before = setSoFar(sets);
+  const trick = nextTrick(sets, [...members.keys()].some(isProposer), isLossless);
+
+  /** The people in these seats, beginning with the one who has gone longest without the part. */
+  function queueFor<S extends Seat>(part: string, seats: readonly S[], earliest: number): readonly S[] {
+    const memberAt = (seat: S): string => members.get(seat) ?? '';
+    const turn = (seat: S): number => (turns[part] ?? []).indexOf(memberAt(seat));
+    const queue = seats.filter((seat) => members.has(seat)).sort((a, b) => turn(a) - turn(b));
+    // Someone who is alone in a role takes turns with the bots: they get the part once, after `earliest` battles.
+    const isDue = (seat: S): boolean =>
+      before.length >= earliest && !before.some(({ parts }) => parts[part]?.includes(memberAt(seat)));
+    return queue.length > 1 ? queue : queue.filter(isDue);
+  }
+
+  const officers = proposersOf(settings.armies);
+  // The hero has to outbid a rival, which takes no extra round if the hero's first number is the higher one.
+  const rival = officers.find((seat) => people.includes(seat)) ?? 'P1';
+  const bots = officers.filter((seat) => !people.includes(seat));
+  const [hero = 'P2'] = [
+    ...queueFor('hero', officers.toReversed(), 2),
+    ...bots.filter((bot) => bot > rival),
+    ...bots.toReversed(),
+  ];
+  const generals = queueFor('few', dice.shuffled(acceptorsOf(settings.armies)), 1);
+  const fewCount = Math.min(settings.armies - quorumOf(settings.armies), Math.ceil(generals.length / 2));
+
+  // The right time is the earliest in two battles and the latest in the others, so no rule about the hour works.
+  const times = (sets.battles.length === 0 ? USUAL_WISHES : dice.shuffled(USUAL_WISHES))
+    .slice(0, settings.armies)
+    .sort();
+  const [winning = '', ...losing] = before.length % 3 === 0 ? times : times.toReversed();
+  return {
+    opening: OPENING_OF[trick],
+    ...divide(table, generals.slice(0, fewCount), dice),
+    ...{ officers, trick, hero },
+    wishes: losing.toSpliced(officers.indexOf(hero), 0, winning),
   };
 }

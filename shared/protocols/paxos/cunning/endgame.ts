@@ -85,7 +85,9 @@ export function finish(field: Field): Plan {
   const isAboutToAnnounce = (officer: Proposer): boolean => {
     const army = armyOf(officer);
     const knows = (state.referee.officers[army - 1]?.knowledge.known.size ?? 0) > 0;
-    return knows && !survey.announced.has(army) && !state.referee.orders.has(army) && !field.isIdle(officer);
+    // One who keeps asking hasn't noticed their proof.
+    const isAttentive = !field.isIdle(officer) && !field.isHasty(officer);
+    return knows && !survey.announced.has(army) && !state.referee.orders.has(army) && isAttentive;
   };
   const isNewsComing =
     state.header.ambush.officers.some(isAboutToAnnounce) ||
@@ -96,6 +98,9 @@ export function finish(field: Field): Plan {
     !isNewsComing &&
     leader === undefined &&
     !activeOfficers.some((officer) => field.isPerson(officer) || survey.provable(armyOf(officer)).length > 0);
+  const { trick, few } = state.header.ambush;
+  const isReplacing = (general: Acceptor): boolean =>
+    field.isPerson(general) && leader?.accept.get(general) === 'under-way' && survey.canVote(leader, general);
   return {
     cue: needsBot ? field.botFor(activeOfficers) : undefined,
     holds(letter) {
@@ -106,8 +111,11 @@ export function finish(field: Field): Plan {
         return true;
       if (!survey.completesProof(letter)) return false;
       if (field.stanceOf(armyOf(letter.to)) !== undefined) return true;
-      // An officer who has just proposed expects the proof to come from acceptances.
-      if (leader?.officer === letter.to && leader.value !== null && letter.kind === 'promise') return true;
+      // In a set, a person who accepted the losing time gets to replace it first.
+      if (trick !== undefined && few.some(isReplacing)) return true;
+      // An officer who has just proposed expects the proof to come from acceptances, and in a set from those of that round.
+      const isUnexpected = letter.kind === 'promise' || (trick !== undefined && survey.roundOf(letter) !== leader);
+      if (leader?.officer === letter.to && leader.value !== null && isUnexpected) return true;
       return !field.isPerson(letter.to) && (isNewsComing || (leader !== undefined && leader.officer !== letter.to));
     },
   };

@@ -1,6 +1,6 @@
 /** The battlefield at one moment, as the red army's plans read it: the letters, and who can be counted on to move. */
 import { acceptorOf, acceptorsOf, armyOf, isAcceptor, proposerOf } from '../../../engine/game/seats.ts';
-import type { Proposer, Seat } from '../../../engine/game/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../../engine/game/seats.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { numberAbove } from '../own-numbers.ts';
@@ -91,7 +91,7 @@ export class Field {
     }
     const { highest, accepts, promises } = officerIn(referee, seat).proposer;
     const mayPropose = !accepts.has(highest) && (promises.get(highest)?.size ?? 0) >= referee.quorum;
-    const isOutbid = (known.get(seat) ?? 0) > highest;
+    const isOutbid = (known.get(seat) ?? 0) > highest || memory.raided.get(seat) === highest;
     return !isDecided && (highest === 0 || mayPropose || isOutbid) ? lastNews : null;
   }
 
@@ -117,7 +117,26 @@ export class Field {
 
   /** Whether the round's officer is still working on it. */
   isCurrent({ officer, n }: Round): boolean {
-    return officerIn(this.state.referee, officer).proposer.highest === n && this.isActive(officer);
+    const { referee, memory } = this.state;
+    return (
+      officerIn(referee, officer).proposer.highest === n && memory.raided.get(officer) !== n && this.isActive(officer)
+    );
+  }
+
+  /** The generals whom the winner's proposal is to reach. A raid leaves it one short of a quorum. */
+  get voters(): readonly Acceptor[] {
+    const { trick, few, many } = this.state.header.ambush;
+    return trick === 'capture' ? [...few, ...many.slice(few.length)] : trick === 'raid' ? many.slice(1) : many;
+  }
+
+  /** The first round that is chosen, or has all the votes that the plot allows it. */
+  get won(): Round | undefined {
+    const { survey, voters } = this;
+    return survey.rounds.find((round) => survey.isChosen(round) || voters.every((one) => survey.hasVoted(round, one)));
+  }
+
+  owesVote(round: Round | undefined, general: Acceptor): boolean {
+    return round !== undefined && this.survey.canVote(round, general) && !this.survey.hasVoted(round, general);
   }
 
   /** Whether the round has a proposal, or can be expected to get one. */

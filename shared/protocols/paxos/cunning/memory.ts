@@ -33,6 +33,10 @@ export interface Memory {
   readonly thinking: number[];
   /** The sequence number of the last move by a person. */
   lastPersonMove: number;
+  /** The highest number that each raided seat had used, which is 0 for a general. */
+  readonly raided: Map<Seat, number>;
+  /** Somebody else has raided a seat. */
+  isDisturbed?: true;
   /** When the first letter was sent. */
   beganAt: number | null;
 }
@@ -47,7 +51,15 @@ export const isCunning = (state: object): state is CunningState => 'memory' in s
 export function newMemory(): Memory {
   const post = { walking: new Map(), held: new Set<string>(), letters: new Map(), shelved: new Set<string>() };
   const times = { arrivedAt: new Map(), movedAt: new Map(), heardAt: new Map(), hastyAt: new Map(), thinking: [] };
-  return { people: new Set(), ...post, ...times, asking: new Map(), lastPersonMove: 0, beganAt: null };
+  return {
+    people: new Set(),
+    ...post,
+    ...times,
+    asking: new Map(),
+    raided: new Map(),
+    lastPersonMove: 0,
+    beganAt: null,
+  };
 }
 
 /** Every decision surveys the letters in memory and scans the shelved ones, so it leaves once there are this many for each army. */
@@ -55,6 +67,9 @@ const MOST = { letters: 120, shelved: 1000 };
 
 export const isSwamped = ({ memory, header }: CunningState): boolean =>
   memory.letters.size > MOST.letters * header.armies || memory.shelved.size > MOST.shelved * header.armies;
+
+/** How long its own raids keep a seat down. A host's raids last longer. */
+export const DOWN = { officer: 10_000, general: 5000 };
 
 export function remember(state: CunningState, event: GameEvent): void {
   const { memory, referee } = state;
@@ -90,6 +105,14 @@ export function remember(state: CunningState, event: GameEvent): void {
         round.isRefused = true;
       return;
     }
+    case 'crashed':
+      memory.raided.set(event.seat, memory.asking.get(event.seat)?.n ?? 0);
+      memory.asking.delete(event.seat);
+      if ((event.due ?? Infinity) > at + DOWN.officer) memory.isDisturbed = true;
+      return;
+    case 'recovered':
+      heardAt.set(event.seat, at);
+      return;
     case 'sent': {
       const { from, kind } = event.letter;
       memory.beganAt ??= at;

@@ -1,6 +1,6 @@
 /**
  * The cunning red army (ADR 52). It stops a messenger at the end of its walk if its plan says so, lets it go once the plan
- * allows, and tells bots when to begin a round. It loses no letter and forges none, so correct play always beats it.
+ * allows, and tells bots when to begin a round. It forges no letter, so it can't part armies that play correctly.
  */
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
@@ -10,12 +10,12 @@ import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engin
 import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
-import { OPENINGS } from './deal.ts';
 import { exploit, finish } from './endgame.ts';
 import { Field, type Plan } from './field.ts';
 import { isCunning, isSwamped, newMemory, remember, type CunningState } from './memory.ts';
 import { Survey } from './rounds.ts';
 import { trap } from './trap.ts';
+import { strike, withCopy } from './tricks.ts';
 
 /** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it only keeps order. */
 const RETIREMENT = 170_000;
@@ -66,18 +66,10 @@ function moveIn(state: CunningState): Happening | null {
   return findings.move;
 }
 
-function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Messenger[]): readonly Messenger[] {
-  const { opening, few } = header.ambush;
-  const [first] = drawn;
-  const isReport = letter.kind === 'promise' && letter.accepted !== null && letter.from === few[0];
-  if (!OPENINGS[opening].copiedPromise || !isReport || first === undefined || first.due === null) return drawn;
-  return [...drawn, { ...first, copy: drawn.length + 1, due: first.due + header.valley.walk[0] }];
-}
-
-/** Its plans don't allow for raids or last orders. */
+/** Its plans don't allow for a host's raids or last orders. */
 function hasLeft(state: CunningState): boolean {
-  const { referee, decidedAt, ends } = state;
-  return decidedAt !== undefined || ends !== null || referee.messages.sinceRaid.size > 0 || isSwamped(state);
+  const { memory, decidedAt, ends } = state;
+  return decidedAt !== undefined || ends !== null || memory.isDisturbed === true || isSwamped(state);
 }
 
 const retiresAt = ({ state, slowness }: Field): number => (state.memory.beganAt ?? Infinity) + RETIREMENT * slowness;
@@ -122,7 +114,7 @@ function nextMove(state: CunningState): Happening | null {
   for (let now = state.at; now < Infinity;) {
     const field = fieldAt(state, now);
     const step = now >= arrival ? intercept : arrival === Infinity && isLull(field) ? endLull : release;
-    const move = step(field, now);
+    const move = (now === state.at ? strike(field, heldIn(state), now) : null) ?? step(field, now);
     if (move !== null || now >= arrival) return move;
     now = Math.min(field.alarm, arrival);
   }
@@ -163,6 +155,7 @@ function holder(field: Field): (messenger: Messenger) => boolean {
   return (messenger) => {
     const letter = letterOf(state.referee.messages, messenger.letter);
     if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
+    if (state.referee.messages.down.has(letter.to)) return true;
     // Otherwise hasty officers would write faster than a general can answer.
     const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;

@@ -4,7 +4,7 @@
  *
  *  the few, the many  a minority of the generals, and the others
  *  the decoy          the lowest round that can still get the few's votes
- *  the winner         the next round, by another officer, that can get the many's
+ *  the winner         the next round, by another officer, that can get the many's. In a set, that officer is the hero
  *  the follower       the later round whose turn it is to weigh the reports
  *
  * People may use any numbers and give up a round at any time, so the rounds are cast afresh from each state.
@@ -36,9 +36,8 @@ const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.open
 
 /** Null once everyone has had their turn. */
 export function trap(field: Field): Plan | null {
-  const { survey } = field;
-  const chosen = survey.rounds.find((round) => survey.isChosen(round));
-  const parts = chosen === undefined ? castOpening(field) : castFollower(field, chosen);
+  const { won } = field;
+  const parts = won === undefined ? castOpening(field) : castFollower(field, won);
   return parts && { cue: parts.cue, holds: (letter) => holds(field, parts, letter) };
 }
 
@@ -60,16 +59,19 @@ function castOpening(field: Field): Parts | null {
   const { survey, state, activeOfficers } = field;
   const { few, many } = state.header.ambush;
   const isLone = activeOfficers.filter((officer) => field.isPerson(officer)).length === 1;
-  const lonePart = isLone ? twistsOf(field).lonePart : undefined;
-  const openers = preferring(field, lonePart === undefined, activeOfficers);
-  const decoy = decoysIn(field).find(({ officer }) => lonePart === undefined || openers.includes(officer));
+  const hero = activeOfficers.find((officer) => officer === state.header.ambush.hero);
+  const lonePart = isLone && hero === undefined ? twistsOf(field).lonePart : undefined;
+  const rest = activeOfficers.filter((officer) => officer !== hero);
+  if (hero !== undefined && rest.length === 0) return null;
+  const openers = preferring(field, lonePart === undefined, rest);
+  const decoy = decoysIn(field).find(({ officer }) => (lonePart ? openers.includes(officer) : officer !== hero));
   if (decoy === undefined) {
     const isLate = state.memory.people.size > 1 && survey.rounds.length === 0 && field.hasCome(FIRST_MOVE);
-    return { decoy, winner: undefined, cue: field.botFor(isLate ? activeOfficers : openers) };
+    return { decoy, winner: undefined, cue: field.botFor(isLate ? rest : openers) };
   }
   const others = activeOfficers.filter((officer) => officer !== decoy.officer);
   if (others.length === 0) return null;
-  const rivals = preferring(field, !isLone || lonePart === 'winner', others);
+  const rivals = hero ? [hero] : preferring(field, !isLone || lonePart === 'winner', others);
   const canWin = (round: Round): boolean =>
     field.canPropose(round) &&
     many.every((one) => survey.canVote(round, one) && (round.value !== null || survey.canPromise(round, one)));
@@ -93,17 +95,29 @@ function castFollower(field: Field, winner: Round): Parts | null {
   const isBored = (officer: Proposer): boolean =>
     field.isPerson(officer) && field.hasCome((state.memory.heardAt.get(officer) ?? 0) + OTHERS_TURNS * field.slowness);
   if (done.some(isBored)) return null;
-  // The winner's own officer gets a turn only if they ask again soon after they are outbid.
-  const isOutbid = field.dueSince(winner.officer) !== null;
-  const mayRetry = isOutbid && !field.hasCome((state.memory.heardAt.get(winner.officer) ?? 0) + RETRY * field.slowness);
-  const sitsOut = field.isCurrent(winner) && !(mayRetry && field.isPerson(winner.officer));
-  const left = activeOfficers.filter((one) => !done.includes(one) && !(one === winner.officer && sitsOut));
+  const left = activeOfficers.filter(
+    (one) => !done.includes(one) && (one !== winner.officer || followsToo(field, winner)),
+  );
   const people = left.filter((officer) => field.isPerson(officer));
-  const isWinnerAlone = state.memory.people.size === 1 && field.isPerson(winner.officer);
+  const isWinnerAlone =
+    state.memory.people.size === 1 && field.isPerson(winner.officer) && state.header.ambush.trick === undefined;
   if (left.length === 0 || (people.length === 0 && (done.length > 0 || isWinnerAlone))) return null;
   const officers = preferring(field, true, left);
   const follower = nextFollower(field, winner, officers);
   return { decoy, winner, follower, cue: follower === undefined ? field.botFor(officers) : undefined };
+}
+
+/** Whether the winner's own officer gets a turn. They have to ask again soon after they are outbid. */
+function followsToo(field: Field, winner: Round): boolean {
+  const { header, memory } = field.state;
+  const { officer } = winner;
+  // In two battles of a set, the friend who adopts their time gets to finish instead.
+  const hasOneRival = field.activeOfficers.filter((one) => one !== officer && field.isPerson(one)).length === 1;
+  if (hasOneRival && (header.ambush.trick === 'copy' || header.ambush.trick === 'capture')) return false;
+  if (memory.raided.has(officer)) return field.isPerson(officer);
+  const isOutbid = field.dueSince(officer) !== null;
+  const mayRetry = isOutbid && !field.hasCome((memory.heardAt.get(officer) ?? 0) + RETRY * field.slowness);
+  return !field.isCurrent(winner) || (mayRetry && field.isPerson(officer));
 }
 
 /** The lowest round that can still hear both times. */
@@ -140,7 +154,9 @@ function holds(field: Field, parts: Parts, letter: Letter): boolean {
     case 'promise':
       return field.survey.completesProof(letter) || holdsPromise(field, parts, letter);
     case 'accepted':
-      return field.survey.completesProof(letter);
+      return (
+        field.survey.completesProof(letter) || (isRaidAhead(field) && field.survey.roundOf(letter) === parts.winner)
+      );
     case 'reject':
       return false;
     case 'announce':
@@ -148,37 +164,46 @@ function holds(field: Field, parts: Parts, letter: Letter): boolean {
   }
 }
 
+const isRaidAhead = ({ state, won }: Field): boolean => state.header.ambush.trick === 'raid' && won === undefined;
+
+/** A raided officer's proposal is one vote short. This general is kept free to cast it, should a follower propose another time. */
+function isInReserve({ state }: Field, general: Acceptor): boolean {
+  return state.header.ambush.trick === 'raid' && general === state.header.ambush.many[0];
+}
+
 /** Lower prepares arrive first, and a higher one waits until the general has cast its vote. */
 function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: PrepareLetter): boolean {
   const { survey, state } = field;
-  const { few, many } = state.header.ambush;
+  const { few, many, trick } = state.header.ambush;
   const { to, n } = letter;
   const round = survey.roundOf(letter);
   const getsLatePrepare = twistsOf(field).latePrepare === true && to === many.at(-1);
   if (round === decoy) return getsLatePrepare && survey.promisedBy(to) <= n;
   if (round !== winner && round !== follower) return field.holdsUntilLate(letter);
-  const owesVote = (part?: Round): boolean =>
-    part !== undefined && survey.canVote(part, to) && !survey.hasVoted(part, to);
-  if (few.includes(to)) return owesVote(decoy);
-  if (round === follower) return owesVote(winner);
+  if (few.includes(to) && field.owesVote(decoy, to)) return true;
+  const isNeeded = field.voters.includes(to) || isInReserve(field, to) || (many.includes(to) && !field.won);
+  if (round === follower) return isNeeded && field.owesVote(winner, to);
+  if (few.includes(to)) return trick === 'capture';
   // Until this general has promised, the decoy can still win, so proposing without it is a real mistake.
-  if (twistsOf(field).lonePart === 'winner' && to === many[0] && winner && decoy && isTempted(field, winner, decoy))
-    return true;
+  const tempts = trick === undefined ? twistsOf(field).lonePart === 'winner' : trick === 'copy';
+  if (tempts && to === many[0] && winner && decoy && isTempted(field, winner, decoy)) return true;
   return decoy?.value === null && !getsLatePrepare && survey.canPromise(decoy, to) && !decoy.promises.has(to);
 }
 
-/** The decoy's proposal reaches the few in time, and the winner's the many. */
+/** The decoy's proposal reaches the few in time, and the winner's its voters. */
 function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLetter): boolean {
   const { survey, state } = field;
   const { few, many } = state.header.ambush;
   const { to } = letter;
   const round = survey.roundOf(letter);
-  if (round === (few.includes(to) ? decoy : winner)) return false;
+  if (round === decoy && few.includes(to)) return false;
+  if (round === winner && field.voters.includes(to)) return few.includes(to) && field.owesVote(decoy, to);
   if (round !== decoy || winner === undefined) return field.holdsUntilLate(letter);
   // If a general accepts this late proposal, the winner must already be past hearing of it.
-  const isReady = twistsOf(field).lateAfterVote
-    ? survey.hasVoted(winner, to)
-    : many.every((general) => survey.promisedBy(general) >= winner.n);
+  const isReady =
+    twistsOf(field).lateAfterVote && field.voters.includes(to)
+      ? survey.hasVoted(winner, to)
+      : many.every((general) => survey.promisedBy(general) >= winner.n);
   return !isReady || field.holdsUntilLate(letter);
 }
 
@@ -210,7 +235,7 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
     !survey.completesProof(one);
   if (isRight && !field.isPerson(letter.from) && [...follower.promises.values()].some(isPersonsReport)) return true;
   const isAwaited = (general: Acceptor): boolean =>
-    survey.canPromise(follower, general) && !follower.promises.has(general);
+    survey.canPromise(follower, general) && !follower.promises.has(general) && !isInReserve(field, general);
   const hasAllReports = ![...few, ...many].some(isAwaited);
   const first = firstPromiseAt(field, follower);
   const isPerson = field.isPerson(follower.officer);
@@ -218,7 +243,7 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
     return isRight ? !hasAllReports : !field.hasCome(first + state.header.valley.walk[1]);
   if (!isRight) return false;
   const askedAt = state.memory.arrivedAt.get(letter.re) ?? 0;
-  if (!hasAllReports) return !(isPerson && survey.isChosen(winner) && field.hasCome(askedAt + LAST_REPORT * slowness));
+  if (!hasAllReports) return !(isPerson && winner === field.won && field.hasCome(askedAt + LAST_REPORT * slowness));
   if (first === Infinity) return [...follower.promises.values()].some((one) => !reportsWinner(one, winner));
   return isTempted(field, follower, winner);
 }

@@ -1,6 +1,7 @@
 /** The headers of a game of Paxos. */
 import * as Engine from '../../../engine/game/header.ts';
 import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
+import type { Trick } from '../../../engine/room/battle-set.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Stage } from './stage.ts';
@@ -29,6 +30,9 @@ export interface Ambush {
   readonly few: readonly Acceptor[];
   /** The order in which bots are given a vacant part. */
   readonly officers: readonly Proposer[];
+  /** In a set: the battle's trick, and the officer whose own time is to win. */
+  readonly trick?: Trick;
+  readonly hero?: Proposer;
 }
 
 export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
@@ -40,6 +44,8 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
   readonly officers?: readonly Proposer[];
   /** The server plays the red army, which reads letters and delays them. */
   readonly cunning?: true;
+  /** What it does in this battle of a set. */
+  readonly trick?: Trick;
   /** The room has moved on from the first opening. Which one it plays instead is secret. */
   readonly varied?: true;
   /** This player has played both roles, so their `level` is `exam` although the room's is `coached`. */
@@ -57,6 +63,7 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
     ...(isOnlyOfficer(header, seat) ? { alone: true as const } : {}),
     ...(scene === undefined ? {} : { officers: scene.officers }),
     ...(ambush && { cunning: true as const }),
+    ...(ambush?.trick && { trick: ambush.trick }),
     ...(ambush && ambush.opening !== 'later-report' && { varied: true as const }),
     ...(Array.isArray(uncoached) && uncoached.includes(seat) && ({ level: 'exam', uncoached: true } as const)),
   });

@@ -16,6 +16,8 @@ export interface GameState extends Engine.GameState {
   readonly answered: Set<string>;
   /** In a battle: the game time at which the last army got its order. */
   decidedAt?: number;
+  /** The red army must neither capture nor raid at the moment. The host sets this, because no log has its clients' versions. */
+  isLossless?: boolean;
 }
 
 export interface SceneState extends Engine.SceneState {

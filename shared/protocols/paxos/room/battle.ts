@@ -1,8 +1,9 @@
-/** The plot of a battle without the cunning red army, and when a battle's bots move. All times are milliseconds of game time. */
+/** The plot of a battle without the cunning red army, when a battle's bots move, and who won. All times are milliseconds of game time. */
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
 import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
+import type { BattleResult } from '../../../engine/room/battle-set.ts';
 import type { BattleTable, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
 import { isCunning } from '../cunning/memory.ts';
 import { cueAt } from '../cunning/red-army.ts';
@@ -42,6 +43,17 @@ export function dealRivalry(
   ];
   const script = captured.map((match): ScriptLine => ({ match, do: 'capture' }));
   return { rival, valley: { ...valley, ownCampAtOnce: false, script } };
+}
+
+/** The armies win if a majority attacks at the one chosen time, and none at another. A stopped battle uses up nobody's turn. */
+export function resultOf({ header: { ambush }, referee, decidedAt }: GameState): BattleResult<Seat> | null {
+  if (ambush?.trick === undefined) return null;
+  const { trick, hero, few } = ambush;
+  if (decidedAt === undefined) return { trick, winner: null, parts: {} };
+  const attacks = [...referee.orders.values()].filter(({ value }) => value !== null);
+  const isOneTime = [...referee.chosen, ...attacks].every(({ value }) => value === referee.chosen[0]?.value);
+  const winner = isOneTime && attacks.length >= referee.quorum ? 'blue' : 'red';
+  return { trick, winner, parts: { hero: hero ? [hero] : [], few } };
 }
 
 /** A bot leaves the army's order to a person in its camp, until the game has stood still for this long. */

@@ -10,7 +10,7 @@ import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';
-import { battlePolicy, dealRivalry } from './battle.ts';
+import { battlePolicy, dealRivalry, resultOf } from './battle.ts';
 import { botPolicy } from './bot-policy.ts';
 import { dealStory } from './story.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
@@ -58,6 +58,8 @@ export const hosting: HostingDefinition<Types> = {
       newBot: (view, table) => (state.header.battle ? battlePolicy(state, view, table) : botPolicy(view, table)),
       isMoveDue: (one) => isMoveDue(state, one),
       parts: () => parts,
+      setLossless: (on) => void (state.isLossless = on),
+      result: () => resultOf(state),
     };
   },
 };

@@ -23,6 +23,9 @@ export type CellState =
   | ('accepted' | 'promised' | 'refused' | 'passed' | 'supposed')
   | ('unknown' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
 
+/** What the red army's trick did. */
+export type Blow = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';
+
 export interface Cell {
   readonly general: Acceptor;
   readonly state: CellState;
@@ -38,6 +41,7 @@ export interface Cell {
   readonly broke?: RuleId | undefined;
   /** This general links two rounds, by accepting the earlier and promising the later. */
   readonly isLink?: boolean;
+  readonly blow?: Blow;
 }
 
 /**
@@ -54,6 +58,7 @@ export interface Row extends Round {
   /** In a whole game: who found out the time from this round, and the rule that the round's officer broke. */
   readonly provers?: readonly Proposer[];
   readonly broke?: RuleId | undefined;
+  readonly blow?: Blow;
 }
 
 export type Table = readonly Row[];
@@ -105,7 +110,7 @@ export function fold(table: Table, room: number, matters: (row: Row) => boolean)
   const hidden = new Set<Row>();
   const heightOf = (row: Row, i: number): number => {
     if (hidden.has(row)) return hidden.has(table[i - 1] as Row) ? 0 : FOLD;
-    return (row.verdict ?? row.broke) === undefined ? 1 : 1 + VERDICT;
+    return (row.verdict ?? row.broke) === undefined && row.blow !== 'raid' ? 1 : 1 + VERDICT;
   };
   for (const row of order) if (table.reduce((sum, one, i) => sum + heightOf(one, i), 0) > room) hidden.add(row);
   const lines: ({ row: Row } | { folded: Row[] })[] = [];

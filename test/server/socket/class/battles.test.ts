@@ -43,6 +43,23 @@ describe('seating', () => {
     expect(live.desk.view.played.map(({ battle }) => battle)).toEqual([1, 2]);
   });
 
+  test('with sets, a room goes straight on to its next, and a later step begins a new one', async () => {
+    const live = await started(2, { sets: true });
+    const played = new Map();
+    await live.pass(1500, () => {
+      const [{ state, game }] = live.rooms;
+      if (state.phase === 'playing')
+        played.set(state.series, `${game.header.ambush.trick} ${roleOf(live, live.people[0])}`);
+      return state.series === 6;
+    });
+    expect([...played.values()]).toEqual(['delay P', 'copy A', 'capture P', 'raid A', 'delay A', 'copy P']);
+    const again = { kind: 'battles', minutes: null, id: 'again', sets: true };
+    await live.teach({ type: 'set-steps', steps: live.desk.view.agenda.steps.with(2, again) });
+    await live.next();
+    await live.pass(60, () => live.rooms[0].state.series === 7);
+    expect([live.rooms[0].game.header.ambush.trick, live.rooms[0].state.sets.battles]).toEqual(['delay', []]);
+  });
+
   test('the coach leaves those who have played both roles', async () => {
     const live = await started(2);
     await live.play(2);

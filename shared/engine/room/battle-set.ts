@@ -1,0 +1,52 @@
+/** With the setting `sets`, a room's battles come in fours. The red army has another trick in each, and there is one score. */
+import type { Member } from './events.ts';
+
+export const TRICKS = ['delay', 'copy', 'capture', 'raid'] as const;
+export type Trick = (typeof TRICKS)[number];
+
+/** Null for a battle that was stopped before every army had its order. */
+export type Winner = 'blue' | 'red' | null;
+
+/** A finished battle of a set. */
+export interface BattleResult<Player = Member> {
+  readonly trick: Trick;
+  readonly winner: Winner;
+  /** Who had each of the parts that go round. The protocol names them. */
+  readonly parts: Readonly<Record<string, readonly Player[]>>;
+}
+
+export interface Sets {
+  /** The finished battles of the latest set. */
+  readonly battles: readonly (BattleResult & { readonly session: string })[];
+  /** For each part, the members who have had it in any set, the latest last. */
+  readonly turns: BattleResult['parts'];
+}
+
+export const NO_SETS: Sets = { battles: [], turns: {} };
+
+/** The battles that come before the next one in its set. */
+export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
+
+export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: (member: Member) => boolean): Sets {
+  const turns = Object.entries(battle.parts).map(([part, members]) => {
+    const others = (sets.turns[part] ?? []).filter((one) => isHere(one) && !members.includes(one));
+    return [part, [...others, ...members]] as const;
+  });
+  return { battles: [...setSoFar(sets), battle], turns: { ...sets.turns, ...Object.fromEntries(turns) } };
+}
+
+/**
+ * A copy can mislead only an officer, so it waits for the third battle if no person is an officer in the second. `isLossless`:
+ * a seat's client was promised that letters are only delayed or copied.
+ */
+export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean): Trick {
+  const before = setSoFar(sets);
+  const second = before[1]?.trick ?? (hasOfficer ? 'copy' : 'capture');
+  const trick = (['delay', second, second === 'copy' ? 'capture' : 'copy', 'raid'] as const)[before.length] ?? 'delay';
+  return isLossless && trick === 'capture' ? 'delay' : isLossless && trick === 'raid' ? 'copy' : trick;
+}
+
+export function scoreOf(battles: readonly { readonly winner: Winner }[]): Record<'blue' | 'red', number> {
+  const wins = (side: Winner): number => battles.filter(({ winner }) => winner === side).length;
+  return { blue: wins('blue'), red: wins('red') };
+}

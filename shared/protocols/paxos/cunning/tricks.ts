@@ -1,0 +1,61 @@
+/** What the red army does besides delaying letters. Each trick strikes only a few times, so it can't stall a battle. */
+import type { Messenger } from '../../../engine/game/network.ts';
+import type { Happening } from '../../../engine/game/protocol.ts';
+import { isProposer } from '../../../engine/game/seats.ts';
+import type { Letter } from '../letters.ts';
+import { knowledgeOf } from '../referee.ts';
+import { OPENINGS } from './deal.ts';
+import type { Field } from './field.ts';
+import { DOWN, type CunningState } from './memory.ts';
+
+/** A copy makes too few promises look like enough. In a set, the generals' proposals come twice as well. */
+export function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Messenger[]): readonly Messenger[] {
+  const { opening, trick, hero, few, many } = header.ambush;
+  const [first] = drawn;
+  const isCopied =
+    letter.kind === 'promise'
+      ? letter.from === (letter.accepted === null ? letter.to === hero && many.at(-1) : few[0])
+      : letter.kind === 'accept' && trick === 'copy' && letter.from === hero;
+  if (!OPENINGS[opening].copiedPromise || !isCopied || first === undefined || first.due === null) return drawn;
+  return [...drawn, { ...first, copy: drawn.length + 1, due: first.due + header.valley.walk[0] }];
+}
+
+/** The capture or the raid that is due now, if any. `held` are the messengers in its hands. */
+export function strike(field: Field, held: readonly Messenger[], at: number): Happening | null {
+  const { header, isLossless } = field.state;
+  const trick = isLossless ? undefined : header.ambush.trick;
+  const events = trick === 'capture' ? captures(field, held) : trick === 'raid' ? raids(field, at) : [];
+  return events.length === 0 ? null : { at, events };
+}
+
+/**
+ * Takes the winner's prepares that it has kept from the few, and the acceptances that would prove its time. Those are taken only
+ * once another round has adopted the time. Until then, they are what would part the armies after a mistake.
+ */
+function captures({ state, survey, won }: Field, held: readonly Messenger[]): Happening['events'] {
+  if (won === undefined) return [];
+  const later = survey.rounds.filter(({ n, value }) => n > won.n && value !== null);
+  const isAdopted = later.length > 0 && later.every(({ value }) => value === won.value);
+  return held.flatMap(({ letter: id, copy }) => {
+    const letter = state.memory.letters.get(id);
+    const isPrey = letter?.kind === 'prepare' || (letter?.kind === 'accepted' && isAdopted);
+    return isPrey && survey.roundOf(letter) === won ? [{ type: 'captured', letter: id, copy } as const] : [];
+  });
+}
+
+/**
+ * Stops the winner's officer halfway, and leaves a person who has accepted its time with nothing but their notebook. The plans
+ * don't allow for burnt requests or burnt evidence, so it spares a seat that has either.
+ */
+function raids(field: Field, at: number): Happening['events'] {
+  const { state, survey, won, voters } = field;
+  if (won === undefined || state.memory.raided.size > 0 || survey.isChosen(won)) return [];
+  const { evidence, told } = knowledgeOf(state.referee, won.officer);
+  if (evidence.has(won.n) || told.size > 0 || survey.announced.size > 0) return [];
+  const generals = voters.filter((one) => field.isPerson(one) && survey.open.every(({ to }) => to !== one));
+  return [won.officer, ...generals].map((seat) => ({
+    type: 'crashed',
+    seat,
+    due: at + (isProposer(seat) ? DOWN.officer : DOWN.general),
+  }));
+}

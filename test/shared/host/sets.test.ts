@@ -1,0 +1,163 @@
+/** Sets of four battles on the real host: the tricks, the parts that go round, the score and older clients. */
+import { describe, expect, it } from 'vitest';
+import * as figures from '../../../bench/support/battle-figures.ts';
+import { BattleTable } from '../../../bench/support/battle-table.ts';
+import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
+import { dawnOf } from '../../../shared/protocols/paxos/account/dawn.ts';
+import { creditsIn } from '../../../shared/protocols/paxos/account/feats.ts';
+
+const { featsOf, followsUnchosen, gameIn, isParted, MOMENTS, refutedFor, SHORTCUTS } = figures;
+
+const open = (names, more = {}) => BattleTable.open({ seed: names, seats: names.split(' '), sets: true, ...more });
+const trickOf = ({ header }) => header.ambush.trick;
+const lossesIn = ({ events }) => events.filter(({ type }) => type === 'captured' || type === 'crashed');
+const winnersAt = ({ friends }) => friends.at(-1).view.set.battles.map(({ winner }) => winner);
+
+function judged(battle) {
+  const game = gameIn(battle);
+  return { game, account: accountOf(game.verdict, game.index) };
+}
+
+/** Starts and stops this many battles. */
+async function stop(table, count) {
+  for (let i = 0; i < count; i += 1) {
+    await table.start(true);
+    table.friends[0].act({ type: 'end' });
+    await table.world.settle();
+  }
+}
+
+async function restart(table, friends = table.friends) {
+  await table.world.restart();
+  table.room = await table.world.host.rooms.find(table.room.code);
+  for (const friend of friends) friend.enter(table.room);
+  await table.wait(1);
+  table.world.clock.advance(1000);
+  await table.world.settle();
+}
+
+describe('a correct set', () => {
+  it.each(['P1', 'A2', 'P1 A2', 'P1 P3', 'P1 A2 P3', 'P1 A2 P3 A1'])(
+    'has every moment for each of %s',
+    async (names) => {
+      const table = await open(names);
+      const battles = await table.playSet();
+      const games = battles.map(gameIn);
+      for (const person of table.friends.keys())
+        expect(games.flatMap((game, i) => featsOf(game, battles[i].people[person].seat))).toEqual(
+          expect.arrayContaining(MOMENTS),
+        );
+      const refuted = games.flatMap((game, i) => battles[i].people.flatMap(({ seat }) => refutedFor(game, seat)));
+      expect(new Set(refuted)).toEqual(new Set(SHORTCUTS));
+      expect(games.map(followsUnchosen)).toEqual([false, false, false, true]);
+      expect(winnersAt(table)).toEqual(Array(4).fill('blue'));
+    },
+  );
+
+  it.each([
+    ['P1', ['late', 'lost-', 'copied-promise', 'raid']],
+    ['A3', ['late', 'copied-promise', 'lost-', 'raid']],
+  ])('strikes a lone player who begins as %s in every battle, and dawn shows where', async (name, blows) => {
+    for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
+      const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
+      const { strike, table } = dawnOf(game, account, seat);
+      expect(strike.blow).toContain(blows[i]);
+      expect([strike.officer, strike.general]).toContain(seat);
+      expect(table.filter(({ blow }) => blow).map(({ n }) => n)).toEqual([strike.n]);
+    }
+  });
+
+  it('gives each of six people both parts within two sets, across a restart', async () => {
+    const table = await open('P1 P2 P3 A1 A2 A3');
+    const first = await table.playSet();
+    await restart(table);
+    const battles = [...first, ...(await table.playSet())];
+    const holders = (partOf) =>
+      battles.map(({ header, people }) => people.findIndex(({ seat }) => seat === partOf(header.ambush)));
+    for (const order of [holders(({ hero }) => hero), holders(({ few }) => few[0])])
+      expect(new Set(order.slice(0, 6)).size).toBe(6);
+    expect(JSON.stringify(battles.map(({ header }) => header))).not.toMatch(/"m\d"/);
+  });
+});
+
+it.each([
+  ['delay', 'P1', 'own-time'],
+  ['copy', 'A1', 'one-promise'],
+  ['capture', 'A1', 'reports-nothing'],
+  ['raid', 'P1', 'reports-nothing'],
+  ['raid', 'P1', 'accepts-all'],
+])('the red army scores with its %s against a lone player from %s who %s', async (trick, seat, belief) => {
+  const table = await open(seat, { mistaken: { [seat]: belief }, slowness: 0.3 });
+  const battles = await table.playSet();
+  expect(battles.filter(isParted).map(trickOf)).toContain(trick);
+  expect(winnersAt(table)).toEqual(battles.map((one) => (judged(one).account.won ? 'blue' : 'red')));
+});
+
+it('counts a stopped battle for neither side, keeps the score through a restart, and then begins again', async () => {
+  const table = await open('P1 A2');
+  await table.start();
+  await table.finish();
+  await stop(table, 1);
+  const before = table.friends[1].view.set;
+  expect(before).toMatchObject({ battles: [{ winner: 'blue' }, { winner: null }], next: 'capture' });
+  table.friends[1].leave();
+  await restart(table);
+  expect(table.friends[1].view.set).toEqual(before);
+  await stop(table, 2);
+  expect([winnersAt(table), table.friends[1].view.set.next]).toEqual([['blue', null, null, null], null]);
+  await table.start();
+  await table.wait(1);
+  expect(table.friends[1].view.set).toEqual({ trick: 'delay', battles: [], next: null });
+});
+
+it('credits each person with a different correct move of their own, even one who errs', async () => {
+  const table = await open('P1 A2 P3 A1', { mistaken: { A2: 'reports-nothing' } });
+  const battles = await table.playSet();
+  const games = battles.map(judged);
+  const credits = creditsIn(games);
+  expect(credits.map(({ player }) => player).sort()).toEqual(['m1', 'm2', 'm3', 'm4']);
+  expect(new Set(credits.map(({ type }) => type)).size).toBe(4);
+  for (const { player, battle, seq } of credits) {
+    const move = battles[battle].events.find((event) => event.seq === seq);
+    expect(move.by ?? move.letter.from).toBe(battles[battle].people[Number(player[1]) - 1].seat);
+    expect(games[battle].game.verdict.violations.map((one) => one.seq)).not.toContain(seq);
+  }
+});
+
+describe('the red army only delays and copies', () => {
+  it('while a seat has a client of wire 9, which a restart doesn’t forget', async () => {
+    const table = await open('P1 A2');
+    const [host, older] = table.friends;
+    older.enter(table.room, 9);
+    const battles = await table.playSet();
+    expect([battles.map(trickOf), battles.flatMap(lossesIn)]).toEqual([['delay', 'copy', 'delay', 'copy'], []]);
+    await restart(table, [host]);
+    await stop(table, 3);
+    expect(trickOf(table.room.game)).toBe('delay');
+    older.enter(table.room);
+    await stop(table, 1);
+    expect(trickOf(table.room.game)).toBe('raid');
+  });
+
+  it.each([
+    [2, 'capture'],
+    [3, 'raid'],
+  ])('once such a client enters after %i battles, during the %s', async (count, trick) => {
+    const table = await open('P1 A2');
+    await stop(table, count);
+    await table.start();
+    table.friends[1].enter(table.room, 9);
+    const battle = await table.finish();
+    expect([trickOf(battle), lossesIn(battle), winnersAt(table).at(-1)]).toEqual([trick, [], 'blue']);
+  });
+
+  it('in a room that doesn’t ask for sets, which keeps no score', async () => {
+    const table = await open('P1 A2', { sets: undefined });
+    const battles = await table.playSet();
+    expect([battles.filter(trickOf), battles.flatMap(lossesIn), table.friends[0].view.set]).toEqual([
+      [],
+      [],
+      undefined,
+    ]);
+  });
+});
