@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { Verdict } from '../../shared/engine/game/verdict.ts';
   import { pageProtocol } from '../protocol.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { focusContent } from '../platform/browser/keep-focus.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
@@ -68,6 +69,17 @@
   /** Everyone may replay a battle among friends or in a series, so its details are there. */
   const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== null));
 
+  /** The set that this battle has ended, and the last battle whose reader has gone on to that. */
+  const endedSet = $derived(view.set?.next === null && isOver && view.campaign === null ? view.set : null);
+  let totalled = $state<string>();
+  const showsSet = $derived(totalled === view.game?.session);
+
+  async function showSet(): Promise<void> {
+    totalled = view.game?.session;
+    await tick();
+    focusContent();
+  }
+
   /** Null if this member may not have the record. Undefined while it loads. */
   let game = $state.raw<ReplayedGame<FullSession> | null>();
   const names = $derived(playersOf(view, model.seated, game?.session.index));
@@ -118,6 +130,8 @@
   {#if view.attempt !== null && view.class !== null && !view.you.host}
     <AttemptOver {model} code={view.class} assignment={view.attempt} />
   {:else if view.mission?.finished === true}<NextMission {model} {view} mission={view.mission} />
+  {:else if endedSet !== null && !showsSet}
+    <button class="button primary main-button" onclick={showSet}>{m.set_final()}</button>
   {:else if view.series && !view.you.host}<NextBattle {model} {view} series={view.series} />
   {:else if battle !== null}<AfterBattle {model} {view} played={battle} />
   {:else if view.you.host}<HostDesk {model} {view} main={view.lesson === null} />
@@ -125,7 +139,7 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
-{#snippet details(verdict: Verdict, story: Story)}
+{#snippet details(verdict: Verdict, story: Story | null)}
   <div class="stack-2">
     {#if view.game?.header.battle}
       <div class="line-1 screen-only">
@@ -133,7 +147,7 @@
         {#if battle !== null && view.you.host}<OtherGames {model} played={battle} />{/if}
       </div>
     {/if}
-    {#if !isBrief && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
+    {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
       <Fold heading={m.verdict_all()} kept>
         {#key view.record}<LinkedVerdict {model} {view} {verdict} {story} />{/key}
@@ -175,6 +189,9 @@
     <p class="eyebrow" role="status">{m.judging_short()}</p>
     <!-- A campaign's panel has the score, which would give the result away. -->
     {#if !view.you.host && view.campaign === null}{@render next()}{/if}
+  {:else if endedSet !== null && showsSet && protocol.dawn}
+    <protocol.dawn.Set {model} {view} set={endedSet} children={next} />
+    {@render details(verdict, null)}
   {:else}
     {@const played = view.game}
     {#key judged}

@@ -78,10 +78,10 @@ test.describe('by keyboard', () => {
     for (const n of [1, 2]) await keys.press(`Write #${n} and promise`);
     // The two officers' proposals may come in either order.
     await expect(page.getByRole('article')).toContainText(/0[67]:00/);
-    if ((await page.getByRole('article').innerText()).includes('06:00')) await keys.press('Refuse');
-    await expect(page.getByRole('article')).toContainText('07:00');
+    if ((await page.getByRole('article').innerText()).includes('07:00')) await keys.press('Refuse');
+    await expect(page.getByRole('article')).toContainText('06:00');
     await keys.press('Write it and accept');
-    await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#2 07:00');
+    await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#2 06:00');
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');

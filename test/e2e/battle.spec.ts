@@ -17,7 +17,8 @@ const PHONE = { ...IPHONE, colorScheme: 'light', deviceScaleFactor: 1 } as const
 const MOST = { seat: 25, dawn: 40 };
 
 const onPhone = (browser: Browser, name: string) => Person.arrive(browser, name, PHONE);
-const consensus = ({ page }: Person) => page.getByRole('heading', { name: 'Consensus reached: 07:00' });
+const consensus = ({ page }: Person, time = '06:00') =>
+  page.getByRole('heading', { name: `Consensus reached: ${time}` });
 
 test('two people go from the home page to a verdict, and the guest replays it from Past games @picture @journey', async ({
   browser,
@@ -36,8 +37,8 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     await expect(bo.page).toHaveTitle(/^\(1\) General 2 · Room/);
     await promise(bo, 1);
     await promise(bo, 2);
-    await accept(bo, 2, '07:00');
-    await propose(ann, 1, '06:00');
+    await accept(bo, 2, '06:00');
+    await propose(ann, 1, '07:00');
     await refuse(bo);
     await expect(ann.cell(1, 'A2')).toContainText('refused');
   });
@@ -45,23 +46,25 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await test.step('the second round adopts the reported time', async () => {
     await ask(ann, 4);
     await bo.press(await preparePromise(bo, 4, null));
-    await expect(bo.warning).toContainText('You accepted #2 07:00.');
+    await expect(bo.warning).toContainText('You accepted #2 06:00.');
     await expect(bo.warning).toBeInViewport({ ratio: 1 });
     await bo.press(bo.button('Let me fix it'));
     await picture('battle', bo.page);
-    await promise(bo, 4, [2, '07:00']);
+    await promise(bo, 4, [2, '06:00']);
     await read(ann, 4, 'promised');
     await ann.press(ann.button(/^Suppose that general \d accepted #2/));
-    await expect(ann.round(2)).toContainText('Then 07:00 is already chosen');
+    await expect(ann.round(2)).toContainText('Then 06:00 is already chosen');
     await picture('battle', ann.page);
-    await propose(ann, 4, '07:00');
-    await accept(bo, 4, '07:00');
-    await announce(ann, 4, '07:00');
-    await bo.press(bo.stamp('Attack at 07:00'));
+    await propose(ann, 4, '06:00');
+    await accept(bo, 4, '06:00');
+    await announce(ann, 4, '06:00');
+    await bo.press(bo.stamp('Attack at 06:00'));
   });
 
   await test.step('the seats have said little, and dawn rests on one screen', async () => {
-    expect((await watchDawn(ann.page)).join(' ')).toMatch(/accepted #2\s07:00.*carried 07:00 from #2 to #4/);
+    expect((await watchDawn(ann.page)).join(' ')).toMatch(
+      /held back proposal #1.*accepted #2\s06:00.*carried 06:00 from #2 to #4/,
+    );
     await skipDawn(bo.page);
     for (const noted of prose) {
       const shown = await noted();
@@ -70,7 +73,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     }
     for (const person of [ann, bo]) {
       const { page } = person;
-      const next = person.button(/^(Another battle, roles swapped|Ready)$/);
+      const next = person.button(/^(Next: The echo|Ready)$/);
       for (const part of [consensus(person), dawnOn(page).getByRole('table'), next])
         await expect(part).toBeInViewport({ ratio: 1 });
       const { words, text } = await inSight(page, NOT_PROSE);
@@ -88,14 +91,15 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await expect(consensus(ann)).toBeVisible();
 
   await bo.page.goto('/');
-  await ann.button('Another battle, roles swapped').click();
+  await ann.button('Next: The echo').click();
   await ann.atTable('A1');
+  await expect(ann.page.getByText('The red army copies your letters.')).toBeInViewport();
   await bo.page.getByRole('link', { name: 'Past games' }).click();
   await bo.page.getByRole('listitem').filter({ hasText: 'Ann' }).getByRole('link').first().click();
   await bo.page.setViewportSize({ width: 1280, height: 800 });
   await expect(consensus(bo)).toBeInViewport();
   await bo.page.locator('.pane .diamond').first().click();
-  await expect(bo.page.locator('svg').getByText('07:00 chosen').first()).toBeInViewport();
+  await expect(bo.page.locator('svg').getByText('06:00 chosen').first()).toBeInViewport();
   await expect(bo.page.getByLabel('View as').getByRole('option')).toHaveCount(7);
 });
 
@@ -127,7 +131,7 @@ test('two people in two tabs play the crossing scene, letter for letter @ci', as
   await announce(ann, 3, '07:00');
 
   for (const person of [ann, bo]) await skipDawn(person.page);
-  await expect(consensus(bo)).toBeVisible();
+  await expect(consensus(bo, '07:00')).toBeVisible();
   expect(lettersIn((await judgedTwice(ann)).text)).toEqual(storyLetters('crossing'));
 
   // A friend who is still in the replay gets notice, and is then brought to the next scene.

@@ -84,7 +84,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       await expect(person.desk).toBeVisible();
       const expectHarmless = await watchNotices(page);
 
-      await person.press(person.stamp(/^(Refuse|Propose 06:00)/));
+      await person.press(person.stamp(/^(Refuse|Propose)/));
       await expectHarmless('Your move arrived too late');
       at('A3').close();
       await host.arrange({ type: 'bot', seat: 'A3', on: true });

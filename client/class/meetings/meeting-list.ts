@@ -54,7 +54,8 @@ export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meet
   return earlier.length === 0 ? lecture : { ...lecture, opening: m.notes_recap };
 }
 
-export const contentOf = (step: Step): string => digestOf({ ...step, id: undefined, minutes: undefined });
+export const contentOf = (step: Step): string =>
+  digestOf({ ...step, id: undefined, minutes: undefined, sets: undefined });
 export const hasStep = (plan: readonly Step[], step: Step): boolean => plan.map(contentOf).includes(contentOf(step));
 
 export const isSamePlan = (one: readonly Step[], other: readonly Step[]): boolean =>

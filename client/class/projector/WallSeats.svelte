@@ -10,6 +10,7 @@
   import { ranksOf, type RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../rooms/seat-options.ts';
+  import { battleTitle } from '../../ui/words/story.ts';
   import WallName from './WallName.svelte';
   import type { WallBattle } from './wall-battle.ts';
 
@@ -89,7 +90,7 @@
           {/if}
           {#if battle !== undefined}
             <p class="nights spread">
-              {m.series_battle({ number: battle.number })}
+              {battle.trick ? battleTitle(battle.trick) : m.series_battle({ number: battle.number })}
               {#if battle.outcome !== null}<b class={battle.outcome.kind}>{battle.outcome.words}</b>{/if}
             </p>
           {/if}

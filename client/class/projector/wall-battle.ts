@@ -1,9 +1,11 @@
+import type { Trick } from '../../../shared/engine/room/battle-set.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
 /** All that the projector says of a room's battles. Its players can see it, and it lists their names. */
 export interface WallBattle {
   readonly room: string;
   readonly number: number;
+  readonly trick: Trick | undefined;
   /** Null until dawn, when the players learn it too. It never says who erred. */
   readonly outcome: { readonly kind: string; readonly words: string } | null;
 }
@@ -24,5 +26,5 @@ export function battleOnWall({
     isOver && hasCompany && summary.outcome !== null
       ? { kind: summary.outcome.kind, words: protocol.dashboard.rooms.outcomeWords(summary) }
       : null;
-  return [{ room: code, number: view.series.number, outcome }];
+  return [{ room: code, number: view.series.number, trick: view.set?.trick, outcome }];
 }

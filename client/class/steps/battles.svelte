@@ -11,7 +11,7 @@
     about: m.plan_about_battles,
     summary: ({ story }) => (story ? m.plan_battles_story() : m.plan_battles_words()),
     material: () => [],
-    blank: () => ({ kind: 'battles', minutes: 15 }),
+    blank: () => ({ kind: 'battles', minutes: 15, sets: true }),
     name: ({ story }) => story && m.plan_story(),
     start: m.plan_next_battles,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),

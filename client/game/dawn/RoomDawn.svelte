@@ -65,7 +65,17 @@
     isScene: header.story !== undefined,
   });
   const told = $derived(part.story(account, reader));
-  const story = $derived(place === 'red' && lesson === null ? asRed(told) : told);
+  const story = $derived(
+    place === 'red' && lesson === null ? asRed(told) : { ...told, headline: scored(told.headline) },
+  );
+
+  /** In a set, the headline is red exactly if the red army has scored. */
+  function scored(headline: Headline): Headline {
+    const winner = view.set?.battles.find((one) => one.session === session)?.winner;
+    if (winner === null) return { words: m.set_stopped(), won: null };
+    if (winner !== 'red') return headline;
+    return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
+  }
 
   /** What the protocol's own pictures need. A game of announcements has no rounds to draw. */
   const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
@@ -171,6 +181,7 @@
           {...finished}
           {story}
           isFresh={isFresh && judgement === null && !isHurried}
+          isRed={place === 'red'}
           {retry}
           {onrest}
           children={next}

@@ -2,6 +2,8 @@
   import type { Snippet } from 'svelte';
   import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
@@ -25,6 +27,11 @@
   let { model, view, goal, now, stopped, children }: Props = $props();
 
   const cast = castHere();
+  const protocols = offeredProtocols();
+
+  const usualGoal = $derived(
+    view.battle && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal(),
+  );
 
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
   const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
@@ -48,7 +55,7 @@
 
 <section class="line-1-2" aria-label={m.red_bar()}>
   <div class="goal">
-    <p class="bold">{delay === null ? cast.redGoal() : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
+    <p class="bold">{delay === null ? usualGoal : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
     {#if budget !== null}
       <p class={['small', spent > budget && 'bold fault-text']} role="status">
         {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ left: budget - spent, budget })}

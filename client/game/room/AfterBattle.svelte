@@ -8,7 +8,8 @@
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { guestsHere, hostName } from '../model/room-view.ts';
   import { playableProtocols } from '../../protocol.ts';
-  import { sceneTitle } from '../../ui/words/story.ts';
+  import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
+  import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
   import { settledRoom, SettingsEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
@@ -27,37 +28,63 @@
     guests.filter(({ member }) => !ready.includes(member)).map(({ name }) => name ?? m.room_nameless()),
   );
 
+  const endsSet = $derived(view.set?.next === null);
+  const isRed = $derived(view.you.role === 'red');
+  const label = $derived.by(() => {
+    if (nextScene !== undefined) return m.after_scene({ title: sceneTitle(nextScene) });
+    if (view.set?.next) return m.set_next({ battle: battleTitle(view.set.next) });
+    if (endsSet) return m.set_another();
+    return isRed ? m.set_red_again() : played.story === undefined ? m.after_battle() : m.after_story_battle();
+  });
+
+  /** Players keep their roles from one set to the next, and so meet each trick from the other side. */
   function start(): void {
     if (nextIn !== null) return;
-    if (nextScene === undefined) startGame(model, () => editor.chooseBattle(outline), { swap: true });
+    if (nextScene === undefined) startGame(model, () => editor.chooseBattle(outline), { swap: !endsSet });
     else startGame(model, () => editor.chooseScene(nextScene, outline));
+  }
+
+  function changeSides(): void {
+    if (nextIn !== null) return;
+    startGame(model, () => {
+      editor.chooseBattle(outline);
+      void model.arrange(isRed ? { type: 'sit', seat: 'needed' } : { type: 'command' });
+    });
   }
 </script>
 
 <div class="stack-1">
   {#if view.you.host}
     <button class="button primary main-button" aria-disabled={nextIn !== null} onclick={start}>
-      {#if nextScene === undefined}
-        <Icon name="duel" />{played.story === undefined ? m.after_battle() : m.after_story_battle()}
-      {:else}<Icon name="forward" />{m.after_scene({ title: sceneTitle(nextScene) })}{/if}
+      <Icon name={nextScene === undefined ? 'duel' : 'forward'} />{label}
     </button>
-    {#if guests.length > 0}
+    {#if isRed || (endsSet && view.red === null)}
+      <button class="button" aria-disabled={nextIn !== null} onclick={changeSides}>
+        {isRed ? m.set_rejoin() : m.set_play_red()}
+      </button>
+    {/if}
+  {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
+  <div class="status row-2">
+    {#if view.set?.next}<SetScore set={view.set} />{/if}
+    {#if !view.you.host}
+      <p class="muted" data-cuts>
+        {view.hostGone ? m.lobby_waiting_host() : m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}
+      </p>
+    {:else if guests.length > 0}
       <p class="muted" role="status" data-cuts>
         {readers.length === 0 ? m.after_all_ready() : m.after_not_ready({ names: readers.join(m.list_comma()) })}
       </p>
     {/if}
-  {:else}
-    <ReadyButton {model} isReady={ready.includes(view.you.member)} label={m.campaign_ready()} />
-    <p class="muted" data-cuts>
-      {view.hostGone ? m.lobby_waiting_host() : m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}
-    </p>
-  {/if}
+  </div>
 </div>
 
 <style>
+  .status {
+    justify-content: center;
+    font-size: var(--text-2);
+  }
   p {
     overflow: hidden;
-    text-align: center;
     text-overflow: ellipsis;
     white-space: nowrap;
   }

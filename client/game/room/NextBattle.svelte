@@ -3,6 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
+  import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
 
   /** What follows a battle in a class. The next one starts on a timer, or sooner if everybody is ready. */
@@ -16,10 +17,11 @@
 
 <div class="stack-1">
   {#if view.you.role === 'player'}
-    <ReadyButton {model} isReady={series.ready.includes(view.you.member)} label={m.series_ready()} />
+    <ReadyButton {model} isReady={series.ready.includes(view.you.member)} />
   {/if}
-  <p class="line-2 spread muted">
+  <div class="line-2 spread muted small">
+    {#if view.set}<SetScore set={view.set} />{/if}
     <span role="status">{players.length > 1 ? m.series_count({ ready, players: players.length }) : ''}</span>
     {#if seconds > 0}<b role="timer">{m.mission_next_in({ seconds })}</b>{:else}<span>{m.series_soon()}</span>{/if}
-  </p>
+  </div>
 </div>

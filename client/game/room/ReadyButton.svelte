@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
 
   /** Says that this member is ready for the next battle, or takes that back. */
-  let { model, isReady, label }: { model: RoomModel; isReady: boolean; label: string } = $props();
+  let { model, isReady }: { model: RoomModel; isReady: boolean } = $props();
 
   /** The second half of a double tap would take Ready back. */
   function toggle({ detail }: MouseEvent): void {
@@ -12,5 +13,5 @@
 </script>
 
 <button class="button main-button" class:primary={!isReady} aria-pressed={isReady} onclick={toggle}>
-  <Icon name={isReady ? 'check' : 'duel'} />{label}
+  <Icon name={isReady ? 'check' : 'duel'} />{m.campaign_ready()}
 </button>

@@ -5,7 +5,7 @@ import type { Referee } from '../../../shared/engine/game/state.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { RoomView, SetView } from '../../../shared/wire/room-view.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
@@ -50,6 +50,15 @@ export interface EndingProps<V = Verdict> {
 export interface DawnPart {
   readonly Board: Component<DawnBoardProps>;
   readonly Battle: Component<BattleDawnProps>;
+  readonly Set: Component<SetEndingProps>;
+}
+
+export interface SetEndingProps {
+  model: Pick<RoomModel, 'record'>;
+  view: RoomView;
+  set: SetView;
+  /** What to do next. */
+  children: Snippet;
 }
 
 interface Finished<I, V, A> {
@@ -71,6 +80,8 @@ export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> ext
   story: Story;
   /** The reader has just seen the game end, and has time for its beats. Otherwise dawn goes to its result. */
   isFresh: boolean;
+  /** The reader commanded the red army. */
+  isRed: boolean;
   /** The address at which the reader can try their mistakes again. */
   retry: string | null;
   /** Called once the result is shown. */

@@ -51,6 +51,8 @@
     /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
     pins?: ((from: Seat) => readonly Pin[]) | undefined;
     table?: Snippet<[room: number]> | undefined;
+    /** Drawn in the valley. */
+    scenery?: Snippet | undefined;
     /** The desk's own line. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
     /** Changes whenever the controls take on another meaning. */
@@ -82,6 +84,7 @@
     far,
     pins,
     table,
+    scenery,
     prompt,
     situation,
     help,
@@ -228,6 +231,7 @@
   far={camps}
   {pins}
   {table}
+  {scenery}
   partial={pins === undefined}
   {walkers}
   waiting={inbox.unanswered.length > 0 && !table ? waiting : undefined}

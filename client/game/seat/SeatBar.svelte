@@ -17,6 +17,7 @@
   import { courseItemIn } from '../model/room-view.ts';
   import FoldedNotices from './FoldedNotices.svelte';
   import NightClock from './NightClock.svelte';
+  import SetScore from './SetScore.svelte';
 
   /** Shows the seat, what it has been dealt in secret, and a campaign's clock or the place in the course. */
   let { model }: { model: Pick<RoomModel, 'view' | 'play' | 'now' | 'ends'> } = $props();
@@ -51,6 +52,7 @@
   <div class="aside">
     {#if item !== null}<CoursePlace {item} />{/if}
     {#if secret !== ''}<p class="muted">{secret}</p>{/if}
+    {#if view?.set}<SetScore set={view.set} isPlaying />{/if}
   </div>
 {/if}
 

@@ -40,7 +40,7 @@
     drawers: readonly Drawer[];
     /** Above the board, drawn in the valley, beside the line, and beside the board on a laptop. */
     top: Snippet;
-    scenery?: Snippet;
+    scenery?: Snippet | undefined;
     beside?: Snippet;
     aside: Snippet;
     children: Snippet;

@@ -8,6 +8,7 @@ import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
 import diagram from './diagram.ts';
 import Battle from './judge/BattleDawn.svelte';
+import SetEnding from './judge/SetEnding.svelte';
 import Board from './judge/DawnBoard.svelte';
 import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
@@ -27,6 +28,6 @@ export default definePage(paxos, table, {
   workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
-  dawn: { Board, Battle },
+  dawn: { Board, Battle, Set: SetEnding },
   settingsFields,
 });

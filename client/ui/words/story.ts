@@ -1,4 +1,5 @@
-/** The scenes of a protocol's story. */
+/** The scenes of a protocol's story, and the battles of a set. */
+import type { Trick } from '../../../shared/engine/room/battle-set.ts';
 import { messageFor } from './by-id.ts';
 
 export const sceneTitle = (scene: string): string => messageFor(`acted_${scene}_title`) ?? scene;
@@ -6,3 +7,7 @@ export const sceneTitle = (scene: string): string => messageFor(`acted_${scene}_
 export const scenePremise = (scene: string): string => messageFor(`acted_${scene}_premise`) ?? '';
 /** What the scene is about. It holds however the players have played it. */
 export const sceneMoral = (scene: string): string => messageFor(`acted_${scene}_moral`) ?? '';
+
+/** A battle's name, and its trick in one sentence. */
+export const battleTitle = (trick: Trick): string => messageFor(`trick_${trick}`) ?? '';
+export const trickWords = (trick: Trick): string => messageFor(`trick_${trick}_words`) ?? '';

@@ -2,6 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor, OFFERED } from '../support
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../shared/engine/judge/judge.ts';
+import { TRICKS } from '../../../shared/engine/room/battle-set.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
@@ -44,7 +45,8 @@ async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = 
   await line.flush();
   model.seated = seated;
   render(VerdictPage, { model, view: room, onresult });
-  await waitFor(() => expect(document.querySelector('.ending')).not.toBeNull());
+  if (room.set !== undefined) await giveRecord(line);
+  await waitFor(() => expect(document.querySelector('.ending, .dawn')).not.toBeNull());
   return line;
 }
 
@@ -211,12 +213,52 @@ test('the replay is one press away', async () => {
 
 test.each([
   ['among friends', {}, 'Ready'],
-  ['in a class', { class: 'CLASS', series: { number: 1, ready: [], nextIn: null } }, 'Ready to swap roles'],
+  ['in a class', { class: 'CLASS', series: { number: 1, ready: [], nextIn: null } }, 'Ready'],
 ])('a battle %s leads to Ready, and has one quiet button for its replay', async (_, rest, name) => {
   const room = roomView({ phase: 'over', rest: { record: true, battle: true, ...rest } });
   await over({ ...room, game: { ...room.game, header: { ...room.game.header, battle: true } } });
   expect([...document.querySelectorAll('.primary')]).toEqual([screen.getByRole('button', { name })]);
   expect(screen.getByRole('button', { name: 'Replay the game' }).classList).toContain('plain');
+});
+
+describe('a battle of a set', () => {
+  /** The last of these winners is this battle's. */
+  function inSet(winners, rest = {}) {
+    const sessionOf = (i) => (i === winners.length - 1 ? 'g1' : `earlier${i}`);
+    const battles = winners.map((winner, i) => ({ session: sessionOf(i), trick: TRICKS[i], winner }));
+    const set = { battles, next: TRICKS[winners.length] ?? null };
+    const room = roomView({ phase: 'over', rest: { record: true, battle: true, set, ...rest } });
+    return { ...room, game: { ...room.game, header: { ...room.game.header, battle: true } } };
+  }
+
+  test.each([
+    ['red', HEADLINE, 'Blue 1, red 1'],
+    [null, 'The battle was stopped', 'Blue 1, red 0'],
+  ])('has a red headline only if the red army scores: %s', async (winner, name, score) => {
+    await over(inSet(['blue', winner]));
+    expect(screen.getByRole('heading', { name }).closest('.broken') !== null).toBe(winner === 'red');
+    expect(screen.queryByText(score)).not.toBeNull();
+  });
+
+  test('that is the last leads to the score and the tables, less one whose record is closed', async () => {
+    const line = await over(inSet(['blue', null, 'blue', 'red']));
+    await fireEvent.click(screen.getByRole('button', { name: 'See the final score' }));
+    await settled();
+    line.take('record').answer({ ok: false, code: 'record-closed', params: {} });
+    await giveRecord(line);
+    await waitFor(() => expect(screen.getAllByRole('table')).toHaveLength(3));
+    expect(screen.queryByRole('heading', { name: 'You beat the red army 2–1' })).not.toBeNull();
+    expect(screen.queryByRole('button', { name: 'Ready' })).not.toBeNull();
+  });
+
+  test.each([
+    [600_000, false],
+    [10_000, true],
+  ])('in a class, %i ms before the next, has gone to its result: %s', async (nextIn, isResting) => {
+    const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn } });
+    await over(room, room.seats);
+    expect(result() !== null).toBe(isResting);
+  });
 });
 
 test('the red army reads its own result', async () => {

@@ -8,8 +8,8 @@ import { viewsOf } from '../../steps/table.ts';
 import type { Meeting } from './next-press.ts';
 
 export const GAMES = {
-  battle: { kind: 'battles', minutes: null, optional: true },
-  story: { kind: 'battles', minutes: null, optional: true, story: true },
+  battle: { kind: 'battles', minutes: null, optional: true, sets: true },
+  story: { kind: 'battles', minutes: null, optional: true, story: true, sets: true },
   campaign: { kind: 'missions', minutes: null, optional: true },
   game: { kind: 'play', minutes: null, lesson: null },
   puzzle: { kind: 'warm-up', minutes: null },

@@ -45,6 +45,7 @@
       ×{arrivals}{/if}
   </b>
   {#if detail !== ''}<small class="full">{detail}</small><small class="brief" aria-hidden="true">{brief}</small>{/if}
+  {#if cell.blow !== undefined}<span class="blow"><Icon name="attack" /></span>{/if}
   {#if isLink}<span class="hidden">{m.cell_link()}</span>{/if}
 {/snippet}
 
@@ -71,6 +72,7 @@
 
 <style>
   .cell {
+    position: relative;
     display: grid;
     place-content: center;
     min-width: 0;
@@ -158,6 +160,30 @@
     background: var(--fault-soft);
     box-shadow: inset 0 0 0 3px var(--fault);
     color: var(--fault);
+  }
+  /* The red army plants its flag where it struck. */
+  .blow {
+    position: absolute;
+    top: -0.4em;
+    right: -0.35em;
+    z-index: 1;
+    display: grid;
+    padding: 2px;
+    border-radius: 50%;
+    background: var(--fault);
+    color: #fff;
+    font-size: var(--text-1);
+  }
+  .blow :global(.icon) {
+    width: 0.85em;
+    height: 0.85em;
+  }
+  :global(.rounds.mini) .cell > :not(.blow) {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
   }
   .landing {
     position: absolute;

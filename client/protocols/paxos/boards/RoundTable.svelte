@@ -17,6 +17,8 @@
     generals: readonly Acceptor[];
     you?: Seat | null;
     headed?: boolean;
+    /** A thumbnail, in which cells show only their colours. */
+    mini?: boolean;
     /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
     room?: number;
     /** How much more it may cover before it scrolls. */
@@ -33,6 +35,7 @@
     generals,
     you = null,
     headed = false,
+    mini = false,
     room = Infinity,
     slack = 0,
     matters = () => false,
@@ -83,7 +86,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if its rows outgrow the valley) -->
 <div
-  class={['rounds', { headed, many: generals.length > 3, packed: generals.length > 5 }]}
+  class={['rounds', { headed, mini, many: generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
   style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
   bind:this={scroller}
@@ -114,7 +117,7 @@
           {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
             <th role="rowheader" scope="row" class:broke>
-              <span class="whose" data-cuts>
+              <span class="whose" class:hidden={mini} data-cuts>
                 {ballotLabel(n)}
                 {#if officer !== null}
                   {#if nameOf(officer) === null}<Badge seat={officer} />{/if}
@@ -128,7 +131,11 @@
                 <RoundCell {cell} {live} showsPromise={n > firstChoice} press={press?.(row, cell)} />
               </td>
             {/each}
-            <td role="cell" class={tag === '' && broke === undefined ? 'hidden' : 'tag'}>
+            <td
+              role="cell"
+              class={mini || (tag === '' && broke === undefined && row.blow !== 'raid') ? 'hidden' : 'tag'}
+            >
+              {#if row.blow === 'raid'}<span><Icon name="attack" />{m.round_raided()}</span>{/if}
               {#if broke !== undefined}<span class="broke"><Icon name="warn" />{officerFaultWords(broke)}</span>{/if}
               {#if tag !== ''}<span>
                   {#if verdict !== 'short' && verdict !== 'ruled-out'}<svg aria-hidden="true">
@@ -165,7 +172,15 @@
     line-height: 1.1;
     outline-offset: -3px;
   }
-  .headed {
+  .rounds.mini {
+    --gutter: 3.25rem;
+    --cell: 1.25rem;
+  }
+  .mini th b {
+    font-size: var(--text-2);
+  }
+  .headed,
+  .mini {
     --gutter: 3.75rem;
     --cell: 2rem;
     padding: var(--s-1);

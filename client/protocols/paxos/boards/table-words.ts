@@ -1,7 +1,7 @@
 /** What the table of rounds says. Each call reads the current language, so callers redraw. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { Cell, CellState, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
+import type { Blow, Cell, CellState, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../ui/parts/drawings.ts';
 import { listed } from '../../../ui/words/text.ts';
@@ -40,9 +40,10 @@ export function cellFace(cell: Cell, showsPromise: boolean): CellFace {
 }
 
 function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, brief?: string] {
-  const { state, promise, reply, broke, shutBy, isLink } = cell;
+  const { state, promise, reply, broke, shutBy, isLink, blow } = cell;
   const report = promise?.report;
   if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
+  if (blow !== undefined) return [BLOWS[blow]()];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
   if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
@@ -52,6 +53,15 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (report) return [m.cell_reported({ n: report.n })];
   return [state === 'unknown' || showsPromise ? m.cell_promised() : ''];
 }
+
+const BLOWS: Readonly<Record<Blow, () => string>> = {
+  late: m.cell_late,
+  'copied-promise': m.cell_copied_promise,
+  'copied-proposal': m.cell_copied_proposal,
+  'lost-prepare': m.cell_lost_prepare,
+  'lost-acceptance': m.cell_reply_captured,
+  raid: m.cell_raided,
+};
 
 const GENERALS_FAULTS: Partial<Record<RuleId, () => string>> = {
   G1: m.fault_promise,

@@ -27,7 +27,7 @@
   import Fold from '../../../ui/parts/Fold.svelte';
   import Later from '../../../ui/parts/Later.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
-  import { sceneTitle } from '../../../ui/words/story.ts';
+  import { battleTitle, sceneTitle, trickWords } from '../../../ui/words/story.ts';
   import type { Press } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { slip } from '../experience.ts';
@@ -222,6 +222,12 @@
   <RoundTable table={asides.table} {generals} you={seat} room={height} {matters} {pointed} live {press} />
 {/snippet}
 
+{#snippet scenery()}
+  {#if header.trick !== undefined && past === null && play.view.sent.length === 0}
+    <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
+  {/if}
+{/snippet}
+
 {#snippet ownRules(explains: boolean)}
   {#if desk.lesson || !isPaxos}<RuleCard {play} />
   {:else}<Rules {agenda} warned={submission.objection?.rule} {explains} />{/if}
@@ -281,6 +287,7 @@
           .filter((one) => one.from === from)
           .slice(-1)
           .map((one) => pinOf(one, cast.label(from)))}
+  {scenery}
   prompt={cast.sentence(line)}
   {situation}
   help={hints && {
@@ -338,6 +345,15 @@
 {/if}
 
 <style>
+  .title {
+    display: grid;
+    min-height: 0;
+    flex: 0 1 8rem;
+    align-content: center;
+    color: var(--on-valley);
+    text-shadow: 0 0 0.5rem var(--valley);
+    text-align: center;
+  }
   .vacant {
     border: 1px dashed var(--line);
     border-radius: var(--r-paper);

@@ -73,11 +73,14 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
     return header.uncoached ? m.desk_uncoached() : m.desk_job_general({ quorum: quorumOf(header.armies) });
   // A letter that was already waiting asks its own question, so the line stays with the reply before it.
   const isNew = letter !== null && received.get(letter.id)?.after === sent.length;
-  const effect = isNew || header.level === 'exam' ? '' : replyWords(agenda);
+  const effect = isNew || (header.level === 'exam' && !header.uncoached) ? '' : replyWords(agenda);
   if (effect !== '') return effect;
   if (letter === null) return m.lesson_wait_letters();
   const who = cast.label(letter.from);
-  if (letter.kind === 'accept') return m.desk_weigh_accept({ who });
+  const isUnasked =
+    header.trick === 'capture' &&
+    ![...received.values()].some((one) => one.letter.kind === 'prepare' && one.letter.n === letter.n);
+  if (letter.kind === 'accept') return (isUnasked ? m.desk_weigh_unasked : m.desk_weigh_accept)({ who });
   return notebook.accepted === null ? m.desk_weigh_first({ who }) : m.desk_weigh_prepare({ who });
 }
 
@@ -107,7 +110,8 @@ function officersLine(agenda: Agenda): string {
   const { steps } = turnOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
-  if (view.mishap === 'raid' && steps.includes('ask')) return m.desk_ask_first();
+  if (view.mishap === 'raid' && steps.includes('ask'))
+    return header.trick === 'raid' ? m.desk_job_raided() : m.desk_ask_first();
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
@@ -124,7 +128,9 @@ function officersLine(agenda: Agenda): string {
   if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n))
     return m.desk_refused(from('reject'));
   if (isTimedOut) return m.desk_silent(named(silentGenerals(view), cast));
-  return proposer.prepared.size === 1 && request.kind === 'prepare' ? m.desk_round_promise() : m.desk_crossing();
+  return proposer.prepared.size === 1 && request.kind === 'prepare' && !header.uncoached
+    ? m.desk_round_promise()
+    : m.desk_crossing();
 }
 
 const named = (generals: readonly Acceptor[], cast: NamedCast) => ({

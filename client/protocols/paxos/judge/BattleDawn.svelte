@@ -21,7 +21,7 @@
 
   /** A battle's or a scene's dawn: a few beats to tap through, the charge, and then one sentence and what comes next. */
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
-  let { index, verdict, account, reader, story, isFresh, retry, onrest, children }: Props = $props();
+  let { index, verdict, account, reader, story, isFresh, isRed, retry, onrest, children }: Props = $props();
 
   const CHARGE_MS = 1900;
 
@@ -66,6 +66,7 @@
 
   const words = $derived.by(() => {
     if (part === null) return beat?.words ?? '';
+    if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
     return whatIf ? answerWords(whatIf) : restingWords(dawn, part, story, telling);
   });
 

@@ -4,6 +4,7 @@
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+  import { withStrike } from '../../../../shared/protocols/paxos/account/strike.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -30,7 +31,7 @@
   const dawn = $derived(dawnOf(game, account, you));
   const isOver = $derived(until >= (index.seqs.at(-1) ?? 0));
   const rows = $derived.by(() => {
-    if (stage === 'choice') return wholeTable(game, []);
+    if (stage === 'strike' || stage === 'choice') return withStrike(wholeTable(game, []), dawn.strike);
     return isOver ? dawn.table : wholeTable(game, account.mistakes, until);
   });
   const { orders } = $derived(battleOf(account, false));
@@ -42,7 +43,7 @@
   const isDecided = $derived(battle !== null && !charging);
   const telling = $derived(tellingFor(account, reader));
   /** Dawn's sentence may be about one of these. */
-  const named = $derived([dawn.overtaken?.n, dawn.unaware?.pair.n]);
+  const named = $derived([dawn.strike?.n, dawn.overtaken?.n, dawn.unaware?.pair.n]);
 </script>
 
 <div class="dawn">
@@ -53,6 +54,7 @@
         {you}
         {room}
         slack={60}
+        pointed={stage === 'strike' ? (dawn.strike?.n ?? null) : null}
         matters={({ n }: Round) => named.includes(n)}
       />{/snippet}
     {#snippet ground(layout)}

@@ -1,6 +1,7 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import type { Feat } from '../../../../shared/protocols/paxos/account/feats.ts';
 import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
 import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -11,8 +12,8 @@ import { pairSign } from '../words/letters.ts';
 import { mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
 import { armiesWords } from './story.ts';
 
-/** How much the board shows. Each stage adds to the one before: the choice, the marks on moves, and the armies' orders. */
-export type Stage = 'choice' | 'moves' | 'orders';
+/** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
+export type Stage = 'strike' | 'choice' | 'moves' | 'orders';
 
 export interface Beat {
   readonly stage: Stage;
@@ -26,7 +27,7 @@ export const tellingFor = (account: Account, reader: Reader): Telling =>
 /** The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
-/** What was chosen and who knew, the moves that mattered, and who told each army. */
+/** Where the red army struck, what was chosen and who knew, the moves that mattered, and who told each army. */
 export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   const { account, rained } = telling;
   const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
@@ -40,11 +41,26 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   const causes = [...faults, ...stalls.map((point) => pointWords(point, telling))].slice(0, TOLD_MISTAKES);
   const moves = causes.length > 0 ? [overlapWords(dawn, telling), ...causes] : [savingWords(dawn, telling)];
   const beats: readonly Beat[] = [
+    { stage: 'strike', words: strikeWords(dawn, telling) },
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
     { stage: 'orders', words: ordersWords(dawn, telling) },
   ];
   return beats.filter(({ words }) => words !== '');
+}
+
+function strikeWords({ strike }: Dawn, { who }: Telling): string {
+  if (strike === null) return '';
+  const { blow, n, officer, general, seq } = strike;
+  const about = { n, officer: who(officer, seq), general: general === null ? '' : who(general, seq) };
+  return {
+    late: m.strike_late,
+    'copied-promise': m.strike_copied_promise,
+    'copied-proposal': m.strike_copied_proposal,
+    'lost-prepare': m.strike_lost_prepare,
+    'lost-acceptance': m.strike_lost_acceptance,
+    raid: general === null ? m.strike_raid : m.strike_raid_both,
+  }[blow](about);
 }
 
 function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string {
@@ -147,3 +163,16 @@ export function answerWords(whatIf: WhatIf): string {
   const { rule, severity } = whatIf.mistake;
   return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);
 }
+
+export const featWords = ({ type, n, value }: Feat): string =>
+  ({
+    weighed: m.feat_weighed,
+    refused: m.feat_refused,
+    reported: m.feat_reported,
+    adopted: m.feat_adopted,
+    replaced: m.feat_replaced,
+    won: m.feat_won,
+    accepted: m.feat_accepted,
+    promised: m.feat_promised,
+    asked: m.feat_asked,
+  })[type]({ n, value });

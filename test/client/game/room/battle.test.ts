@@ -73,6 +73,27 @@ test.each([
   expect(props.model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on });
 });
 
+test.each([
+  ['Next: The echo', 'copy', 'player', [{ type: 'start', swap: true, notice: true }]],
+  ['Four more battles', null, 'player', [{ type: 'start', notice: true }]],
+  ['Play as the red army', null, 'player', [{ type: 'command' }, { type: 'start', notice: true }]],
+  [
+    'Rejoin the blue armies',
+    undefined,
+    'red',
+    [
+      { type: 'sit', seat: 'needed' },
+      { type: 'start', notice: true },
+    ],
+  ],
+])('“%s” takes one press', async (name, next, role, commands) => {
+  const { model, view, played } = afterBattle('Ada');
+  const set = next === undefined ? undefined : { battles: [], next };
+  render(AfterBattle, { model, played, view: { ...view, set, you: { ...view.you, role } } });
+  await press(name);
+  expect(model.arrange.mock.calls.flat().slice(1)).toEqual(commands);
+});
+
 test('the story starts only once the host has chosen a scene', async () => {
   const { model, played } = afterBattle('Ada');
   render(OtherGames, { model, played });

@@ -1,0 +1,55 @@
+<script lang="ts">
+  import { scoreOf, TRICKS } from '../../../shared/engine/room/battle-set.ts';
+  import type { SetView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+
+  /** A mark for each battle of a set. During a battle, the marks stand alone. */
+  let { set, isPlaying = false }: { set: SetView; isPlaying?: boolean } = $props();
+
+  const { battles } = $derived(set);
+</script>
+
+<p>
+  {#each TRICKS.keys() as i (i)}
+    <i class={i < battles.length ? (battles[i]?.winner ?? 'stopped') : { current: isPlaying && i === battles.length }}
+    ></i>
+  {/each}
+  {#if isPlaying}<span class="hidden">{m.set_battle({ number: battles.length + 1, length: TRICKS.length })}</span>{/if}
+  <b class:hidden={isPlaying}>{m.set_score(scoreOf(battles))}</b>
+</p>
+
+<style>
+  p {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: flex-end;
+    gap: 3px;
+  }
+  b {
+    margin-left: var(--s-1);
+  }
+  i {
+    width: 1rem;
+    height: 0.5rem;
+    border-radius: var(--r-round);
+    background: var(--edge);
+    forced-color-adjust: none;
+  }
+  .current {
+    box-shadow: inset 0 0 0 2px var(--ink);
+  }
+  .blue {
+    background: var(--army-1);
+  }
+  /* A loss differs from a win in its shape too. */
+  .red {
+    border-radius: 0;
+    background: var(--violation);
+    transform: skewX(-25deg);
+  }
+  .stopped {
+    height: 2px;
+    background: var(--line);
+  }
+</style>
