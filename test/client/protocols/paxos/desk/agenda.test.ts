@@ -214,7 +214,8 @@ describe('a general', () => {
     ['A2', (game) => lateProposal(game).reply('A2'), m.desk_kept_word({ n: 1, promised: 2 })],
     ['A1', replaced, m.desk_replaced({ who: 'P2', value: '06:00' })],
   ])('reads what their reply did, unless help is off: %#', (seat, begin, line) => {
-    expect([{}, UNCOACHED].map((told) => desk(begin(battle(seat, told))).line)).toEqual([
+    expect([{}, UNCOACHED, { level: 'exam' }].map((told) => desk(begin(battle(seat, told))).line)).toEqual([
+      line,
       line,
       m.lesson_wait_letters(),
     ]);
