@@ -80,7 +80,9 @@
 
 <style>
   .status {
+    flex-wrap: wrap;
     justify-content: center;
+    row-gap: 0;
     font-size: var(--text-2);
   }
   p {

@@ -12,7 +12,7 @@ const reported = (report: Pair | null): string => (report === null ? 'nothing' :
 /** Makes the taps that come before a promise's stamp, and returns that stamp. */
 export async function preparePromise(general: Person, n: number, report: Pair | null = null): Promise<Locator> {
   const write = general.stamp(`Write down #${n} as promised`);
-  const both = general.stamp(new RegExp(`^(Report ${reported(report)} )?Write #${n} and promise$`));
+  const both = general.stamp(new RegExp(`^(Report ${reported(report)} Write|Write #${n}) and promise$`));
   await write.or(both).waitFor();
   if (!(await write.isVisible())) return both;
   await general.press(write);

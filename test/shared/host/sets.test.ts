@@ -5,6 +5,7 @@ import { BattleTable } from '../../../bench/support/battle-table.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
 import { dawnOf } from '../../../shared/protocols/paxos/account/dawn.ts';
 import { creditsIn } from '../../../shared/protocols/paxos/account/feats.ts';
+import { partIn } from '../../../shared/protocols/paxos/account/what-if.ts';
 
 const { featsOf, followsUnchosen, gameIn, isParted, MOMENTS, refutedFor, SHORTCUTS } = figures;
 
@@ -92,6 +93,17 @@ it.each([
   expect(battles.filter(isParted).map(trickOf)).toContain(trick);
   expect(winnersAt(table)).toEqual(battles.map((one) => (judged(one).account.won ? 'blue' : 'red')));
 });
+
+it.each(['a', 'b', 'c'])(
+  'shows every army attacking together once a broken promise is put right, seed %s',
+  async (seed) => {
+    const table = await open('P1 A2 P3', { seed, mistaken: { A2: 'accepts-all' } });
+    await table.start();
+    const { game, account } = judged(await table.finish());
+    const { whatIf } = partIn(game, account, dawnOf(game, account).culprits, { seat: 'A2', isOwn: () => true });
+    expect([account.ending, judged(whatIf.record).account.ending]).toEqual(['broken', 'together']);
+  },
+);
 
 it('counts a stopped battle for neither side, keeps the score through a restart, and then begins again', async () => {
   const table = await open('P1 A2');

@@ -178,7 +178,7 @@
     width: 0.85em;
     height: 0.85em;
   }
-  :global(.rounds.mini) .cell > :not(.blow) {
+  :global(.rounds.mini) :is(.word, small) {
     position: absolute;
     width: 1px;
     height: 1px;

@@ -17,7 +17,7 @@
     generals: readonly Acceptor[];
     you?: Seat | null;
     headed?: boolean;
-    /** A thumbnail, in which cells show only their colours. */
+    /** A thumbnail, in which cells show only their signs. */
     mini?: boolean;
     /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
     room?: number;
@@ -86,7 +86,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if its rows outgrow the valley) -->
 <div
-  class={['rounds', { headed, mini, many: generals.length > 3, packed: generals.length > 5 }]}
+  class={['rounds', { headed, mini, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
   style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
   bind:this={scroller}
@@ -113,7 +113,6 @@
         {#if 'row' in line}
           {@const { row } = line}
           {@const { n, value, officer, verdict, broke } = row}
-          {@const above = table[table.indexOf(row) - 1]}
           {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
             <th role="rowheader" scope="row" class:broke>
@@ -126,8 +125,8 @@
               </span>
               <b aria-hidden={value === null}>{value ?? '…'}</b>
             </th>
-            {#each row.cells as cell, column (cell.general)}
-              <td role="cell" class:shuts={cell.shutBy === undefined && above?.cells[column]?.shutBy !== undefined}>
+            {#each row.cells as cell (cell.general)}
+              <td role="cell">
                 <RoundCell {cell} {live} showsPromise={n > firstChoice} press={press?.(row, cell)} />
               </td>
             {/each}
@@ -241,13 +240,6 @@
   td {
     position: relative;
   }
-  /* A promise bars the lower numbers in this general's column alone. */
-  .shuts::before {
-    content: '';
-    position: absolute;
-    inset: -5px -2px auto;
-    border-top: 4px solid var(--on-valley);
-  }
   .tag {
     display: flex;
     flex-wrap: wrap;
@@ -295,6 +287,9 @@
     background: var(--fault-soft);
     box-shadow: 0 0 0 2px var(--fault);
     color: var(--fault);
+  }
+  .tag .broke {
+    box-shadow: none;
   }
   .folded {
     display: block;

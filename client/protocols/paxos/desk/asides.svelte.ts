@@ -6,12 +6,13 @@ import { maySuppose, seenTable } from '../../../../shared/protocols/paxos/table/
 import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import { sentences } from '../../../ui/words/text.ts';
 import type { Press } from '../boards/RoundCell.svelte';
 import { hasMet, meet } from '../experience.ts';
 import { generalsWords } from '../words/letters.ts';
 import { isBattle, type Agenda } from './agenda.ts';
 import { openQuestion } from './general.ts';
-import { silentGenerals } from './letters.ts';
+import { awaitedGenerals } from './letters.ts';
 import { hasMajority, stepOffers, turnOf } from './officer.ts';
 import type { Sender } from './offers.ts';
 
@@ -96,6 +97,7 @@ export class Asides {
       hinted: this.#leadsTo.includes(row) && cell.state === 'unknown',
       onpress: () => {
         if (!this.#supposed.delete(key)) this.#supposed.add(key);
+        if (this.#last?.is === undefined) this.#last = null;
         if (!this.#mayChoose || !this.table.some((one) => one.verdict === 'would-be' && this.isReported(one))) return;
         this.#hasSupposed = true;
         meet('supposing');
@@ -142,8 +144,11 @@ export class Asides {
   #wait(): void {
     const { view, cast, detail, isTimedOut } = this.#agenda();
     const isEnough = detail === 'verdicts' && (hasMajority(view) || view.knowledge.known.size > 0);
-    const waiting = (): string => m.desk_waiting({ who: generalsWords(silentGenerals(view), cast) });
-    if (isEnough) this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
+    const waiting = (): string => m.desk_waiting({ who: generalsWords(awaitedGenerals(view), cast) });
+    const lead = this.#leadsTo.at(-1);
+    if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]));
+    else if (isEnough)
+      this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
     else this.#say(waiting, isTimedOut ? undefined : 'waiting');
   }
 

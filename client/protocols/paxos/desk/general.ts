@@ -58,7 +58,7 @@ export function replyOffers(
     const [words, enclosed] = [m.desk_write_promise({ n }), m.desk_enclose_label({ entry: reportWords(report) })];
     const promise = offer(`promise ${source}`, words, { promised: n }, { kind: 'promise', accepted: report });
     // What tells two promises apart gets the large type.
-    return reports.length === 1 ? promise : { ...promise, title: enclosed, detail: words };
+    return reports.length === 1 ? promise : { ...promise, title: enclosed, detail: m.desk_write_and_promise() };
   });
   return [...promises, refusal];
 }

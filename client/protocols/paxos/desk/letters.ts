@@ -88,3 +88,10 @@ export const pinOf = (letter: Letter, who: string): Pin => ({
   ...faceOf(letter),
   label: m.board_letter_from({ who, letter: letterWords(letter) }),
 });
+
+/** The silent generals, less any who refused the round's prepare, unless that leaves nobody. */
+export function awaitedGenerals(view: PlayerView): readonly Acceptor[] {
+  const [silent, refusers] = [silentGenerals(view), sendersOf(view, 'reject')];
+  const hopeful = silent.filter((general) => !refusers.includes(general));
+  return hopeful.length > 0 ? hopeful : silent;
+}

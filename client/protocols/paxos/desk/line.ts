@@ -3,7 +3,7 @@
  * player. Each call reads the current language, so callers redraw.
  */
 import { isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
-import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
+import { samePair, type Letter, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import { nextNumber } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
@@ -16,7 +16,7 @@ import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import { isBattle, stepFor, type Agenda } from './agenda.ts';
 import type { Progress } from './general.ts';
-import { currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
+import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
 import { hasMajority, hasOrdered, turnOf, yesTo } from './officer.ts';
 
@@ -71,9 +71,13 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
     return header.uncoached ? m.desk_uncoached() : m.desk_job_general({ quorum: quorumOf(header.armies) });
-  // A letter that was already waiting asks its own question, so the line stays with the reply before it.
+  // A letter that was already waiting asks its own question, so the line stays with the reply before it. The reason for
+  // replacing a time takes longer to read, and stays in any case.
   const isNew = letter !== null && received.get(letter.id)?.after === sent.length;
-  const effect = isNew || (header.level === 'exam' && !header.uncoached) ? '' : replyWords(agenda);
+  const effect =
+    (isNew && replacedBy(view) === undefined) || (header.level === 'exam' && !header.uncoached)
+      ? ''
+      : replyWords(agenda);
   if (effect !== '') return effect;
   if (letter === null) return m.lesson_wait_letters();
   const who = cast.label(letter.from);
@@ -82,6 +86,16 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
     ![...received.values()].some((one) => one.letter.kind === 'prepare' && one.letter.n === letter.n);
   if (letter.kind === 'accept') return (isUnasked ? m.desk_weigh_unasked : m.desk_weigh_accept)({ who });
   return notebook.accepted === null ? m.desk_weigh_first({ who }) : m.desk_weigh_prepare({ who });
+}
+
+/** The time that the general's last reply has replaced. That may be unsafe after a broken promise, so then there is none. */
+function replacedBy({ sent }: PlayerView): string | undefined {
+  const reply = sent.at(-1);
+  const breaksPromise = (one: Letter, i: number): boolean =>
+    one.kind === 'accepted' && sent.slice(0, i).some((earlier) => earlier.kind === 'promise' && earlier.n > one.n);
+  if (reply?.kind !== 'accepted' || sent.some(breaksPromise)) return undefined;
+  const before = sent.findLast((one) => one.kind === 'accepted' && one.n < reply.n);
+  return before?.kind === 'accepted' && before.value !== reply.value ? before.value : undefined;
 }
 
 /** What a general's last reply did. Empty after a mistake. */
@@ -95,10 +109,10 @@ function replyWords({ view, cast }: Agenda): string {
   if (reply.kind === 'reject') return n < promised ? m.desk_kept_word({ n, promised }) : '';
   if (n < promised) return '';
   if (reply.kind === 'accepted') {
-    const before = sent.findLast((one) => one.kind === 'accepted' && one.n < n);
-    return before?.kind === 'accepted' && before.value !== reply.value
-      ? m.desk_replaced({ who, value: before.value })
-      : m.desk_kept_vote({ value: reply.value });
+    const value = replacedBy(view);
+    if (value !== undefined) return m.desk_replaced({ who, value });
+    const isCopied = (view.received.get(reply.re)?.arrivals ?? 0) > 1;
+    return (isCopied ? m.desk_kept_copy : m.desk_kept_vote)({ value: reply.value });
   }
   if (!samePair(reply.accepted, accepted)) return '';
   return accepted === null ? m.desk_kept_promise({ who, n }) : m.desk_kept_report({ who, value: accepted.value });
@@ -123,7 +137,10 @@ function officersLine(agenda: Agenda): string {
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
   if (isRefused(view)) return steps.length === 0 ? m.desk_how_back_off() : m.desk_refused(from('reject'));
+  const awaited = awaitedGenerals(view);
+  const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
   const news = yesWords(agenda, request);
+  if (news !== '' && isStuck) return m.desk_silent(named(awaited, cast));
   if (news !== '') return news;
   if (repliesSince(view).some(({ kind, n }) => kind === 'reject' && n === request.n))
     return m.desk_refused(from('reject'));

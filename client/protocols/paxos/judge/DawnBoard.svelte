@@ -42,8 +42,12 @@
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
   const isDecided = $derived(battle !== null && !charging);
   const telling = $derived(tellingFor(account, reader));
-  /** Dawn's sentence may be about one of these. */
-  const named = $derived([dawn.strike?.n, dawn.overtaken?.n, dawn.unaware?.pair.n]);
+  /** Dawn's sentence may be about one of these. Otherwise they make way for the charge. */
+  const named = $derived(
+    battle === null || (battle.won && dawn.carry === null)
+      ? [dawn.strike?.n, dawn.overtaken?.n, dawn.unaware?.pair.n]
+      : [],
+  );
 </script>
 
 <div class="dawn">
@@ -65,13 +69,17 @@
     <ul class={{ many: armies > 3, ahead: stage !== 'orders' || !isOver }} aria-label={m.dawn_armies()}>
       {#each dawn.armies as one, i (one.army)}
         {@const { fate = 'stays', words = '' } = orders[i] ?? {}}
+        {@const isAlone =
+          isDecided && fate === 'repelled' && dawn.armies.filter(({ value }) => value === one.value).length === 1}
         <li>
           <Badge seat={proposerOf(one.army)} /><span class="hidden">{m.seat_army(one)}</span>
           <p class="small" data-cuts>
             <b class:fault-text={isDecided && fate === 'repelled'}>
               {isDecided || one.value === null ? words : m.army_attacks({ value: one.value })}
             </b>
-            <span class={one.hasErred ? 'fault-text' : 'muted'}>{sourceWords(one, telling)}</span>
+            <span class={one.hasErred ? 'fault-text' : 'muted'}>
+              {isAlone && one.source === 'proof' && !one.hasErred ? m.army_alone() : sourceWords(one, telling)}
+            </span>
           </p>
         </li>
       {/each}

@@ -24,6 +24,9 @@ export interface Beat {
 export const tellingFor = (account: Account, reader: Reader): Telling =>
   tellingOf(account, { ...reader, isAddressed: true });
 
+/** A later battle of a set leaves out what the first has said already. */
+const isSequel = ({ strike }: Dawn): boolean => strike !== null && strike.blow !== 'late';
+
 /** The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
@@ -44,7 +47,7 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
     { stage: 'strike', words: strikeWords(dawn, telling) },
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
-    { stage: 'orders', words: ordersWords(dawn, telling) },
+    { stage: 'orders', words: account.won && isSequel(dawn) ? '' : ordersWords(dawn, telling) },
   ];
   return beats.filter(({ words }) => words !== '');
 }
@@ -80,13 +83,15 @@ function overlapWords({ table }: Dawn, { account }: Telling): string {
 }
 
 /** How the rounds came to one time. Empty if no other round had a part in it. */
-function savingWords({ carry, overtaken }: Dawn, { account: { chosen }, who }: Telling): string {
+function savingWords(dawn: Dawn, { account: { chosen }, who }: Telling): string {
+  const { carry, overtaken } = dawn;
   if (carry === null)
     return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
   const { from, into, fate } = carry;
   const [general, officer] = [who(carry.general.seat, carry.general.seq), who(carry.officer.seat, carry.officer.seq)];
   if (fate === 'failed') return m.dawn_adopted({ reporter: general, who: officer, value: from.value });
-  return (fate === 'chosen' ? m.dawn_carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
+  const carried = isSequel(dawn) ? m.dawn_carried_again : m.dawn_carried;
+  return (fate === 'chosen' ? carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
 function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {

@@ -72,6 +72,24 @@ export function loneAttackAfter(
   return null;
 }
 
+/** A correction can take away an army's order. If another army has attacked, an officer with proof now tells that one too. */
+export function withAllTold(record: SessionRecord): SessionRecord {
+  const { header } = record;
+  const events = record.events.filter(({ type }) => type !== 'ended');
+  const line = { events, referee: review(header, events.filter(isProtocolEvent)).referee };
+  const officers = proposersOf(header.armies);
+  const from = officers.find((one) => knowledgeOf(line.referee, one).known.size > 0);
+  const value = from && firstKnownAt(knowledgeOf(line.referee, from).known)?.value;
+  if (from === undefined || value === undefined || line.referee.orders.size === 0) return record;
+  for (const to of officers.filter((one) => !line.referee.orders.get(armyOf(one))?.value)) {
+    const letter = { id: nextId(line), kind: 'announce', from, to, value } as const;
+    if (to !== from) play(line, { type: 'sent', letter });
+    deliver(line, letter);
+    play(line, { type: 'ordered', army: armyOf(to), by: to, value });
+  }
+  return { header, events };
+}
+
 /** Null unless the judge finds that this army attacked alone, and that the move at `from` is the last fault and the cause. */
 function confirm(record: SessionRecord, from: number, army: number): LoneAttack | null {
   const { violations, blame, battle } = judgeRecord(record);

@@ -6,7 +6,7 @@ import { repairedGame } from '../replay/repaired-game.ts';
 import type { Account } from './account.ts';
 import type { Game } from './ballots.ts';
 import { isSameGuess } from './dawn.ts';
-import type { LoneAttack } from './lone-attack.ts';
+import { withAllTold, type LoneAttack } from './lone-attack.ts';
 import type { Mistake } from './mistakes.ts';
 import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts';
 
@@ -63,7 +63,7 @@ function corrected(
   if (mistake === undefined) return null;
   const guesses = mistakes.filter((one) => culprits.some((culprit) => isSameGuess(one, culprit)));
   const moves = [...culprits, ...guesses, ...guesses.flatMap(({ sequels }) => sequels)];
-  const record = repairedGame(played, new Set(moves.map(({ seq }) => seq)));
+  const record = withAllTold(repairedGame(played, new Set(moves.map(({ seq }) => seq))));
   const { outcome, chosen, battle } = judgeRecord(record);
   const holds =
     outcome !== 'broken' && battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);

@@ -52,8 +52,10 @@ function verdictOn(view: PlayerView, row: Row, rows: Table, detail: Detail): Row
 /** Once a time is chosen, every higher-numbered proposal carries it, and every later majority of promises allows it. */
 function isRuledOut({ proposer, header }: PlayerView, { n, value }: Row, rows: Table): boolean {
   const quorum = quorumOf(header.armies);
+  // The officer's latest proposal may be a mistake, so its promises speak for it.
+  const isInHand = (row: Row): boolean => row.n === proposer.highest && proposer.promises.has(row.n);
   return (
-    rows.some((row) => row.n > n && row.value !== null && row.value !== value) ||
+    rows.some((row) => row.n > n && row.value !== null && row.value !== value && !isInHand(row)) ||
     [...proposer.promises].some(
       ([later, reports]) => later > n && reports.size >= quorum && !allows(allowedBy(reports, quorum), value ?? ''),
     )

@@ -170,6 +170,14 @@ describe('an officer', () => {
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });
 
+  test('keeps that lead after “Not yet”, and isn’t reassured by their own wrong proposal', async () => {
+    await crossing(battle('P1')).sit();
+    await tap('Not yet');
+    expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
+    await tap('Propose 06:00', m.letter_anyway(), /^Suppose that general 3 accepted #2/);
+    expect(round(2)).toContain(m.round_would_be({ value: '07:00' }));
+  });
+
   test('reads of a raid only until the next letter', async () => {
     const game = await asking(battle('P1')).wait().sit();
     await pass(game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }), 1);
@@ -187,7 +195,7 @@ describe('a general', () => {
     game.by('P2', accept(2, '07:00')).wait();
     await tap('Write it and accept');
     game.by('P1', prepare(4)).wait();
-    await tap('Report #2 07:00 Write #4 and promise');
+    await tap('Report #2 07:00 Write and promise');
     expect([game.moves.length, game.play.view.notebook]).toEqual([
       3,
       { promised: 4, accepted: { n: 2, value: '07:00' } },
@@ -210,6 +218,16 @@ describe('a general', () => {
     await game.answer('A2', 'A3').by('P2', accept(2, '07:00')).wait().sit();
     await tap('Write it and accept');
     expect([prompt(), stamps()]).toEqual([expect.stringContaining('Replacing 06:00 is safe'), []]);
+    await pass(game.by('P1', prepare(4)), 1);
+    expect(prompt()).toContain('Replacing 06:00 is safe');
+  });
+
+  test('isn’t told that it was safe after breaking a promise', async () => {
+    const game = await lateProposal(battle('A2')).sit();
+    await tap('Write it and accept', m.letter_anyway());
+    game.by('P2', accept(2, '07:00')).wait();
+    await tap('Write it and accept');
+    expect(prompt()).toBe(m.desk_kept_vote({ value: '07:00' }));
   });
 
   test('leaves the order to a person who is their officer for 15 s after the first announcement', async () => {
