@@ -47,7 +47,12 @@
     <fieldset>
       <legend class="hidden">{m.lobby_game()}</legend>
       <div class="games">
-        {@render card('battle', m.lobby_battle(), m.lobby_battle_length(), () => editor.chooseBattle())}
+        {@render card(
+          'battle',
+          m.lobby_battle(),
+          outline.hasCunning ? m.lobby_battle_set() : m.lobby_battle_length(),
+          () => editor.chooseBattle(),
+        )}
         {#if outline.story}
           {@const { scenes } = outline.story}
           {@render card('story', m.lobby_story(), m.lobby_story_length({ count: scenes.length }), () =>

@@ -26,12 +26,19 @@ export function seenTable(view: PlayerView, detail: Detail, supposed: ReadonlySe
 
 /**
  * An officer supposes only about their own rounds and lower ones, because no other has a bearing on what they may propose.
- * In a shared tent, they would have seen their own general accept.
+ * Once they have proposed, it is too late to weigh other times. In a shared tent, they would have seen their own general accept.
  */
-export function maySuppose({ seat, header, proposer }: PlayerView, round: Round, { general, state }: Cell): boolean {
+export function maySuppose(
+  { seat, header, proposer, sent }: PlayerView,
+  round: Round,
+  { general, state }: Cell,
+): boolean {
   const isInTent = header.tent === 'shared' && armyOf(general) === armyOf(seat);
   const hasBearing = round.value !== null && (round.n < proposer.highest || round.officer === seat);
-  return hasBearing && !isInTent && (state === 'unknown' || state === 'supposed');
+  const isTooLate = sent.some(
+    (one) => one.kind === 'accept' && one.n === proposer.highest && one.value !== round.value,
+  );
+  return hasBearing && !isTooLate && !isInTent && (state === 'unknown' || state === 'supposed');
 }
 
 /** Whether an officer's letters leave it open that this proposal was chosen. */
@@ -52,10 +59,8 @@ function verdictOn(view: PlayerView, row: Row, rows: Table, detail: Detail): Row
 /** Once a time is chosen, every higher-numbered proposal carries it, and every later majority of promises allows it. */
 function isRuledOut({ proposer, header }: PlayerView, { n, value }: Row, rows: Table): boolean {
   const quorum = quorumOf(header.armies);
-  // The officer's latest proposal may be a mistake, so its promises speak for it.
-  const isInHand = (row: Row): boolean => row.n === proposer.highest && proposer.promises.has(row.n);
   return (
-    rows.some((row) => row.n > n && row.value !== null && row.value !== value && !isInHand(row)) ||
+    rows.some((row) => row.n > n && row.value !== null && row.value !== value) ||
     [...proposer.promises].some(
       ([later, reports]) => later > n && reports.size >= quorum && !allows(allowedBy(reports, quorum), value ?? ''),
     )

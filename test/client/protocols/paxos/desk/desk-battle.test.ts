@@ -174,8 +174,8 @@ describe('an officer', () => {
     await crossing(battle('P1')).sit();
     await tap('Not yet');
     expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
-    await tap('Propose 06:00', m.letter_anyway(), /^Suppose that general 3 accepted #2/);
-    expect(round(2)).toContain(m.round_would_be({ value: '07:00' }));
+    await tap('Propose 06:00', m.letter_anyway());
+    expect([2, 4].map((n) => canTap(new RegExp(`^Suppose that general 3 accepted #${n}`)))).toEqual([false, true]);
   });
 
   test('reads of a raid only until the next letter', async () => {
