@@ -115,6 +115,9 @@ function followsToo(field: Field, winner: Round): boolean {
   const hasOneRival = field.activeOfficers.filter((one) => one !== officer && field.isPerson(one)).length === 1;
   if (hasOneRival && (header.ambush.trick === 'copy' || header.ambush.trick === 'capture')) return false;
   if (memory.raided.has(officer)) return field.isPerson(officer);
+  // Someone who plays a set alone keeps nobody waiting, so their turn comes once a bot has had one.
+  const isAlone = header.ambush.trick !== undefined && memory.people.size === 1 && field.isPerson(officer);
+  if (isAlone && field.survey.rounds.some(({ n, value }) => n > winner.n && value !== null)) return true;
   const isOutbid = field.dueSince(officer) !== null;
   const mayRetry = isOutbid && !field.hasCome((memory.heardAt.get(officer) ?? 0) + RETRY * field.slowness);
   return !field.isCurrent(winner) || (mayRetry && field.isPerson(officer));
