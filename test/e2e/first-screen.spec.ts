@@ -63,7 +63,7 @@ test('a letter, the notebook and the stamps fit one screen, and so does a warnin
   const parts = [
     page.getByRole('article'),
     page.getByRole('region', { name: /^(Your notebook|你的记录本)$/ }),
-    page.getByRole('button', { name: /^(Promise|承诺)$/ }),
+    page.locator('.seat .choice'),
     page.locator('.seat').getByRole('alert'),
   ];
   for (const locale of LOCALES) {

@@ -27,8 +27,7 @@ const QUESTION_ONLY = [
   ...['one-after-another as P2', 'vanished as P2'],
   // The general gets no letter that must be refused. No lesson recommends these seats, apart from the first.
   ...['no-general-knows as A1', 'no-general-knows as A3', 'one-officer as A2', 'crossing as A3', 'overtaken as A2'],
-  ...['one-after-another as A1', 'one-after-another as A2', 'one-after-another as A3', 'five-armies as A4'],
-  ...['retry as A1', 'retry as A2', 'vanished as A1', 'vanished as A2'],
+  ...['retry as A2', 'vanished as A2'],
 ];
 
 /** In these it gets no decision wrong, but never finishes: it keeps asking with a used number, or ordering the wrong time. */

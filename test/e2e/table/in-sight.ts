@@ -37,7 +37,7 @@ export async function inSight(page: Page, ...except: readonly string[]): Promise
       const choices = new Set(
         pressed.map(
           (one) =>
-            (one.matches('[aria-pressed], [type=checkbox]')
+            (one.matches('[aria-pressed], [type=checkbox]') || /^#\d+$/.test(one.textContent.trim())
               ? one.closest('[role=group], [role=toolbar], fieldset')
               : null) ?? one,
         ),
