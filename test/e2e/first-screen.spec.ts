@@ -40,7 +40,7 @@ test('the way into each lesson is in sight, and so is the way into the course on
 
 test('the table of each lesson begins with few words and few controls', async ({ page }) => {
   // The red army's table fills by itself, as messengers set out.
-  for (const { id } of LESSONS.filter(({ seats }) => seats[0] !== 'red')) {
+  for (const { id, scene } of LESSONS.filter(({ seats }) => seats[0] !== 'red')) {
     await page.goto(`/lessons/${id}`);
     await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
     await page.waitForURL(/\/room\//);
@@ -49,7 +49,9 @@ test('the table of each lesson begins with few words and few controls', async ({
       await change(page, { ...NARROW, viewport: PHONE, locale });
       const { words, controls, text } = await inSight(page);
       const most =
-        (await page.locator('.seat :is(article, .board button, tbody tr)').count()) > 0 ? MOST_IN_PLAY : MOST;
+        scene?.prologue || (await page.locator('.seat :is(article, .board button, tbody tr)').count()) > 0
+          ? MOST_IN_PLAY
+          : MOST;
       const state = `${id}, ${locale}: ${words} words, ${controls} controls: ${text}`;
       expect.soft(words, state).toBeLessThanOrEqual(most[locale]);
       expect.soft(controls, state).toBeLessThanOrEqual(most.controls);

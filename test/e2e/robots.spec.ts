@@ -89,9 +89,9 @@ async function mash(page: Page, role: Role, isLucky: boolean): Promise<readonly 
     const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();
-    // The log of arrivals grows even if a press only gets the same replies again.
+    // The log of arrivals and a cell's count grow even if a press only gets the same replies again.
     const parts = page.locator(role === 'red' ? 'main' : '.seat :is(.field, .desk), [role=dialog], .closing');
-    const screen = name + (await parts.allInnerTexts()).join();
+    const screen = name + (await parts.allInnerTexts()).join().replaceAll(/×\d+/g, '');
     if (screens.filter((one) => one === screen).length >= REPEATS) break;
     screens.push(screen);
     pressed.push(name);
