@@ -15,7 +15,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
   const { page } = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
-  const [paxos, commit] = [page.getByRole('button', { name: /^Citadel/ }), page.getByText(/All or none/)];
+  const [paxos, commit] = [page.getByRole('button', { name: /^Citadel/ }), page.getByText('Night 1/4')];
   for (const [i, protocol] of ['paxos', 'two-phase-commit', 'paxos'].entries()) {
     if (i > 0) await instructor.rule({ type: 'next-meeting', from: i });
     await instructor.rule({ type: 'set-steps', steps, protocol });

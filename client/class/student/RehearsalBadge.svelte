@@ -23,7 +23,7 @@
     color: var(--raised);
     font-size: 0.75rem;
     font-weight: 700;
-    line-height: 1.1;
+    line-height: 1.35;
     white-space: nowrap;
     pointer-events: none;
   }

@@ -104,6 +104,9 @@
   .near {
     padding: var(--s-1);
   }
+  .near > p {
+    padding-right: var(--s-1);
+  }
   p,
   .sentence {
     line-height: 1.25;

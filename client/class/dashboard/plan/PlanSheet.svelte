@@ -73,6 +73,7 @@
       display: block;
       columns: 2;
       column-gap: 6mm;
+      padding-bottom: 1mm;
       font-size: 8pt;
     }
     .long {
