@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Verdict } from '../../shared/engine/game/verdict.ts';
+  import { TRICKS } from '../../shared/engine/room/battle-set.ts';
   import { pageProtocol } from '../protocol.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
@@ -70,7 +71,7 @@
   const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== null));
 
   /** The set that this battle has ended, and the last battle whose reader has gone on to that. */
-  const endedSet = $derived(view.set?.next === null && isOver && view.campaign === null ? view.set : null);
+  const endedSet = $derived(view.set?.battles.length === TRICKS.length && view.campaign === null ? view.set : null);
   let totalled = $state<string>();
   const showsSet = $derived(totalled === view.game?.session);
 

@@ -32,11 +32,10 @@ export const battles: StepRules<BattlesStep> = {
     latecomer: () => null,
   },
   // The meeting after the prepared first one goes on to the campaign.
-  repeat(step) {
-    const { sets: _, ...rest } = step;
-    const isOwn = step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined;
-    return isOwn ? step : { ...rest, kind: 'missions' };
-  },
+  repeat: ({ sets, ...step }) =>
+    step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined
+      ? { ...step, ...(sets && { sets }) }
+      : { ...step, kind: 'missions' },
 };
 
 /** Whether the class is at a step of battles, and its rooms may start their next ones. */

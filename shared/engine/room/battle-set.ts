@@ -1,5 +1,4 @@
 /** With the setting `sets`, a room's battles come in fours. The red army has another trick in each, and there is one score. */
-import type { Member } from './events.ts';
 
 export const TRICKS = ['delay', 'copy', 'capture', 'raid'] as const;
 export type Trick = (typeof TRICKS)[number];
@@ -7,8 +6,8 @@ export type Trick = (typeof TRICKS)[number];
 /** Null for a battle that was stopped before every army had its order. */
 export type Winner = 'blue' | 'red' | null;
 
-/** A finished battle of a set. */
-export interface BattleResult<Player = Member> {
+/** A finished battle of a set. A game names its players by seat, and a room by member. */
+export interface BattleResult<Player = string> {
   readonly trick: Trick;
   readonly winner: Winner;
   /** Who had each of the parts that go round. The protocol names them. */
@@ -27,7 +26,7 @@ export const NO_SETS: Sets = { battles: [], turns: {} };
 /** The battles that come before the next one in its set. */
 export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
 
-export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: (member: Member) => boolean): Sets {
+export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: (member: string) => boolean): Sets {
   const turns = Object.entries(battle.parts).map(([part, members]) => {
     const others = (sets.turns[part] ?? []).filter((one) => isHere(one) && !members.includes(one));
     return [part, [...others, ...members]] as const;
