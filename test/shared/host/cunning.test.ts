@@ -509,6 +509,11 @@ describe.each(seedsFrom(1, 300))('any correct battle, seed %i', (seed) => {
       const [, second, ...others] = table.friends;
       if (second !== undefined && dice.below(4) === 0) second.idle = true;
       for (const friend of others) if (dice.below(4) === 0) friend.leave();
+      // If chance takes the announcement to an idle player's bot, only that player can give their army's order.
+      if (second?.idle && faults.capture) {
+        await table.wait(300);
+        second.idle = false;
+      }
       const battle = await table.finish();
       expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
       expect(isParted(battle)).toBe(false);
