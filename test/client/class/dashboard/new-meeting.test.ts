@@ -11,7 +11,7 @@ afterEach(cleanup);
 
 const SLIDE: Step = { kind: 'slides', minutes: 2, slides: ['Hi'] };
 const OWN = [...BATTLE_PLANS[20], SLIDE];
-const BATTLE = { kind: 'battles', minutes: null, optional: true } as const;
+const BATTLE = { kind: 'battles', minutes: null, optional: true, sets: true } as const;
 const GO = { type: 'go', from: 0, to: 1 };
 
 function arrive(steps: readonly Step[] = BATTLE_PLANS[50], rest = {}) {
