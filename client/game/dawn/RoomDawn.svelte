@@ -72,7 +72,8 @@
   /** In a set, the headline is red exactly if the red army has scored. */
   function scored(headline: Headline): Headline {
     const winner = view.set?.battles.find((one) => one.session === session)?.winner;
-    if (winner === null) return { words: m.set_stopped(), won: null };
+    if (winner === null)
+      return { words: account.outcome === 'broken' ? m.set_stopped_broken() : m.set_stopped(), won: null };
     if (winner !== 'red') return headline;
     return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
   }

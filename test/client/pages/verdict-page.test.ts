@@ -233,7 +233,7 @@ describe('a battle of a set', () => {
 
   test.each([
     ['red', HEADLINE, 'You 1, red army 1'],
-    [null, 'The battle was stopped', 'You 1, red army 0'],
+    [null, 'The battle was stopped after agreement broke', 'You 1, red army 0'],
   ])('has a red headline only if the red army scores: %s', async (winner, name, score) => {
     await over(inSet(['blue', winner]));
     expect(screen.getByRole('heading', { name }).closest('.broken') !== null).toBe(winner === 'red');

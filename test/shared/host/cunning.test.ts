@@ -202,6 +202,18 @@ describe('an officer who follows the advice', () => {
     expect(judgeRecord(battle).battle.outcome).toBe('victory');
   });
 
+  it('gets answers after overlooking a proof and asking again', async () => {
+    const table = await afterBattles(3, { seed: 'overlooked', seats: ['A1', 'P2'], sets: true });
+    const [officer] = table.friends;
+    while (officer.play.knowledge.known.size === 0) await table.wait(0.25);
+    officer.idle = true;
+    await table.wait(25);
+    askAgain(officer);
+    await table.wait(10);
+    const { promises, highest } = officer.play.proposer;
+    expect(promises.get(highest)?.size).toBeGreaterThanOrEqual(2);
+  });
+
   it('does not bury a slow general by resending', async () => {
     const table = await afterBattles(0, { seed: 'buried', seats: ['P1', 'A1', 'A2'], patience: 600_000 });
     const [officer, ...generals] = table.friends;

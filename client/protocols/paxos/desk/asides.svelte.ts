@@ -139,7 +139,8 @@ export class Asides {
 
   /**
    * Waiting puts the stamps away until the next letter or the time-out. After the time-out they stay, because no letter
-   * may ever come. With help, an officer who needn't wait is told so instead.
+   * may ever come. With help, an officer who needn't wait is told so instead. With help off the stamps always stay, or a
+   * tap just after the deciding letter would hold up the whole room.
    */
   #wait(): void {
     const { view, cast, detail, isTimedOut } = this.#agenda();
@@ -149,7 +150,7 @@ export class Asides {
     if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]));
     else if (isEnough)
       this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
-    else this.#say(waiting, isTimedOut ? undefined : 'waiting');
+    else this.#say(waiting, isTimedOut || detail === 'inferences' ? undefined : 'waiting');
   }
 
   #say(words: (() => string) | null, is?: 'waiting' | 'asking'): void {

@@ -67,6 +67,8 @@ function freeTurn(agenda: Agenda): Turn {
 /** The first yes brings the next step's stamps, so their arrival says nothing about a majority. */
 function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
   const [request] = currentRequests(view);
+  // A raid ends the round, but acceptances that were under way still count.
+  if (view.mishap === 'raid' && sendersOf(view, 'accepted').length > 0) return only('announce', 'ask');
   if (request === undefined || view.mishap === 'raid') return only('ask');
   const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
   if (isRefused(view)) return only(...asks);

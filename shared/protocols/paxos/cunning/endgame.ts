@@ -85,8 +85,7 @@ export function finish(field: Field): Plan {
   const isAboutToAnnounce = (officer: Proposer): boolean => {
     const army = armyOf(officer);
     const knows = (state.referee.officers[army - 1]?.knowledge.known.size ?? 0) > 0;
-    // One who keeps asking hasn't noticed their proof.
-    const isAttentive = !field.isIdle(officer) && !field.isHasty(officer);
+    const isAttentive = !field.isIdle(officer) && !state.memory.unaware.has(officer);
     return knows && !survey.announced.has(army) && !state.referee.orders.has(army) && isAttentive;
   };
   const isNewsComing =

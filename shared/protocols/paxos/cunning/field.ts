@@ -123,6 +123,19 @@ export class Field {
     );
   }
 
+  /** The plans give no part to an officer who has a proof. One who has overlooked it must still get a round through. */
+  isUnplanned(letter: Letter): boolean {
+    const { referee, memory } = this.state;
+    const round = this.survey.roundOf(letter);
+    if (round === undefined || !memory.unaware.has(round.officer)) return false;
+    const { officer, n } = round;
+    return (
+      officerIn(referee, officer).proposer.highest === n &&
+      !referee.orders.has(armyOf(officer)) &&
+      !this.isHasty(officer)
+    );
+  }
+
   /** The generals whom the winner's proposal is to reach. A raid leaves it one short of a quorum. */
   get voters(): readonly Acceptor[] {
     const { trick, few, many } = this.state.header.ambush;

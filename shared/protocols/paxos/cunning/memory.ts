@@ -9,6 +9,7 @@ import type { Letter, PrepareLetter } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { Ambush } from '../play/header.ts';
 import type { GameState } from '../play/state.ts';
+import { knowledgeOf } from '../referee.ts';
 
 export interface Memory {
   /** The seats that no bot plays at the moment. */
@@ -24,6 +25,8 @@ export interface Memory {
   /** Each officer's latest round, and when they last gave one up in haste. */
   readonly asking: Map<Seat, { readonly n: number; readonly since: number; isRefused: boolean }>;
   readonly hastyAt: Map<Seat, number>;
+  /** The officers who have sent a request although they had a proof, and so haven't noticed it. */
+  readonly unaware: Set<Seat>;
   /** When each letter first arrived. */
   readonly arrivedAt: Map<string, number>;
   /** When each seat last moved or changed hands, and when it last got a letter. */
@@ -57,6 +60,7 @@ export function newMemory(): Memory {
     ...times,
     asking: new Map(),
     raided: new Map(),
+    unaware: new Set(),
     lastPersonMove: 0,
     beganAt: null,
   };
@@ -117,6 +121,7 @@ export function remember(state: CunningState, event: GameEvent): void {
       const { from, kind } = event.letter;
       memory.beganAt ??= at;
       memory.letters.set(event.letter.id, event.letter);
+      if (kind !== 'announce' && knowledgeOf(referee, from).known.size > 0) memory.unaware.add(from);
       if (event.letter.kind === 'prepare') noteRound(state, event.letter, at);
       return noteMove(memory, event, from, kind === 'accept' ? heardAt.get(from) : undefined);
     }

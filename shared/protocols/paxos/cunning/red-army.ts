@@ -160,7 +160,7 @@ function holder(field: Field): (messenger: Messenger) => boolean {
     const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     // A general needn't answer a resent request while the first answer is on its way.
-    return survey.isRepeat(letter) || plan.holds(letter);
+    return survey.isRepeat(letter) || (plan.holds(letter) && !field.isUnplanned(letter));
   };
 }
 

@@ -121,9 +121,7 @@ describe('an officer', () => {
   });
 
   test('sends nothing with “Not yet”, which puts the stamps away until a letter or the time-out, and no longer', async () => {
-    const game = await asking(battle('P1', { level: 'exam' }))
-      .answer('A1')
-      .sit();
+    const game = await asking(battle('P1')).answer('A1').sit();
     expect(control('Not yet').className).toBe(control('Propose 06:00').className);
     await tap('Not yet');
     expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'generals 2 and 3' }), []]);
@@ -132,6 +130,12 @@ describe('an officer', () => {
     await pass(game, 60);
     await tap('Not yet');
     expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4', 'Not yet'], []]);
+  });
+
+  test('keeps the stamps after “Not yet” if help is off', async () => {
+    await promised(battle('P1', { level: 'exam' })).sit();
+    await tap('Not yet');
+    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'general 3' }), ['Propose 06:00', 'Not yet']]);
   });
 
   test('keeps the offer to ask again when a late reply arrives', async () => {
@@ -176,6 +180,13 @@ describe('an officer', () => {
     expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
     await tap('Propose 06:00', m.letter_anyway());
     expect([2, 4].map((n) => canTap(new RegExp(`^Suppose that general 3 accepted #${n}`)))).toEqual([false, true]);
+  });
+
+  test('can attack on acceptances that arrive after a raid, without a coach too', async () => {
+    const game = promised(battle('P1', { level: 'exam' })).by('P1', accept(1, '06:00'));
+    game.wait().by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' });
+    await game.answer('A1', 'A2').sit();
+    expect(stamps()).toEqual([ATTACK, 'Ask again with #4']);
   });
 
   test('reads of a raid only until the next letter', async () => {
