@@ -214,7 +214,8 @@ export interface RoomView {
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;
-  readonly set?: SetView;
+  /** Null unless the current or last game is a battle of a set. */
+  readonly set: SetView | null;
   /** Set after a game outside a class, unless the next mission follows by itself. */
   readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */

@@ -135,7 +135,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
     series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
-    ...(played && 'trick' in played.header && { set: setOf(state, played.header.trick as Trick) }),
+    set: played && 'trick' in played.header ? setOf(state, played.header.trick as Trick) : null,
     nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
     story,
     fork: game?.header.parent ?? null,

@@ -45,7 +45,7 @@ async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = 
   await line.flush();
   model.seated = seated;
   render(VerdictPage, { model, view: room, onresult });
-  if (room.set !== undefined) await giveRecord(line);
+  if (room.set !== null) await giveRecord(line);
   await waitFor(() => expect(document.querySelector('.ending, .dawn')).not.toBeNull());
   return line;
 }

@@ -75,6 +75,7 @@ export function roomView({
     campaign: null,
     battle: false,
     series: null,
+    set: null,
     nextGame: null,
     story: null,
     fork: null,

@@ -124,8 +124,7 @@ function officersLine(agenda: Agenda): string {
   const { steps } = turnOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
-  if (view.mishap === 'raid' && steps[0] === 'ask')
-    return header.trick === 'raid' ? m.desk_job_raided() : m.desk_ask_first();
+  if (view.mishap === 'raid' && steps[0] === 'ask') return m.desk_ask_first();
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
