@@ -40,14 +40,14 @@ test('a guest’s replay survives a reload, and the next battle fetches them fro
   await page.goForward();
   await expect(page.getByLabel('View as')).toHaveValue('A1');
 
-  await playAndReplay(/^Another battle/);
+  await playAndReplay(/^Next: /);
   await guest.button('Share and more').click();
   await guest.button('Play live from here').click();
   await page.getByRole('dialog').locator('.primary').click();
   await page.waitForURL((url) => !url.pathname.includes(code));
   await expect(page.getByRole('link', { name: /original/ })).toBeVisible();
   await page.reload();
-  await playAndReplay(/^Another battle/);
+  await playAndReplay(/^Next: /);
   await host.page.context().close();
 });
 

@@ -30,7 +30,7 @@ describe('just playing', () => {
   test.each([
     ['Start a battle', BATTLE],
     [/^Play the story/, { ...BATTLE, story: true }],
-    [/^Play the march/, { ...BATTLE, kind: 'missions' }],
+    [/^Play the march/, { kind: 'missions', minutes: null, optional: true }],
   ])('%s replaces a prepared plan with a short one, and starts its game', async (name, game) => {
     const { taught, view } = arrive();
     await click(name);
