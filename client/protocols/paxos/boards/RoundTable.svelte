@@ -123,7 +123,7 @@
                   <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
                 {:else if live && you !== null && !isAcceptor(you)}{m.rounds_rival()}{/if}
               </span>
-              <b aria-hidden={value === null}>{value ?? '…'}</b>
+              <b aria-hidden={value === null}>{value ?? '--:--'}</b>
             </th>
             {#each row.cells as cell (cell.general)}
               <td role="cell">

@@ -51,7 +51,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
   if (promise === undefined || state === 'supposed') return [''];
   if (report) return [m.cell_reported({ n: report.n })];
-  return [state === 'unknown' || showsPromise ? m.cell_promised() : ''];
+  return [state === 'unknown' || showsPromise ? m.cell_had_promised() : ''];
 }
 
 const BLOWS: Readonly<Record<Blow, () => string>> = {

@@ -1,4 +1,5 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
+import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { Feat } from '../../../../shared/protocols/paxos/account/feats.ts';
@@ -109,11 +110,13 @@ function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
 }
 
 /** What stands under an army's order. It is red if the army has erred, so then it names nobody else. */
-export function sourceWords({ source, hasErred }: Informed, { who }: Telling): string {
+export function sourceWords({ army, source, hasErred }: Informed, { account, who }: Telling): string {
   if (source === 'guess') return m.army_guessed();
   if (hasErred) return m.army_hasty();
   if (source === null) return '';
-  return source === 'proof' ? m.army_proved() : m.army_told({ who: who(source.seat, source.seq) });
+  if (source !== 'proof') return m.army_told({ who: who(source.seat, source.seq) });
+  const prover = account.known.find(({ seat }) => armyOf(seat) === army);
+  return prover ? m.army_proved({ who: who(prover.seat, prover.seq) }) : '';
 }
 
 /** The one thing that dawn leaves its reader with. */

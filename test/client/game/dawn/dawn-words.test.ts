@@ -157,7 +157,7 @@ describe('a battle that goes wrong', () => {
     expect([beats, rest]).toEqual([
       [
         'A majority accepted #1 06:00, and another majority accepted #2 07:00.',
-        'Any two majorities share a general, through whom 06:00 should have reached the later round.',
+        'Both majorities share a general, so the later round should have heard of 06:00 and kept it.',
         wrong,
       ],
       wrong,

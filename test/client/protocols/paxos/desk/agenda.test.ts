@@ -76,7 +76,7 @@ describe('an officer', () => {
   test('reads what a promise is, what the replies say, and who is silent', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
-    expect(desk(game.answer('A1')).line).toBe('A1 has promised, and has accepted no time yet. Any two are enough.');
+    expect(desk(game.answer('A1')).line).toBe('A1 has promised, and has accepted no time yet. You need any two generals.');
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
     expect(desk(game.answer('A1', 'A2')).line).toBe('A1 and A2 have accepted.');
@@ -106,11 +106,11 @@ describe('an officer', () => {
   test('who holds one report is neither told to follow it nor led to suppose, and with two is not told which', () => {
     const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
     expect([one.line, one.aside]).toEqual([
-      'A1 has promised, and reports accepting 06:00 earlier. Any two are enough.',
+      'A1 has promised, and reports accepting 06:00 earlier. You need any two generals.',
       undefined,
     ]);
     expect(desk(crossing(battle('P1')))).toMatchObject({
-      line: 'A1 and A2 have promised, and their reports mention 06:00 and 07:00. Any two are enough.',
+      line: 'A1 and A2 have promised, and their reports mention 06:00 and 07:00. You need any two generals.',
       aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
     });

@@ -228,9 +228,9 @@ describe('a general', () => {
     game.answer('A1').by('P2', prepare(2, ['A2', 'A3']));
     await game.answer('A2', 'A3').by('P2', accept(2, '07:00')).wait().sit();
     await tap('Write it and accept');
-    expect([prompt(), stamps()]).toEqual([expect.stringContaining('Replacing 06:00 is safe'), []]);
+    expect([prompt(), stamps()]).toEqual([expect.stringContaining('You replaced 06:00. That’s safe'), []]);
     await pass(game.by('P1', prepare(4)), 1);
-    expect(prompt()).toContain('Replacing 06:00 is safe');
+    expect(prompt()).toContain('You replaced 06:00. That’s safe');
   });
 
   test('isn’t told that it was safe after breaking a promise', async () => {
