@@ -71,6 +71,9 @@
     get note() {
       return view.hintNote ?? '';
     },
+    get noteOnly() {
+      return view.hintNoteOnly === true;
+    },
     heed,
   });
   $effect(() => {

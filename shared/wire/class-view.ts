@@ -346,6 +346,8 @@ export interface StudentView {
   readonly hint?: number;
   /** The instructor's own words, which came with that hint. */
   readonly hintNote?: string;
+  /** The page shows that note without the game's own hint. */
+  readonly hintNoteOnly?: true;
   /** The puzzle during the warm-up step. */
   readonly warmUp: OwnWarmUp | null;
   /** Predictions during the missions step, and the exit ticket during its step. */

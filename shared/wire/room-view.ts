@@ -1,5 +1,5 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Trick, Winner } from '../engine/room/battle-set.ts';
+import type { Score, Sets, Trick } from '../engine/room/battle-set.ts';
 import type { Parent, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
@@ -87,6 +87,8 @@ export interface SeriesView {
   readonly nextIn: number | null;
   /** It starts early once every player who is connected is ready. */
   readonly ready: readonly Member[];
+  /** The room's wins and losses in this meeting's sets, less those of a person who played alone. */
+  readonly score?: Score;
 }
 
 /** The set of four to which the room's current or last battle belongs. */
@@ -94,7 +96,7 @@ export interface SetView {
   /** The trick of that battle. */
   readonly trick: Trick;
   /** Its finished battles. */
-  readonly battles: readonly { readonly session: string; readonly trick: Trick; readonly winner: Winner }[];
+  readonly battles: readonly Omit<Sets['battles'][number], 'parts'>[];
   /** Between two of them: the trick of the next, if the players swap roles. */
   readonly next: Trick | null;
 }

@@ -301,6 +301,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     hint: v.strictObject({
       student,
       note: v.exactOptional(v.pipe(v.string(), v.trim(), v.maxLength(HINT_NOTE_LENGTH))),
+      noteOnly: v.exactOptional(v.literal(true)),
     }),
     /** A game that was played in this class: its record and, once it is over, its verdict. */
     session: v.strictObject({ session, review: v.exactOptional(v.boolean()) }),

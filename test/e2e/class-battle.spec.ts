@@ -44,24 +44,25 @@ test('one press starts a battle, a stalled student gets a hint, and the room rea
   await instructor.moreControls();
   await page.getByLabel('Speed').selectOption('more');
   await page.getByLabel('Speed').selectOption('4');
-  await expect(entry).toContainText('Hasn’t replied to a letter yet.');
+  await expect(entry).toContainText('Has a letter to answer.');
   await page.getByLabel('Speed').selectOption('0.5');
   await page.keyboard.press('Escape');
-  await expect(entry.getByRole('group', { name: 'What Ben sees' })).toContainText(/From .*#\d/);
-  await laptopPicture('class-battle', page);
-
-  await expect(entry.getByRole('textbox')).toHaveValue(/^Which number is higher/);
   await instructor.button('Pause all').click();
   await expect(instructor.button('Resume all')).toBeVisible();
   await expect(card).toContainText('Idle');
-  await entry.getByRole('textbox').fill('Have you promised anything yet?');
-  await entry.getByRole('button', { name: 'Send a hint' }).click();
-  await expect(entry.getByRole('button', { name: 'Hint sent' })).toBeVisible();
-  await expect(entry).toContainText('Has had a hint.');
+  await entry.click();
+  const visit = page.getByRole('dialog', { name: 'Ben' });
+  await expect(visit.getByRole('group', { name: 'What Ben sees' })).toContainText(/Will you promise.*#\d/);
+  await expect(visit.locator('.desk .stamp')).toHaveText(await ben.page.locator('.desk .stamp').allTextContents());
+  await expect(visit.getByRole('textbox')).toHaveValue(/^What does this letter ask for/);
+  await visit.getByRole('textbox').fill('Have you promised anything yet?');
+  await laptopPicture('class-battle', page);
+  await visit.getByRole('button', { name: 'Send a hint' }).click();
+  await expect(visit.getByRole('button', { name: 'Hint sent' })).toBeVisible();
+  await expect(visit).toContainText('Has had a hint.');
+  await page.keyboard.press('Escape');
   await instructor.button('Resume all').click();
-  await expect(
-    ben.page.getByText(/your instructor\s*“Have you promised anything yet\?”\s*Compare the number in the letter/),
-  ).toBeVisible();
+  await expect(ben.page.getByText(/your instructor\s*“Have you promised anything yet\?”$/).first()).toBeVisible();
   await picture('class-battle', ben.page);
   await lookAround(ben.page, 'sent-hint');
   await lookAround(page, 'class-battle');

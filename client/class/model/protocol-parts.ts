@@ -70,7 +70,7 @@ export interface Lecture {
 /** How a meeting opens and closes. */
 export type Theme = Pick<Lecture, 'opening' | 'notes' | 'takeaways'>;
 
-/** After this much game time without a move, a room or a player with a task may need help. */
+/** After this much game time without a move, a room may need help. */
 export const STILL_MS = 60_000;
 
 /** What a player should do now, by their own view. */
@@ -82,6 +82,8 @@ export interface Task {
   readonly since: number;
   /** True if the task is to begin a round, which another officer may also do. */
   readonly begins: boolean;
+  /** Waiting is just as right for now, because the reply may yet come. */
+  readonly mayWait?: true;
 }
 
 /** A protocol adds the details. `chosen` stands for any decision, and `stuck` for a game that can't go on by itself. */
@@ -123,14 +125,8 @@ export interface Moment {
 export interface Holding {
   /** At most two short lines. */
   readonly lines: readonly string[];
-  /** `chosen`: it is part of the decision. `conflict`: of a second, different one. `known`: the seat has proof. */
-  readonly look?: 'chosen' | 'conflict' | 'known' | undefined;
-}
-
-/** One thing on a player's screen, such as the letter in hand or the notebook. */
-export interface Sight {
-  readonly label: string;
-  readonly lines: readonly string[];
+  /** `chosen`: it is part of the decision. `known`: the seat has proof. */
+  readonly look?: 'chosen' | 'known' | undefined;
 }
 
 /** Follows one game. Mutated in place by its single owner. */
@@ -141,8 +137,6 @@ export interface GameReader {
   readonly taskOf: (seat: Seat, lastAct: number, now: number) => Task | null;
   readonly read: (moment: Moment) => Reading;
   readonly holding?: (seat: Seat) => Holding;
-  /** From the seat's own view. `who` names another seat. */
-  readonly sights: (seat: Seat, who: (seat: Seat) => string) => readonly Sight[];
 }
 
 export interface Rooms<Own = Reading> {

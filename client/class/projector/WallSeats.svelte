@@ -10,18 +10,16 @@
   import { ranksOf, type RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../rooms/seat-options.ts';
-  import { battleTitle } from '../../ui/words/story.ts';
+  import { tilesFor } from './name-size.ts';
   import WallName from './WallName.svelte';
-  import type { WallBattle } from './wall-battle.ts';
 
-  /** A tile for each room, as large as fits: who sits there, and its battle, or its rank and stars by its finished nights. */
+  /** A tile for each room, as large as fits: who sits there, and its rank and stars by its finished nights. */
   interface Props {
     view: DeskView;
     /** Given during missions. With many rooms, the stars then take the names' place. */
     progress?: readonly RoomProgress[];
-    battles?: readonly WallBattle[];
   }
-  let { view, progress = [], battles = [] }: Props = $props();
+  let { view, progress = [] }: Props = $props();
 
   const protocols = offeredProtocols();
 
@@ -38,20 +36,16 @@
       .sort((a, b) => (a.rank ?? ranks.size + 1) - (b.rank ?? ranks.size + 1)),
   );
   const count = $derived(view.rooms.length);
-  const showsNames = $derived(progress.length + battles.length === 0 || count <= FEW);
+  const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
   /** The least that a tile needs, in ems. */
   const need = $derived({
     width: ranks.size > 0 ? 13 : 10.5,
-    heading: showsNights || battles.length > 0 ? 2.55 : 1.75,
+    heading: showsNights ? 2.55 : 1.75,
     names: showsNames ? 2.6 : 0,
   });
   const { columns, rows, size } = $derived(
-    Array.from({ length: Math.max(1, count) }, (_, i) => {
-      const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
-      const size = Math.min(width / columns / need.width, height / rows / (need.heading + need.names), height / 8);
-      return { columns, rows, size };
-    }).reduce((best, one) => (one.size > best.size ? one : best)),
+    tilesFor(count, { width, height }, { ...need, height: need.heading + need.names }),
   );
   const tileWidth = $derived(Math.min((width - 1) / columns, size * 14));
   /** Spare height lets long names take two lines. */
@@ -66,7 +60,6 @@
   <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
     {#each tiles as { room, number, rank } (room)}
       {@const own = progress.find((one) => one.room === number)}
-      {@const battle = battles.find((one) => one.room === room)}
       {@const students = view.students.filter(({ place }) => place?.room === room)}
       <li style:width="{Math.floor(tileWidth)}px">
         <div class="tile">
@@ -86,12 +79,6 @@
             {@const { number: night, length } = nightOf(protocolIn(protocols, own).outline, own.mission)}
             <p class="nights" class:stars={own.nights.length > 0} aria-hidden={own.nights.length > 0}>
               {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
-            </p>
-          {/if}
-          {#if battle !== undefined}
-            <p class="nights spread">
-              {battle.trick ? battleTitle(battle.trick) : m.series_battle({ number: battle.number })}
-              {#if battle.outcome !== null}<b class={battle.outcome.kind}>{battle.outcome.words}</b>{/if}
             </p>
           {/if}
           {#if showsNames}
@@ -145,12 +132,8 @@
     color: var(--valley);
     font-size: 0.8em;
   }
-  .stars,
-  .chosen {
+  .stars {
     color: var(--lantern);
-  }
-  .broken {
-    color: var(--red-on-valley);
   }
   .nights {
     font-size: 0.56em;

@@ -1,4 +1,4 @@
-/** Computes the largest font size at which a whole name fits a wall cell, on a few lines. */
+/** Computes the largest font size at which a whole name fits a wall cell, on a few lines, and at which tiles fit the wall. */
 
 /** Letter widths in ems, for bold text in the widest common fonts. Used if the browser cannot measure text. */
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
@@ -101,4 +101,15 @@ export function cellsFor(
     return { cell, effort: sizes.reduce((sum, size) => sum + size ** -2, 0) };
   });
   return ways.reduce((best, way) => (way.effort < best.effort ? way : best)).cell;
+}
+
+type Size = Readonly<Record<'width' | 'height', number>>;
+
+/** The grid in which this many tiles get the largest type. The `area` is in pixels, and what a tile `needs` is in ems. */
+export function tilesFor(count: number, area: Size, needs: Size): Record<'columns' | 'rows' | 'size', number> {
+  return Array.from({ length: Math.max(1, count) }, (_, i) => {
+    const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
+    const size = Math.min(area.width / columns / needs.width, area.height / rows / needs.height, area.height / 8);
+    return { columns, rows, size };
+  }).reduce((best, one) => (one.size > best.size ? one : best));
 }

@@ -1,30 +1,39 @@
-import type { Trick } from '../../../shared/engine/room/battle-set.ts';
+import type { SetView } from '../../../shared/wire/room-view.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import type { Battle } from '../../ui/board/battle.ts';
+import { battleTitle } from '../../ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
 /** All that the projector says of a room's battles. Its players can see it, and it lists their names. */
 export interface WallBattle {
-  readonly room: string;
-  readonly number: number;
-  readonly trick: Trick | undefined;
-  /** Null until dawn, when the players learn it too. It never says who erred. */
-  readonly outcome: { readonly kind: string; readonly words: string } | null;
+  readonly title: string;
+  /** A battle that somebody played alone has no winner here, because that would say whether they erred. */
+  readonly set: Pick<SetView, 'battles'> | null;
+  /** Null until the battle is over, when the players learn how it went too. It never says who erred. */
+  readonly dawn: { readonly words: string; readonly battle: Battle } | null;
 }
 
-export function battleOnWall({
-  code,
-  model,
-  summary,
-  protocol,
-}: Pick<RoomCardModel, 'code' | 'model' | 'summary' | 'protocol'>): readonly WallBattle[] {
-  const { view } = model;
-  if (!view?.series) return [];
-  // The summary lags behind the view, so it may still be that of the battle before.
-  const isOver = view.phase === 'over' && summary?.phase === 'over' && summary.session === view.game?.session;
-  // Where one person plays with bots, the outcome would say whether that person erred.
-  const hasCompany = view.seats.filter(({ member }) => member !== null).length > 1;
-  const outcome =
-    isOver && hasCompany && summary.outcome !== null
-      ? { kind: summary.outcome.kind, words: protocol.dashboard.rooms.outcomeWords(summary) }
-      : null;
-  return [{ room: code, number: view.series.number, trick: view.set?.trick, outcome }];
+export function battleOnWall(card: Pick<RoomCardModel, 'model' | 'summary' | 'review'>): WallBattle {
+  const { view } = card.model;
+  if (!view?.series) return { title: '', set: null, dawn: null };
+  const { set, series, game } = view;
+  const name = set === null ? m.series_battle(series) : battleTitle(set.trick);
+  return {
+    title: view.phase === 'playing' && game?.running === false ? m.wall_paused() : name,
+    set: set && { battles: set.battles.map((one) => (one.alone ? { ...one, winner: null } : one)) },
+    dawn: view.phase === 'over' ? dawnOf(card) : null,
+  };
+}
+
+function dawnOf({ model: { view }, summary, review }: Parameters<typeof battleOnWall>[0]): WallBattle['dawn'] {
+  // The card lags behind the view, so its review may still be that of the battle before.
+  if (view === null || review === null || summary?.session !== view.game?.session) return null;
+  const scored = view.set?.battles.at(-1);
+  const people = view.seats.filter(({ member, bot }) => member !== null && !bot);
+  const { battle } = review.story();
+  if (battle === null || (scored ? scored.alone || scored.winner === null : people.length < 2)) return null;
+  const hours = new Set(battle.orders.flatMap(({ hour }) => hour ?? []));
+  const [value = ''] = hours;
+  const loss = review.account.outcome === 'broken' ? m.wall_broken : hours.size > 1 ? m.wall_split : m.wall_failed;
+  return { words: battle.won ? m.wall_won({ value }) : loss(), battle };
 }

@@ -18,10 +18,9 @@
     /** Undefined for a bot's seat, and for a student whom this teacher may not see. */
     person: Person | undefined;
     size: CardSize;
-    isPicked: boolean;
     onpick: (student: string) => void;
   }
-  let { card, place, person, size, isPicked, onpick }: Props = $props();
+  let { card, place, person, size, onpick }: Props = $props();
 
   const { seat, bot, member, here, program } = $derived(place);
   const [isCompact, isLarge] = $derived([size === 'compact', size === 'large']);
@@ -34,7 +33,7 @@
   const holding = $derived(
     isCompact || hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat),
   );
-  const task = $derived(card.summary?.tasks.find((one) => one.seat === seat));
+  const task = $derived(card.summary?.tasks.find((one) => one.seat === seat && !one.mayWait));
   const label = $derived(
     seatWords(cast, { ...place, name }, card.summary?.phase !== 'lobby') + (hasErred ? m.board_seat_broke() : ''),
   );
@@ -44,7 +43,7 @@
   this={person ? 'button' : 'div'}
   class={['seat', holding?.look, isCompact && need, { compact: isCompact, away: isAway, quiet: isBot, due: task }]}
   title={label}
-  {...person && { 'aria-pressed': isPicked, onclick: () => onpick(person.student) }}
+  {...person && { 'aria-haspopup': 'dialog', onclick: () => onpick(person.student) }}
 >
   <span class="hidden">
     {label}{#if isCompact && need}{m.list_comma()}{NEEDS[need]()}{/if}
@@ -52,7 +51,7 @@
   <span class="name" class:fault-text={hasErred} aria-hidden="true">
     <Badge {seat} />
     {#if isBot}<Icon name="bot" />{:else if program}<Icon name="program" />{/if}
-    {#if !isCompact}<bdi data-cuts>{member === null ? (isBot ? m.board_bot() : '') : name}</bdi>{/if}
+    {#if !isCompact}<bdi class="breaks">{member === null ? (isBot ? m.board_bot() : '') : name}</bdi>{/if}
     {#if hasErred}<Icon name="warn" />{/if}
   </span>
   {#if !isCompact}
@@ -100,14 +99,8 @@
     border-color: var(--line) !important;
     border-style: dashed;
   }
-  [aria-pressed='true'] {
-    box-shadow: 0 0 0 2px var(--action);
-  }
   .chosen {
     background: var(--chosen-soft);
-  }
-  .conflict {
-    background: var(--violation-soft);
   }
   .known .line + .line {
     color: var(--known);
@@ -118,7 +111,6 @@
     align-items: center;
     justify-content: center;
     gap: 0.2em;
-    font-size: 1.12em;
     font-weight: 700;
   }
   .name :global(.badge) {
@@ -134,11 +126,7 @@
     line-height: 1.2;
   }
   .line {
-    font-size: 0.96em;
     letter-spacing: -0.02em;
-  }
-  bdi,
-  .line {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

@@ -18,10 +18,9 @@
     question: string;
     /** Undefined in a puzzle. */
     card: RoomCardModel | undefined;
-    onact: () => void;
-    onroom: (code: string) => void;
+    onroom: ((code: string) => void) | undefined;
   }
-  let { model, one, name, question, card, onact, onroom }: Props = $props();
+  let { model, one, name, question, card, onroom }: Props = $props();
 
   type Action = 'hint' | 'nudge' | 'bot' | 'unbot';
 
@@ -61,21 +60,19 @@
     if (action === 'bot' || action === 'unbot')
       return card && seat ? card.model.arrange({ type: 'bot', seat, on: action === 'bot' }) : null;
     const reply = await (action === 'hint'
-      ? model.request(action, { student, note })
+      ? model.request(action, { student, note, noteOnly: true })
       : model.request(action, { student }));
     return reply.ok ? null : reply;
   }
 
   function doneWords(action: Action): string {
-    if (action === 'hint') return m.people_hint_said({ name });
-    if (action === 'nudge') return m.board_nudged({ name });
+    if (action === 'hint' || action === 'nudge') return '';
     const who = capitalised(card && one.seat ? card.protocol.cast.label(one.seat) : '');
     return (action === 'bot' ? m.board_seat_bot_for : m.board_seat_person)({ who, name });
   }
 
   async function act(action: Action): Promise<void> {
     if (busy !== null || done === action) return;
-    onact();
     busy = action;
     const refusal = await send(action);
     busy = null;
@@ -90,6 +87,7 @@
     class={['button', { primary }]}
     aria-busy={busy === action}
     aria-disabled={isDone}
+    disabled={action === 'hint' && note.trim() === ''}
     onclick={() => void act(action)}
   >
     {#if isDone}<Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
@@ -98,20 +96,19 @@
 {/snippet}
 
 {#if first === 'hint'}
-  <label class="stack-1 small">
-    <b>{m.people_ask_sent()}</b>
+  <label class="stack-1">
+    <b>{m.people_ask()}</b>
     <textarea
-      rows="2"
+      rows="3"
       maxlength={HINT_NOTE_LENGTH}
-      bind:value={() => note, (words: string) => ([typed, done] = [words, null])}
-      onfocus={onact}></textarea>
+      bind:value={() => note, (words: string) => ([typed, done] = [words, null])}></textarea>
   </label>
 {:else if question !== ''}
-  <p class="small"><b>{m.people_ask()}</b>{sentenceGap()}{m.people_question({ question })}</p>
+  <p><b>{m.people_ask()}</b>{sentenceGap()}{question}</p>
 {/if}
 <div class="line-1">
   {#if first !== undefined}{@render button(first, true)}{/if}
-  {#if card !== undefined}
+  {#if card !== undefined && onroom !== undefined}
     {@const { code } = card}
     <button class="button" onclick={() => onroom(code)}>{m.people_open()}</button>
   {/if}

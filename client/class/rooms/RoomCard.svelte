@@ -23,16 +23,16 @@
   interface Props {
     card: RoomCardModel;
     size: CardSize;
+    /** The cards fit in one row, so the valley can be deeper. */
+    isTall: boolean;
     /** The room's students. */
     people: readonly Person[];
-    /** The student who is open in "Go and see", if they were pressed here. */
-    picked: string | undefined;
     /** Undefined outside missions. */
     progress: RoomProgress | undefined;
     onopen: () => void;
     onpick: (student: string) => void;
   }
-  let { card, size, people, picked, progress, onopen, onpick }: Props = $props();
+  let { card, size, isTall, people, progress, onopen, onpick }: Props = $props();
 
   const uid = $props.id();
   const protocols = offeredProtocols();
@@ -68,7 +68,7 @@
   <div class="camps {side}">
     {#each seats.filter(({ seat }) => row.includes(seat)) as place (place.seat)}
       {@const person = people.find(({ seat, plays }) => plays && seat === place.seat)}
-      <CardSeat {card} {place} {person} {size} isPicked={person !== undefined && person.student === picked} {onpick} />
+      <CardSeat {card} {place} {person} {size} {onpick} />
     {/each}
   </div>
 {/snippet}
@@ -80,7 +80,7 @@
   {:else if isOver}{capitalised(m.board_over())}{/if}
 {/snippet}
 
-<li class={[size, { marches: Picture !== undefined }]} aria-labelledby="{uid}-name">
+<li class={[size, { tall: isTall, marches: Picture !== undefined }]} aria-labelledby="{uid}-name">
   <header>
     <h3>
       <button
@@ -148,7 +148,7 @@
 
 <style>
   li {
-    --card-text: 0.75rem;
+    --card-text: var(--text-1);
     --seat-height: 3.45rem;
     --valley-height: 5.5rem;
     position: relative;
@@ -164,7 +164,10 @@
   }
   .large {
     --card-text: var(--text-2);
-    --seat-height: 4.5rem;
+    --seat-height: 4rem;
+    --valley-height: 5rem;
+  }
+  .tall {
     --valley-height: 14rem;
   }
   /* The road says what the seats hold. */
@@ -172,7 +175,6 @@
     --seat-height: 2.4em;
   }
   .compact {
-    --card-text: 0.7rem;
     --seat-height: 1.5rem;
     padding-bottom: 2px;
   }
@@ -187,7 +189,6 @@
   }
   .large header,
   .large footer {
-    min-height: var(--touch);
     padding: 0 var(--s-3);
   }
   .compact header {

@@ -10,11 +10,14 @@
   import RecordButtons from '../../game/room/RecordButtons.svelte';
   import WatchRoom from '../../game/room/watching/WatchRoom.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
+  import { hidden } from '../model/hidden.svelte.ts';
+  import { peopleOf, withoutOutcomes } from './people.ts';
+  import PeopleList from './PeopleList.svelte';
   import { watchRooms } from './room-card-model.svelte.ts';
   import RoomMistakes from './RoomMistakes.svelte';
   import RoomStatus from './RoomStatus.svelte';
   import RunControls from './RunControls.svelte';
-  import SeatChips from './SeatChips.svelte';
+  import VisitDialog from './VisitDialog.svelte';
 
   /** One room in full, with its own controls. */
   interface Props {
@@ -29,7 +32,15 @@
 
   const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
 
+  let picked = $state<string | null>(null);
+
   const card = $derived(cardsNow().find(({ code }) => code === opened));
+  const people = $derived(
+    peopleOf(view, cardsNow()).flatMap((one) =>
+      one.room?.code !== opened ? [] : hidden.outcomes ? withoutOutcomes(one) : one,
+    ),
+  );
+  const visited = $derived(people.find(({ student }) => student === picked));
   $effect(() => {
     if (card !== undefined) for (const one of cardsNow()) one.wasOpen = one === card;
   });
@@ -45,7 +56,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (keyOf(event) === 'Escape' && !event.defaultPrevented) opened = null;
+    if (keyOf(event) === 'Escape' && !event.defaultPrevented && picked === null) opened = null;
   }
 </script>
 
@@ -53,6 +64,15 @@
 
 {#snippet turn(by: 1 | -1, label: string)}
   <button class="button square" aria-label={label} title={label} onclick={() => step(by)}>{by < 0 ? '←' : '→'}</button>
+{/snippet}
+
+{#snippet list()}
+  {#if people.length > 0}<PeopleList
+      {people}
+      cards={cardsNow()}
+      isRoom
+      onpick={(student: string) => (picked = student)}
+    />{/if}
 {/snippet}
 
 {#if card !== undefined}
@@ -76,7 +96,7 @@
     {#if room.refusal !== null}<p class="fault-text" role="alert">{refusalWords(room.refusal)}</p>{/if}
     {#if card.view !== null}
       {@const { view } = card}
-      {#if view.phase !== 'playing'}<div class="readable"><SeatChips {view} /></div>{/if}
+      {#if room.watch === null || view.phase === 'lobby'}<div class="readable">{@render list()}</div>{/if}
       {#if view.phase === 'over' && room.verdict !== null}
         <RecordButtons model={room} {view} {onlead} />
       {/if}
@@ -86,6 +106,7 @@
           <WithProtocol of={watch.header} full>
             <WatchRoom model={room} {view} {watch} within>
               {#snippet aside()}
+                {@render list()}
                 {#if slips.length > 0}<RoomMistakes {view} {slips} />{/if}
               {/snippet}
             </WatchRoom>
@@ -94,6 +115,7 @@
       {/if}
     {/if}
   </section>
+  {#if visited !== undefined}<VisitDialog {model} one={visited} {card} onclose={() => (picked = null)} />{/if}
 {/if}
 
 <style>

@@ -39,11 +39,11 @@
   let { model, view, heading, progress, goesOn = progress !== undefined, onroom, children, empty }: Props = $props();
 
   /** The most rooms that get large cards, and medium ones. */
-  const MOST = { large: 2, medium: 12 };
+  const MOST = { large: 4, medium: 12 };
 
   const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
 
-  let picked = $state.raw<{ readonly student: string } | null>(null);
+  let picked = $state<string | null>(null);
 
   const cards = $derived(cardsNow());
   const size: CardSize = $derived(
@@ -152,16 +152,16 @@
   {#if cards.length === 0}
     {#if empty}{@render empty()}{:else}<p class="quiet large">{m.board_none()}</p>{/if}
   {:else}
-    <ul class="tiles {size}-cards" class:single={cards.length === 1} aria-label={m.board_title()}>
+    <ul class="tiles {size}-cards" aria-label={m.board_title()}>
       {#each cards as card (card.code)}
         <RoomCard
           {card}
           {size}
+          isTall={cards.length <= 2}
           people={byRoom.get(card.code) ?? []}
-          picked={picked?.student}
           progress={progress?.find(({ room }) => room === card.number)}
           onopen={() => onroom(card.code)}
-          onpick={(student: string) => (picked = { student })}
+          onpick={(student: string) => (picked = student)}
         />
       {/each}
     </ul>
@@ -170,11 +170,8 @@
 
 <style>
   .large-cards {
-    --tile: 24rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
     gap: var(--s-3);
-  }
-  .single {
-    grid-template-columns: minmax(0, 1fr);
   }
   .medium-cards {
     --tile: 17rem;

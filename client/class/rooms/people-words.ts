@@ -3,11 +3,11 @@ import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Doing, Need, Person, Trouble } from './people.ts';
+import { needOf, type Doing, type Need, type Person, type Trouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
-import { listed } from '../../ui/words/text.ts';
+import { capitalised, listed } from '../../ui/words/text.ts';
 
 const DOES: Readonly<Record<Doing, () => string>> = {
   reads: m.people_does_reads,
@@ -39,8 +39,7 @@ const IN_PUZZLE = {
 
 const OFFLINE = { awaited: m.people_stuck_missed, empty: m.people_stuck_away, covered: m.people_offline_covered };
 
-/** The sentence under a name, such as "Hasn't replied to a letter yet." Only a student in a room has a `protocol`. */
-export function troubleWords(protocol: ClassProtocol | undefined, trouble: Trouble): string {
+function troubleWords(protocol: ClassProtocol | undefined, trouble: Trouble): string {
   switch (trouble.kind) {
     case 'puzzle':
       return IN_PUZZLE[trouble.why]();
@@ -53,7 +52,7 @@ export function troubleWords(protocol: ClassProtocol | undefined, trouble: Troub
     case 'outbids':
       return m.people_stuck_outbids({ who: protocol?.cast.label(trouble.over) ?? '' });
     case 'errs':
-      return m.people_stuck_errs({ mistake: hidden.outcomes ? '' : ruleWords(trouble.rule, 'done') });
+      return m.people_stuck_errs();
   }
 }
 
@@ -80,9 +79,9 @@ export function weakSpotWords(protocols: readonly Offered[], { concept, misconce
   return m.people_weak({ topic });
 }
 
-/** What the student last did wrong. Empty if their trouble or their misconception says it already. */
+/** What the student last did wrong. Empty if their misconception says it already. */
 export function mistakeWords({ trouble, broken, struggle }: Person): string {
-  if (trouble?.kind === 'errs') return '';
+  if (trouble?.kind === 'errs') return hidden.outcomes ? '' : ruleWords(trouble.rule, 'done');
   const latest = broken.at(-1);
   if (latest !== undefined) return ruleWords(latest, 'done');
   const earlier = struggle?.misconception === null ? struggle.rule : null;
@@ -117,14 +116,24 @@ export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble 
   }
 }
 
-/** A question for the student to think about. Their mistake says more than their task. Empty if there is none. */
+/** The one line that says how a student is doing. Only a student in a room has a `protocol`. */
+export function statusWords(protocols: readonly Offered[], protocol: ClassProtocol | undefined, one: Person): string {
+  const { trouble, struggle, isHere } = one;
+  if (trouble !== null) return troubleWords(protocol, trouble);
+  if (!isHere) return m.people_offline();
+  if (needOf(one) === 'mistaken') return mistakeWords(one);
+  if (struggle !== null) return weakSpotWords(protocols, struggle) || missedWords(struggle);
+  return (protocol && capitalised(doingWords(protocol, one))) || m.people_fine();
+}
+
+/** A question for the student to think about. A mistake from which they haven't recovered says more than their task. Empty if there is none. */
 export function questionWords(
   { dashboard }: ClassProtocol,
-  { trouble, broken }: Person,
+  { trouble, broken, hasRecovered }: Person,
   todo: string | undefined,
 ): string {
   const topics = [
-    trouble?.kind === 'errs' ? trouble.rule : broken.at(-1),
+    trouble?.kind === 'errs' ? trouble.rule : hasRecovered ? undefined : broken.at(-1),
     trouble?.kind === 'outbids' ? 'again' : todo,
   ];
   return topics.map((topic) => topic && dashboard?.rooms.questions[topic]?.()).find(Boolean) ?? '';

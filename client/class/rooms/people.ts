@@ -3,7 +3,6 @@ import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts'
 import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { COVER_IN_SERIES } from '../../../shared/engine/room/battle.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
@@ -44,6 +43,7 @@ export type Trouble = { readonly ms: number } &
 export interface Person {
   readonly student: string;
   readonly name: string | null;
+  readonly isHere: boolean;
   /** Null without a seat. */
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
@@ -83,6 +83,7 @@ export function peopleOf(
     const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
       ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hasHadHint },
+      isHere: one.is === 'here',
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
       breaking: isPast && room.summary?.outcome?.kind !== 'broken' ? [] : broken,
@@ -147,7 +148,7 @@ function doingAt(seat: Seat, { model, summary }: SeenRoom, isHere: boolean): Doi
   if (summary.away.some((one) => one === seat)) return 'away';
   if (summary.phase !== 'playing') return summary.phase === 'paused' ? 'still' : null;
   const task = summary.tasks.find((one) => one.seat === seat);
-  if (task === undefined) return 'waits';
+  if (task === undefined || task.mayWait) return 'waits';
   return task.todo === 'letter' || task.todo === 'question' ? 'reads' : 'writes';
 }
 
@@ -158,7 +159,7 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
 export type Need = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
 
 /** Null for a student who needs no help. */
-export function needOf({ trouble, struggle, breaking }: Person): Need | null {
+export function needOf({ trouble, struggle, breaking, isHere }: Person): Need | null {
   switch (trouble?.kind) {
     case 'task':
       return trouble.hasMoved ? 'stuck' : 'idle';
@@ -172,6 +173,8 @@ export function needOf({ trouble, struggle, breaking }: Person): Need | null {
     case 'away':
       return 'offline';
     case undefined:
+      // A visit can't help somebody who has gone.
+      if (!isHere) return null;
       if (breaking.length > 0) return 'mistaken';
       return struggle === null ? null : 'weak';
   }
@@ -210,12 +213,4 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
 /** A screen that the class can see calls nobody weak or mistaken. */
 export function withoutOutcomes(one: Person): Person {
   return { ...one, struggle: null, broken: [], breaking: [] };
-}
-
-/** Milliseconds of game time until a bot covers for this student. Null unless a class's battle is waiting for them. */
-export function coverIn({ seat, plays, trouble }: Person, { model, summary, now }: SeenRoom): number | null {
-  const task = summary?.tasks.find((one) => one.seat === seat);
-  if (!model.view?.series || !plays || trouble === null || task === undefined) return null;
-  const left = COVER_IN_SERIES[trouble.kind === 'away' ? 'absent' : 'idle'] - (now - task.since);
-  return left > 0 ? left : null;
 }

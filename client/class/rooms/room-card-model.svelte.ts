@@ -16,7 +16,7 @@ import { hidden } from '../model/hidden.svelte.ts';
 import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
-import type { Holding, Sight } from '../model/protocol-parts.ts';
+import type { Holding } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { lessonPlayed } from '../../game/model/room-view.ts';
 import { commanderOf, peopleIn } from '../../replay/library/players-of.ts';
@@ -127,11 +127,6 @@ export class RoomCardModel {
   holding(seat: Seat): Holding | undefined {
     void this.#read;
     return this.#trace.reader?.holding?.(seat);
-  }
-
-  sights(seat: Seat, who: (seat: Seat) => string): readonly Sight[] {
-    void this.#read;
-    return this.#trace.reader?.sights(seat, who) ?? [];
   }
 
   /** The room, with its students' names on the roster, unless names are hidden. A `$derived` would end with the effect that made the card. */

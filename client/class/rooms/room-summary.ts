@@ -7,17 +7,10 @@ import { protocolField, type Named } from '../../../shared/engine/game/protocol-
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import {
-  STILL_MS,
-  type GameReader,
-  type Moment,
-  type Reading,
-  type Task,
-  type Rooms,
-} from '../model/protocol-parts.ts';
+import { type GameReader, type Moment, type Reading, type Task, type Rooms } from '../model/protocol-parts.ts';
 
-/** A bot soon covers a move in a class's battles, so the instructor hears of it sooner. */
-const LATE_IN_BATTLE_MS = 40_000;
+/** The instructor hears of an undone move after this long, which is well before a bot covers it. */
+export const OVERDUE_MS = 40_000;
 
 /** A student who has made this many right moves since a mistake no longer needs a visit. */
 const MOVES_TO_RECOVER = 2;
@@ -151,7 +144,9 @@ export function summaryOf(
   const tasks = moment.on ? tasksIn(view, trace, now) : [];
   const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
   const recovered = [...trace.rightSince].flatMap(([seat, right]) => (right >= MOVES_TO_RECOVER ? [seat] : []));
-  const idle = idleOf(tasks, away, moment);
+  const idle = tasks.filter(
+    ({ seat, since, mayWait }) => now - since >= OVERDUE_MS && !mayWait && !away.includes(seat),
+  );
   return { ...trace.reader.read(moment), ...room, slips: trace.slips, recovered, tasks, idle, moved };
 }
 
@@ -166,25 +161,6 @@ function tasksIn(view: RoomView, { reader, acts, takenAt, seatedAt }: SummaryFol
   return view.seats.flatMap(({ seat, member, bot }) => {
     const from = Math.max(acts.get(seat) ?? 0, takenAt.get(seat) ?? seatedAt ?? 0);
     const task = member === null || bot ? null : reader?.taskOf(seat, from, now);
-    return task ? [{ ...task, since: Math.max(task.since, from) }] : [];
+    return task && task.since <= now ? [{ ...task, since: Math.max(task.since, from) }] : [];
   });
-}
-
-/**
- * No officer is asked to try again while letters travel or another seat must act. Otherwise only one
- * officer is asked. An officer who has not written anything yet is always asked to begin.
- */
-function idleOf(
-  tasks: readonly Task[],
-  away: readonly Seat[],
-  { view, moving, now, lastAct }: Moment,
-): readonly Task[] {
-  const patience = view.series === null ? STILL_MS : LATE_IN_BATTLE_MS;
-  const late = (one: Task): boolean => now - one.since >= patience && !away.includes(one.seat);
-  const others = tasks.filter(({ seat, todo, begins }) => !begins || (todo === 'first' && !away.includes(seat)));
-  if (moving || others.length > 0) return others.filter(late);
-  return tasks
-    .map((one) => ({ ...one, since: Math.max(one.since, lastAct) }))
-    .filter(late)
-    .slice(0, 1);
 }

@@ -10,8 +10,6 @@
   import type { ProjectorProps } from './step-views.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { sentences } from '../../ui/words/text.ts';
-  import { traitsAt } from '../../../shared/class/steps/traits.ts';
-  import { battleOnWall } from '../projector/wall-battle.ts';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
@@ -22,7 +20,7 @@
   const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
   const played = $derived(marcher === undefined ? protocol : protocolIn(protocols, marcher));
   const { armies, lesson } = $derived(view.settings.room);
-  const { games } = $derived(view.agenda);
+  const games = $derived(view.agenda.nightsHeld && view.agenda.games === 'on' ? 'paused' : view.agenda.games);
   const [heading = '', ...lines] = $derived(
     games === 'on'
       ? (played.lecture?.task?.(armies) ?? [])
@@ -52,12 +50,10 @@
     return numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
   });
 
-  const hasBattles = $derived(traitsAt(view.agenda).games === 'battles');
-
-  // Reading every game is costly, and only a tally or a battle's outcome needs it.
+  // Reading every game is costly, and only a tally needs it.
   const cardsNow = watchRooms(protocols, () => ({
     model,
-    view: tally === undefined && !hasBattles ? { ...view, rooms: [] } : view,
+    view: tally === undefined ? { ...view, rooms: [] } : view,
   }));
   const running = $derived(
     cardsNow().flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
@@ -80,7 +76,7 @@
   </header>
   <div class="rooms">
     {#if night !== undefined}<div class="night"><NightCard cast={played.cast} mission={night} /></div>{/if}
-    <WallSeats {view} {progress} battles={hasBattles ? cardsNow().flatMap(battleOnWall) : []} />
+    <WallSeats {view} {progress} />
   </div>
   {#if Score !== undefined && leader !== undefined && lastNight?.progress}
     <figure>

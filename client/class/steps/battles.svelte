@@ -1,11 +1,11 @@
 <script lang="ts" module>
   import { m } from '../../platform/i18n/generated/messages.js';
+  import WallBattles from '../projector/WallBattles.svelte';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import JoinPanel from './arrive/JoinPanel.svelte';
   import FlagBox from './FlagBox.svelte';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
-  import WallGame from './WallGame.svelte';
 
   export const info: StepInfo<'battles'> = {
     about: m.plan_about_battles,
@@ -33,12 +33,7 @@
   {/snippet}
 </RoomsBoard>
 
-{#snippet projector({ model, view, protocol, left }: ProjectorProps<'battles'>)}<WallGame
-    {model}
-    {view}
-    {protocol}
-    {left}
-  />{/snippet}
+{#snippet projector(props: ProjectorProps<'battles'>)}<WallBattles {...props} />{/snippet}
 
 {#snippet editor({ step, onchange }: EditorProps<'battles'>)}
   <FlagBox {step} flag="story" label={m.plan_battles_begin_story()} {onchange} />

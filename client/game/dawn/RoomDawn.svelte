@@ -56,6 +56,7 @@
   const part = replayOf(protocol);
   const account = $derived(game?.account ?? part.account(verdict, null));
   const seat = $derived(place === 'red' ? null : place);
+  const winner = $derived(view.set?.battles.find((one) => one.session === session)?.winner);
   const reader = $derived({
     cast,
     people: peopleIn(view),
@@ -63,6 +64,7 @@
     red: place === 'red' ? m.valley_you() : commanderOf(view),
     plain: cast.isPlain?.(header) === true,
     isScene: header.story !== undefined,
+    isStopped: winner === null || (header.battle === true && !index && account.outcome === 'undecided'),
   });
   const told = $derived(part.story(account, reader));
   const story = $derived(
@@ -71,9 +73,6 @@
 
   /** In a set, the headline is red exactly if the red army has scored. */
   function scored(headline: Headline): Headline {
-    const winner = view.set?.battles.find((one) => one.session === session)?.winner;
-    if (winner === null)
-      return { words: account.outcome === 'broken' ? m.set_stopped_broken() : m.set_stopped(), won: null };
     if (winner !== 'red') return headline;
     return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
   }

@@ -6,6 +6,7 @@ import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView, SetView } from '../../../shared/wire/room-view.ts';
+import type { HostView } from '../model/host-view.svelte.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
@@ -22,6 +23,14 @@ export interface StatePart<R = Referee> {
   readonly standing: (referee: R, seat: Seat) => Standing | null;
   /** What the board doesn't show. */
   readonly StatePanel: Component<StateProps<R>>;
+  /** The protocol's own picture of the game, which comes before the board. */
+  readonly Table?: Component<WatchProps>;
+}
+
+export interface WatchProps {
+  watch: HostView;
+  /** What is pinned under a seat's name. */
+  pinned: Snippet<[Seat]>;
 }
 
 export interface StateProps<R = Referee> {

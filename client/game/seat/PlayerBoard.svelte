@@ -121,13 +121,13 @@
     before = { arrivals, waits };
     untrack(() => {
       if (isLetter) submission.reconsider();
-      if (!isLive || (isLetter && desk.now() - play.view.at > FRESH)) return;
+      if (!isLive || desk.isMirror || (isLetter && desk.now() - play.view.at > FRESH)) return;
       if (isTurn || isLetter) soundIn(room?.view)?.ring(isTurn ? 'turn' : 'letter');
     });
   });
 
   $effect(() => {
-    if (!isLive) return undefined;
+    if (!isLive || desk.isMirror) return undefined;
     atSeat.hasMove = !waits || inbox.open !== null || inbox.waiting > 0;
     return () => (atSeat.hasMove = false);
   });
@@ -205,7 +205,7 @@
   // Each hint that the instructor sends goes one step further, and it follows the desk until the player moves.
   $effect(() => {
     void [sentHint.id, topic];
-    if (isSent) untrack(() => help && hint(help));
+    if (isSent && !sentHint.noteOnly) untrack(() => help && hint(help));
   });
 
   const drawers = $derived<readonly Drawer[]>([
@@ -249,11 +249,12 @@
     {/if}
   {/snippet}
   {#snippet line()}
-    {#if isSent}
+    {#if isSent && !(sentHint.noteOnly && hints > 0)}
       <span class="sent small row-2"><Icon name="cap" />{m.help_sent()}</span>
       {sentences([
         sentHint.note !== '' && m.help_sent_note({ note: sentHint.note }),
-        help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt),
+        !sentHint.noteOnly &&
+          (help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt)),
       ])}
     {:else if hints > 0 && help !== null}{help.steps[hints - 1] ?? prompt}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}

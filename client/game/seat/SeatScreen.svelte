@@ -65,8 +65,10 @@
   const uid = $props.id();
   const laptop = new MediaQuery('(min-width: 62rem)');
 
-  const { play, past = null, room = null } = $derived(desk);
-  const grand = $derived(past === null && laptop.current);
+  const { play, past = null, room = null, isMirror = false } = $derived(desk);
+  /** The seat is a picture within another page. */
+  const isInset = $derived(past !== null || isMirror);
+  const grand = $derived(!isInset && laptop.current);
   const cunning = $derived('cunning' in play.header);
   const meaning = $derived(situation);
 
@@ -128,7 +130,7 @@
     const key = keyOf(event).toUpperCase();
     const isElsewhere =
       document.activeElement?.closest('input, textarea, select, header') ?? document.querySelector('dialog[open]');
-    if (past !== null || isElsewhere !== null || !/^\w$/.test(key)) return;
+    if (isInset || isElsewhere !== null || !/^\w$/.test(key)) return;
     if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
     const control = root?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
     if (!control) return;
@@ -144,7 +146,7 @@
 
 <div
   class="seat"
-  class:past={past !== null}
+  class:inset={isInset}
   class:laptop={grand}
   onpointerdowncapture={touch}
   onclickcapture={() => (wasTouched = true)}
@@ -155,7 +157,7 @@
     <FogBoard seat={play.seat} {...board} {grand} {cunning} queue={waiting && queue}>
       {@render scenery?.()}
       {#if play.view.down}<Weather kind="fire" />{/if}
-      {#if past === null && !grand}<NoticeSlot><Absences {desk} /></NoticeSlot>{/if}
+      {#if !isInset && !grand}<NoticeSlot><Absences {desk} /></NoticeSlot>{/if}
       <div class="clearing"></div>
     </FogBoard>
   </div>
@@ -174,9 +176,13 @@
         {:else}{@render line()}{/if}
       </h2>
       {#if isStopped}<Obstacle {submission} />{/if}
-      {#if !isWarning}{@render beside?.()}{/if}
+      {#if !isWarning && !isMirror}{@render beside?.()}{/if}
     </div>
-    <fieldset class={['controls', { isWarning }]} disabled={isClosed || desk.paused} aria-busy={submission.pending}>
+    <fieldset
+      class={['controls', { isWarning }]}
+      disabled={isClosed || desk.paused || isMirror}
+      aria-busy={submission.pending}
+    >
       <!-- Chromium lays out a whole fieldset anew whenever one of its own children comes or goes. -->
       <div>{@render children()}</div>
     </fieldset>
@@ -186,7 +192,7 @@
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
     {/key}
   </section>
-  {#if past === null ? !play.view.ended : past.retried === true}
+  {#if past === null ? !play.view.ended && !isMirror : past.retried === true}
     <div class="bar">
       <Drawers {drawers} bind:open>
         <Obstacle {submission} />
@@ -212,7 +218,7 @@
     touch-action: manipulation;
     -webkit-tap-highlight-color: transparent;
   }
-  .past {
+  .inset {
     height: 100%;
     min-height: 0;
   }

@@ -3,8 +3,14 @@
   import type { SetView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** A mark for each battle of a set. During a battle, the marks stand alone. */
-  let { set, isPlaying = false }: { set: SetView; isPlaying?: boolean } = $props();
+  /** A mark for each battle of a set. */
+  interface Props {
+    set: Pick<SetView, 'battles'>;
+    isPlaying?: boolean;
+    /** The marks stand alone, without the score in words. */
+    isBare?: boolean;
+  }
+  let { set, isPlaying = false, isBare = isPlaying }: Props = $props();
 
   const { battles } = $derived(set);
 </script>
@@ -15,7 +21,7 @@
     ></i>
   {/each}
   {#if isPlaying}<span class="hidden">{m.set_battle({ number: battles.length + 1, length: TRICKS.length })}</span>{/if}
-  <b class:hidden={isPlaying}>{m.set_score(scoreOf(battles))}</b>
+  <b class:hidden={isBare}>{m.set_score(scoreOf(battles))}</b>
 </p>
 
 <style>
@@ -30,8 +36,8 @@
     margin-left: var(--s-1);
   }
   i {
-    width: 1rem;
-    height: 0.5rem;
+    width: 1em;
+    height: 0.5em;
     border-radius: var(--r-round);
     background: var(--edge);
     forced-color-adjust: none;

@@ -15,6 +15,8 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
   past?: Past | null;
+  /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
+  isMirror?: boolean;
   lesson?: LessonForPlayers | null;
   /** Left out in a replay. */
   room?: RoomModel | null;

@@ -112,7 +112,7 @@
   }
 
   $effect(() => {
-    if (sentHint.id !== null) untrack(askHint);
+    if (sentHint.id !== null) untrack(() => (sentHint.noteOnly ? (askedAfter = moves) : askHint()));
   });
   $effect(() => {
     if (askedAfter !== moves) untrack(sentHint.heed);

@@ -1,4 +1,4 @@
-/** Tells a desk or a puzzle that the student's instructor has sent a hint. The screen works the hint out by itself. */
+/** Tells a desk or a puzzle that the student's instructor has sent a hint. */
 import { getContext, setContext } from 'svelte';
 
 export interface SentHint {
@@ -6,6 +6,8 @@ export interface SentHint {
   readonly id: number | null;
   /** The instructor's own words. Empty if there are none. */
   readonly note: string;
+  /** The screen adds no hint of its own, so the student gets only what the instructor saw. */
+  readonly noteOnly: boolean;
   /** Call it when the student moves. */
   readonly heed: () => void;
 }
@@ -18,5 +20,5 @@ export function provideSentHint(hint: SentHint): void {
 
 /** Call it during component initialisation. Outside a meeting, no hint ever comes. */
 export function sentHintHere(): SentHint {
-  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, note: '', heed: () => {} };
+  return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, note: '', noteOnly: false, heed: () => {} };
 }

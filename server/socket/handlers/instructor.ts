@@ -53,10 +53,10 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true };
   }),
 
-  hint: asInstructor((classroom, { student, note = '' }) => {
+  hint: asInstructor((classroom, { student, note = '', noteOnly }) => {
     const { state, presence } = classroom;
     if (!state.students.has(student)) return refused('unknown-student');
-    presence.hints.send(state, student, note, classroom.now());
+    presence.hints.send(state, student, { note, noteOnly: noteOnly === true && note !== '' }, classroom.now());
     presence.changed();
     return { ok: true };
   }),

@@ -14,14 +14,18 @@ export interface BattleResult<Player = string> {
   readonly parts: Readonly<Record<string, readonly Player[]>>;
 }
 
+export type Score = Readonly<Record<'blue' | 'red', number>>;
+
 export interface Sets {
-  /** The finished battles of the latest set. */
-  readonly battles: readonly (BattleResult & { readonly session: string })[];
+  /** The finished battles of the latest set. `alone`: one person played, so the result says whether they erred. */
+  readonly battles: readonly (BattleResult & { readonly session: string; readonly alone?: true })[];
+  /** The score that a class's projector may show. It covers every set, less the battles that were played alone. */
+  readonly total: Score;
   /** For each part, the members who have had it in any set, the latest last. */
   readonly turns: BattleResult['parts'];
 }
 
-export const NO_SETS: Sets = { battles: [], turns: {} };
+export const NO_SETS: Sets = { battles: [], total: { blue: 0, red: 0 }, turns: {} };
 
 /** The battles that come before the next one in its set. */
 export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
@@ -31,7 +35,8 @@ export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: 
     const others = (sets.turns[part] ?? []).filter((one) => isHere(one) && !members.includes(one));
     return [part, [...others, ...members]] as const;
   });
-  return { battles: [...setSoFar(sets), battle], turns: { ...sets.turns, ...Object.fromEntries(turns) } };
+  const total = sumOf([sets.total, scoreOf(battle.alone ? [] : [battle])]);
+  return { battles: [...setSoFar(sets), battle], total, turns: { ...sets.turns, ...Object.fromEntries(turns) } };
 }
 
 /**
@@ -45,7 +50,11 @@ export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean):
   return isLossless && trick === 'capture' ? 'delay' : isLossless && trick === 'raid' ? 'copy' : trick;
 }
 
-export function scoreOf(battles: readonly { readonly winner: Winner }[]): Record<'blue' | 'red', number> {
+export function scoreOf(battles: readonly { readonly winner: Winner }[]): Score {
   const wins = (side: Winner): number => battles.filter(({ winner }) => winner === side).length;
   return { blue: wins('blue'), red: wins('red') };
+}
+
+export function sumOf(scores: readonly Score[]): Score {
+  return scores.reduce((sum, { blue, red }) => ({ blue: sum.blue + blue, red: sum.red + red }), { blue: 0, red: 0 });
 }

@@ -353,13 +353,15 @@ function withPresentSeats({ members, chairs }: RoomState, before: SeatsByMember 
 }
 
 function withBattle(room: RoomState, result: BattleResult | undefined): RoomState {
-  const { settings, session, members, battles = [], sets = NO_SETS } = room;
+  const { settings, session, members, chairs, battles = [], sets = NO_SETS } = room;
   if (!settings.battle || session === null || (room.class !== null && room.series === undefined)) return room;
   const isCunning = settings.cunning && settings.story === undefined;
+  const people = [...chairs.values()].filter(({ member, bot }) => member !== null && !bot);
+  const battle = result && { ...result, session, ...(people.length < 2 && { alone: true as const }) };
   return {
     ...room,
     ...(isCunning && { seatsFought: withPresentSeats(room, room.seatsFought) }),
-    ...(result && { sets: withResult(sets, { ...result, session }, (one) => members.has(one)) }),
+    ...(battle && { sets: withResult(sets, battle, (one) => members.has(one)) }),
     battles: [...battles, { session, witnesses: [...members.keys()] }].slice(-GAMES_KEPT),
   };
 }

@@ -3,22 +3,31 @@ import type { Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import type { StudentView } from '../../wire/class-view.ts';
 
+interface Hint {
+  readonly note: string;
+  readonly noteOnly: boolean;
+}
+
 export class SentHints {
-  readonly #latest = new Map<Student, { readonly id: number; readonly note: string; readonly occasion: string }>();
+  readonly #latest = new Map<Student, Hint & { readonly id: number; readonly occasion: string }>();
 
   /** `now` is in milliseconds since 1970, so that a restarted server doesn't reuse an id. */
-  send(state: ClassState, student: Student, note: string, now: number): void {
+  send(state: ClassState, student: Student, hint: Hint, now: number): void {
     const id = Math.max(Math.floor(now), (this.#latest.get(student)?.id ?? 0) + 1);
-    this.#latest.set(student, { id, note, occasion: occasionOf(state, student) });
+    this.#latest.set(student, { ...hint, id, occasion: occasionOf(state, student) });
   }
 
   /** A hint lasts while the student stays at the same step, seat and game. */
-  fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint' | 'hintNote'> {
+  fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint' | 'hintNote' | 'hintNoteOnly'> {
     const hint = this.#latest.get(student);
     // Most students have no hint, and finding the occasion means searching the class's games.
     if (hint === undefined) return {};
     if (hint.occasion !== occasionOf(state, student)) return {};
-    return { hint: hint.id, ...(hint.note !== '' && { hintNote: hint.note }) };
+    return {
+      hint: hint.id,
+      ...(hint.note !== '' && { hintNote: hint.note }),
+      ...(hint.noteOnly && { hintNoteOnly: true }),
+    };
   }
 }
 

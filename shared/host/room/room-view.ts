@@ -134,7 +134,15 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
         : { number: mission, finished: state.intermission !== null, nextIn: missions.nextIn },
     campaign: campaignOf(deps, { ...room, names }, member),
     battle,
-    series: state.series === undefined ? null : { number: state.series, nextIn: missions.nextIn, ready: state.ready },
+    series:
+      state.series === undefined
+        ? null
+        : {
+            number: state.series,
+            nextIn: missions.nextIn,
+            ready: state.ready,
+            ...(state.sets && { score: state.sets.total }),
+          },
     set: played && 'trick' in played.header ? setOf(state, played.header.trick as Trick) : null,
     nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
     story,
@@ -154,7 +162,7 @@ function setOf(state: RoomState, current: Trick): SetView {
   const goesOn = phase !== 'playing' && setSoFar(sets).length > 0;
   return {
     trick: current,
-    battles: battles.map(({ session, trick, winner }) => ({ session, trick, winner })),
+    battles: battles.map(({ session, trick, winner, alone }) => ({ session, trick, winner, ...(alone && { alone }) })),
     next: goesOn ? nextTrick(sets, hasGeneral, isLossless(state)) : null,
   };
 }

@@ -308,6 +308,15 @@ describe('while a game is on', () => {
     expect(screen.getByText('A hint from your instructor')).toBeTruthy();
   });
 
+  test('a note alone comes without the desk’s hint, which the student may still ask for', async () => {
+    await come(seatedView(ROOM));
+    await sit(inRoom());
+    await show(seatedView(ROOM, { hint: 7, hintNote: 'What comes first?', hintNoteOnly: true }));
+    expect(prompt()).toMatch(/^A hint from your instructor\s*“What comes first\?”$/);
+    await press(button('Hint'));
+    expect(prompt()).toMatch(/^[^“]*1, 4, 7/);
+  });
+
   test('an instructor’s hint opens the puzzle, and isn’t reported as a hint that the student took', async () => {
     const puzzle = {
       activity: { kind: 'warm-up', games: 'none' },

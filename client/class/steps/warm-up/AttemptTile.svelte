@@ -12,11 +12,9 @@
     puzzle: string;
     name: string;
     attempt: Omit<PuzzleAttempt, 'student'>;
-    /** Given if a press picks the student. Otherwise, it opens their attempt in a dialog. */
-    isPicked?: boolean;
-    onopen: () => void;
+    onopen: (() => void) | undefined;
   }
-  let { kit, puzzle, name, attempt, isPicked, onopen }: Props = $props();
+  let { kit, puzzle, name, attempt, onopen }: Props = $props();
 
   const STANDINGS = {
     'not-begun': m.attempts_not_begun,
@@ -37,15 +35,9 @@
   }
 </script>
 
-<li class={['framed', status, { picked: isPicked }]} {@attach watch}>
+<li class={['framed', status]} {@attach watch}>
   <div class="spread">
-    <button
-      class="bare-button bold breaks"
-      aria-pressed={isPicked}
-      aria-haspopup={isPicked === undefined ? 'dialog' : undefined}
-      disabled={isPicked === undefined && moves === undefined}
-      onclick={onopen}
-    >
+    <button class="bare-button bold breaks" aria-haspopup="dialog" disabled={onopen === undefined} onclick={onopen}>
       {name}
     </button>
     <span class="chip">{STANDINGS[status]()}</span>
@@ -72,9 +64,6 @@
   }
   li:hover {
     border-color: var(--ink);
-  }
-  .picked {
-    box-shadow: 0 0 0 2px var(--action);
   }
   .not-begun {
     border-style: dashed;

@@ -9,10 +9,9 @@
     kit: Kit;
     puzzle: string;
     rows: readonly { readonly name: string; readonly attempt: PuzzleAttempt }[];
-    picked: string | undefined;
     onpick: (student: string) => void;
   }
-  let { kit, puzzle, rows, picked, onpick }: Props = $props();
+  let { kit, puzzle, rows, onpick }: Props = $props();
 
   const STATUSES = [
     ['solved', m.attempts_solved],
@@ -44,14 +43,7 @@
 </div>
 <ul class="tiles" aria-label={m.attempts_boards()}>
   {#each filter === null ? rows : whoIs(filter) as { name, attempt } (attempt.student)}
-    <AttemptTile
-      {kit}
-      {puzzle}
-      {name}
-      {attempt}
-      isPicked={picked === attempt.student}
-      onopen={() => onpick(attempt.student)}
-    />
+    <AttemptTile {kit} {puzzle} {name} {attempt} onopen={() => onpick(attempt.student)} />
   {/each}
 </ul>
 

@@ -4,8 +4,6 @@
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
   import type { Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
-  import Fitted from '../../../ui/parts/Fitted.svelte';
   import { Search } from '../../../learning/puzzles/search.svelte.ts';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
@@ -15,10 +13,10 @@
   import { peopleOf, type Person } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
-  import { atMove, frameOf, shownTitle } from './attempt-frame.ts';
-  import AttemptDialog from './AttemptDialog.svelte';
+  import { atMove, shownTitle } from './attempt-frame.ts';
   import AttemptPlayer from './AttemptPlayer.svelte';
   import ClassAttempts from './ClassAttempts.svelte';
+  import LiveAttempt from './LiveAttempt.svelte';
   import { watchAttempts } from './watch-attempts.svelte.ts';
 
   /** The dashboard during a puzzle. A different puzzle creates a new component. */
@@ -35,9 +33,7 @@
 
   const { puzzle, solved, shown } = $derived(view.warmUp);
   let top = $state<HTMLElement>();
-  let picked = $state.raw<{ readonly student: string } | null>(null);
-  /** The student whose attempt is shown in full. */
-  let opened = $state.raw<Person | null>(null);
+  let picked = $state<string | null>(null);
 
   const { students } = $derived(view);
   const attempts = watchAttempts(() => ({ model, students }));
@@ -52,10 +48,13 @@
   const clock = new Ticking(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
   const people = $derived(
-    peopleOf({ students, claims: view.claims }, []).map((one, i): Person => {
+    peopleOf({ students, claims: view.claims }, []).map((one): Person => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
-      const isHere = students[i]?.is === 'here';
-      return { ...one, hasSolved: status === 'solved', trouble: why && isHere ? { kind: 'puzzle', why, ms: 0 } : null };
+      return {
+        ...one,
+        hasSolved: status === 'solved',
+        trouble: why && one.isHere ? { kind: 'puzzle', why, ms: 0 } : null,
+      };
     }),
   );
 
@@ -71,7 +70,7 @@
   /** The controls appear at the top, which may be far above the tile that was pressed. */
   async function project(attempt: ShownAttempt): Promise<void> {
     search.stop();
-    opened = null;
+    picked = null;
     await show(attempt);
     await tick();
     top?.focus();
@@ -86,12 +85,7 @@
 {#snippet board(one: Person)}
   {@const moves = attempts.get(one.student)?.moves}
   {#if moves === undefined}<p class="small">{m.attempts_none()}</p>{:else}
-    {@const { scene, words } = frameOf(kit, puzzle, { moves })}
-    <div class="board" aria-hidden="true" inert data-cuts>
-      <Fitted reflows={false}><SceneBoard {scene} tripMs={0} /></Fitted>
-    </div>
-    <p class="small">{words}</p>
-    <button class="button" aria-haspopup="dialog" onclick={() => (opened = one)}>{m.attempts_open()}</button>
+    <LiveAttempt {kit} {puzzle} {moves} onproject={(attempt: ShownAttempt) => void project(attempt)} />
   {/if}
 {/snippet}
 
@@ -119,25 +113,11 @@
       </AttemptPlayer>
     </div>
   {/if}
-  <ClassAttempts {kit} {puzzle} {rows} picked={picked?.student} onpick={(student: string) => (picked = { student })} />
+  <ClassAttempts {kit} {puzzle} {rows} onpick={(student: string) => (picked = student)} />
   <p class="muted small">{kit.puzzleWords(puzzle).why}</p>
 </StepLayout>
-{#if opened !== null}
-  <AttemptDialog
-    {kit}
-    {puzzle}
-    name={shownName(opened)}
-    moves={attempts.get(opened.student)?.moves ?? []}
-    onproject={(attempt: ShownAttempt) => void project(attempt)}
-    onclose={() => (opened = null)}
-  />
-{/if}
 
 <style>
-  .board {
-    aspect-ratio: 4 / 3;
-    contain: strict;
-  }
   .projected {
     padding: var(--s-2);
   }

@@ -36,7 +36,7 @@
     watch: HostView;
     /** True if embedded in a page that has its own heading. */
     within: boolean;
-    /** Goes beside the board, below the host's controls. */
+    /** Goes beside the board, above the host's controls. */
     aside?: Snippet | undefined;
   }
   let { model, view, watch, within, aside }: Props = $props();
@@ -119,8 +119,8 @@
 {/snippet}
 {#snippet panels()}
   <div class="panels stack-4">
-    {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
     {@render aside?.()}
+    {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
     {#if statePart !== undefined}<statePart.StatePanel referee={() => watch.game.referee} />{/if}
   </div>
 {/snippet}
@@ -137,7 +137,10 @@
 {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
 {#if goal === null}
   <div class="watch" class:within>
-    {@render board()}
+    <div class="boards stack-4">
+      {#if statePart?.Table}<statePart.Table {watch} {pinned} />{/if}
+      {@render board()}
+    </div>
     {@render panels()}
     <div class="stack-4">{@render history()}</div>
   </div>
@@ -161,6 +164,9 @@
     margin: 0 auto;
     padding: var(--s-2) var(--s-5) var(--s-4);
   }
+  .boards {
+    grid-template-columns: minmax(0, 1fr);
+  }
   .within {
     padding-inline: 0;
   }
@@ -175,7 +181,7 @@
     min-width: 0;
     padding: var(--s-3) var(--s-4);
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     .watch {
       grid-template: none / minmax(0, 1fr);
       padding: 0 0 var(--s-3);

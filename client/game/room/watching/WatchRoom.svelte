@@ -17,7 +17,7 @@
     watch: HostView;
     /** True if embedded in a page that has its own heading. */
     within?: boolean;
-    /** Goes beside the board, below the host's controls. */
+    /** Goes beside the board, above the host's controls. */
     aside?: Snippet | undefined;
   }
   let { model, view, watch, within = false, aside }: Props = $props();

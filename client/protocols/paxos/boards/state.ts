@@ -3,6 +3,7 @@ import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { generalIn, knowledgeOf, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
 import type { Standing } from '../../../replay/viewer/replay-part.ts';
 import type { StatePart } from '../../../game/room/protocol-parts.ts';
+import Table from './LiveTable.svelte';
 import { generalStanding, knowsNote } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 
@@ -14,4 +15,4 @@ function standing(referee: Referee, seat: Seat): Standing {
   return { ...own, note: own.note ?? note };
 }
 
-export default { StatePanel, standing } satisfies StatePart<Referee>;
+export default { StatePanel, Table, standing } satisfies StatePart<Referee>;

@@ -46,6 +46,8 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (blow !== undefined) return [BLOWS[blow]()];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
+  // The promise behind a refusal may have been a lower one than the latest.
+  if (shutBy !== undefined && state === 'refused') return [m.cell_shut_brief()];
   if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
   if (state === 'promised' && report) return [m.cell_reports({ pair: pairSign(report) }), pairSign(report)];
   if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
@@ -81,6 +83,9 @@ const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
   O4: m.fault_ignored,
   O5: m.fault_two_times,
   O6: m.fault_number,
+  O7: m.fault_unproven,
+  O8: m.fault_unproven,
+  X1: m.fault_unproven,
 };
 
 export const officerFaultWords = (rule: RuleId): string => (OFFICERS_FAULTS[rule] ?? m.fault_other)();

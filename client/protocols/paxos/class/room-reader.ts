@@ -9,7 +9,7 @@ import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { lessonAt } from '../../../game/model/room-view.ts';
 import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { holdingOf, sightsOf } from './seat-words.ts';
+import { holdingOf } from './seat-words.ts';
 import { taskOf } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
 import {
@@ -54,7 +54,7 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
   const trace: Trace = {
     numbers: new Set(),
     bids: [],
-    seats: newSeatViews(referee.settings, plot),
+    seats: newSeatViews({ ...game.setting, ...referee.settings }, plot),
   };
   return {
     follow(seen) {
@@ -62,15 +62,20 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
       followBids(trace, event, find);
       followSeats(trace.seats, event, find);
     },
-    taskOf: (seat, lastAct, now) => taskOf(trace.seats, seat, lastAct, now),
+    taskOf(seat, lastAct, now) {
+      const walkers = [...game.walkers.values()].filter(({ messenger }) => messenger.due !== null);
+      return taskOf(
+        trace.seats,
+        seat,
+        lastAct,
+        now,
+        walkers.map(({ letter }) => letter as Letter),
+      );
+    },
     read: (moment) => read(referee, trace, moment),
     holding(seat) {
       const view = trace.seats.views.get(seat);
       return view === undefined ? { lines: [] } : holdingOf(view, referee.chosen);
-    },
-    sights(seat, who) {
-      const view = trace.seats.views.get(seat);
-      return view === undefined ? [] : sightsOf(view, who);
     },
   };
 }

@@ -1,7 +1,9 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
-import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { orderAsTold, unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { patienceOf } from '../../../../shared/protocols/paxos/play/patience.ts';
+import { retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
+import { isRefused, OFFICERS_ORDER_MS, refusedAt } from '../../../../shared/protocols/paxos/play/patience.ts';
 import { moveFor } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
@@ -16,24 +18,48 @@ type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' |
 
 const ANY_TIME = '06:00';
 
-/** `lastAct`: game time of this seat's last act. */
-export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: number): Task | null {
+/** `lastAct`: game time of this seat's last act. `walkers` are the letters that are crossing the valley. */
+export function taskOf(
+  seats: SeatViews,
+  seat: Seat,
+  lastAct: number,
+  now: number,
+  walkers: readonly Letter[],
+): Task | null {
   const view = seats.views.get(seat);
   if (view === undefined || view.ended || rests(seats, seat)) return null;
-  if (seats.directed) return letterFor(seats, view) ?? cuedTask(view, Math.max(lastAct, seats.due.get(seat) ?? 0));
+  const from = Math.max(lastAct, seats.due.get(seat) ?? 0);
+  if (seats.directed) return letterFor(seats, view) ?? cuedTask(view, from);
+  if (view.down) return null;
   const cue = seats.scripts.due(seat);
-  if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view);
-  // An officer who has given the order is done, unless the lesson wants more. An order from the general doesn't do the officer's part.
-  const hasOrder = cue === null && view.order !== undefined;
+  if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view) ?? orderFor(seats, view);
+  // An officer who has given the order is done, unless the lesson wants more. A battle goes on until every army has its own.
+  const hasOrder = cue === null && view.order !== undefined && !view.header.battle;
   if (hasOrder && seats.ordered.has(seat)) return null;
+  // An order from the general doesn't do the officer's part.
   if (hasOrder && view.sent.length === 0) return { seat, todo: 'first', since: lastAct, begins: true };
-  const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience: patienceOf(view) }, now);
+  const patience = retryAt(view, true) - view.lastSentAt;
+  const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience }, now);
   if (act === null || (hasOrder && act.type === 'prepare')) return null;
-  const ready = cue?.since ?? readySince(view, act);
+  const todo = taskKindOf(act, view);
   return {
-    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready) },
+    ...{ seat, todo, since: Math.max(from, cue?.since ?? readySince(seats, view, act)) },
     begins: cue === null && act.type === 'prepare',
+    ...(cue === null && todo === 'again' && mayYetHear(seats, view, walkers) && { mayWait: true }),
   };
+}
+
+/** Whether an officer's round is still alive, with a letter of it on a general's desk or on its way. */
+function mayYetHear({ views }: SeatViews, view: PlayerView, walkers: readonly Letter[]): boolean {
+  if (isRefused(view) || view.mishap === 'raid') return false;
+  const letters = [...walkers, ...[...views.values()].flatMap((one) => (one.down ? [] : unanswered(one)))];
+  return letters.some((letter) => 'n' in letter && letter.n === view.proposer.highest);
+}
+
+/** In a battle, a general who has been told the time gives the order if their officer doesn't. */
+function orderFor({ learnt }: SeatViews, view: PlayerView): Task | null {
+  if (!view.header.battle || orderAsTold(view) === null) return null;
+  return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + OFFICERS_ORDER_MS, begins: false };
 }
 
 /** True if the lesson wants nothing of the seat: it is raided, it has no turn in the scene, or its part is over. */
@@ -65,13 +91,16 @@ function taskKindOf({ type }: PlayerCommand, { proposer }: PlayerView): TaskKind
 }
 
 /** When the last letter that this act needs arrived. For a new ballot number: when the wait for answers ended. */
-function readySince(view: PlayerView, act: PlayerCommand): number {
-  const { received, header, proposer, lastSentAt } = view;
-  if (act.type === 'prepare') return proposer.highest === 0 ? 0 : lastSentAt + patienceOf(view);
-  const needed = [...received.values()].filter(({ letter }) =>
-    act.type === 'accept' ? letter.kind === 'promise' && letter.n === act.n : letter.kind !== 'reject',
-  );
+function readySince({ learnt }: SeatViews, view: PlayerView, act: PlayerCommand): number {
+  const { received, header, proposer, seat } = view;
+  const replies = [...received.values()].filter(({ letter }) => 're' in letter && letter.n === proposer.highest);
+  if (act.type === 'prepare') {
+    if (proposer.highest === 0 || view.mishap === 'raid') return 0;
+    return Math.max(retryAt(view, true), refusedAt(view) ?? (header.battle ? 0 : (replies.at(-1)?.firstAt ?? 0)));
+  }
+  if (act.type !== 'accept') return learnt.get(seat) ?? 0;
+  const promises = replies.filter(({ letter }) => letter.kind === 'promise');
+  const firsts = promises.filter((one) => one === promises.find(({ letter }) => letter.from === one.letter.from));
   // Promises beyond the quorum change nothing.
-  const last = act.type === 'accept' ? needed[quorumOf(header.armies) - 1] : needed.at(-1);
-  return last?.firstAt ?? 0;
+  return firsts[quorumOf(header.armies) - 1]?.firstAt ?? 0;
 }

@@ -23,14 +23,17 @@ export interface SeatViews {
   readonly scene: Scene | null;
   /** True while the scene says whose turn it is. False without a scene, and in a step of free play. */
   directed: boolean;
-  /** The game time when each seat was last cued. */
+  /** The game time when each seat was last cued, or recovered from a raid. */
   readonly due: Map<Seat, number>;
+  /** The game time when each seat first knew a time, or was told one. */
+  readonly learnt: Map<Seat, number>;
   /** The seats that gave their army's order themselves. */
   readonly ordered: Set<Seat>;
   readonly notebooks: Map<Seat, Notebook>;
   readonly settings: RuleSettings;
 }
 
+/** `settings` are the watcher's header, which says as much about an officer's waits as their own does. */
 export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): SeatViews {
   const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null } as const;
   const seats = seatsOf(settings.armies);
@@ -40,6 +43,7 @@ export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): Se
     scene: scene ?? null,
     directed: scene !== undefined,
     due: new Map(),
+    learnt: new Map(),
     ordered: new Set(),
     notebooks: new Map(),
     settings,
@@ -48,14 +52,17 @@ export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): Se
 
 /** `find` knows every letter of the game up to this event, its own included. */
 export function followSeats(seats: SeatViews, event: GameEvent, find: (id: string) => Letter | null): void {
-  const { views, scripts, scene, due, notebooks, settings } = seats;
+  const { views, scripts, scene, due, learnt, notebooks, settings } = seats;
   const around: RedactionContext = { settings, find, notebook: (seat) => notebooks.get(seat) ?? EMPTY_NOTEBOOK };
   for (const [seat, view] of views) {
     const seen = redactForPlayer(event, seat, around);
     if (seen !== null) viewEvent(view, seen);
+    if (view.knowledge.known.size + view.knowledge.told.size === 0) learnt.delete(seat);
+    else if (!learnt.has(seat)) learnt.set(seat, event.at);
   }
   if (event.type === 'answered' || event.type === 'wrote') notebooks.set(event.by, event.notebook);
   if (event.type === 'ordered' && moverOf(event) !== null) seats.ordered.add(event.by);
+  if (event.type === 'recovered') due.set(event.seat, event.at);
   if (scene === null) scripts.follow(event, find);
   else if (event.type === 'stepped') seats.directed = stepAt(scene, event.step)?.do !== 'play';
   else if (event.type === 'cued') due.set(event.seat, event.at);

@@ -7,6 +7,7 @@
   import { dutifully } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import { hintsOn, retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
+  import { OFFICERS_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -53,9 +54,6 @@
 
   /** A seat in a game of Paxos. It holds what the player has tapped, and draws what the files beside it decide. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
-
-  /** For how long a general who has been told the time leaves the order to a person who is their officer. */
-  const OFFICERS_ORDER_MS = 15_000;
 
   const cast = castHere();
   const absenceOf = absenceHere();
@@ -140,7 +138,7 @@
   /** Changes when a letter arrives, and when the desk asks for something else. */
   const moment = (): string => [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
-  const line = $derived((letter === null && asides.line) || lineOf(agenda, { letter, progress, praise }));
+  const line = $derived(asides.line(letter !== null) ?? lineOf(agenda, { letter, progress, praise }));
 
   /** A move that is too early gets the same hints as one that is due, or the button would tell them apart. */
   const hints = $derived.by(() => {
@@ -223,7 +221,7 @@
 {/snippet}
 
 {#snippet scenery()}
-  {#if header.trick !== undefined && past === null && play.view.sent.length === 0}
+  {#if header.trick !== undefined && past === null && play.view.sent.length === 0 && asides.table.length < 2}
     <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
   {/if}
 {/snippet}

@@ -32,6 +32,9 @@ export class Asides {
   /** What the last tap led to. It lapses when anything happens to the player. */
   #last = $state.raw<{ moment: string; words: () => string; is?: 'waiting' | 'asking' } | null>(null);
 
+  /** The comment on a general's answer. A letter may come before it is read, so it stays until their next move. */
+  #comment = $state.raw<(() => string) | null>(null);
+
   readonly table = $derived.by(() => seenTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
 
   readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
@@ -64,8 +67,10 @@ export class Asides {
     return this.#current?.is === 'waiting';
   }
 
-  /** Takes the place of the desk's line while no letter is open. */
-  get line(): string | undefined {
+  /** Takes the place of the desk's line. */
+  line(hasLetter: boolean): string | undefined {
+    if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment();
+    if (hasLetter) return undefined;
     if (this.#current !== null && this.#current.is !== 'asking') return this.#current.words();
     if (this.#question !== null) return m.desk_quiz(this.#question);
     const verdicts = this.table.map(({ verdict }) => verdict);
@@ -85,6 +90,7 @@ export class Asides {
   /** A move puts an end to all supposing. */
   clear(): void {
     this.#supposed.clear();
+    this.#comment = null;
   }
 
   supposing(row: Row, cell: Cell): Press | undefined {
@@ -132,7 +138,8 @@ export class Asides {
           onpress: () => {
             this.#hasAnswered = true;
             meet('question');
-            this.#say(comment);
+            this.#comment = comment;
+            this.taps += 1;
           },
         }));
   }

@@ -85,6 +85,8 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
     header.trick === 'capture' &&
     ![...received.values()].some((one) => one.letter.kind === 'prepare' && one.letter.n === letter.n);
   if (letter.kind === 'accept') return (isUnasked ? m.desk_weigh_unasked : m.desk_weigh_accept)({ who });
+  if ([...received.values()].some((one) => one.letter.kind === 'accept' && one.letter.n === letter.n))
+    return m.desk_weigh_late({ who });
   return notebook.accepted === null ? m.desk_weigh_first({ who }) : m.desk_weigh_prepare({ who });
 }
 
@@ -124,7 +126,8 @@ function officersLine(agenda: Agenda): string {
   const { steps } = turnOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
   if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
-  if (view.mishap === 'raid' && steps[0] === 'ask') return m.desk_ask_first();
+  // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
+  if (view.mishap === 'raid' && steps.includes('ask')) return steps.length > 1 ? m.desk_raided() : m.desk_ask_first();
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);

@@ -20,7 +20,8 @@ export function storyOf(account: Account, reader: Reader): Story {
   const telling = tellingOf(account, reader);
   const { ending, attacked, stars } = account;
   const isScene = account.isScene || reader.isScene === true;
-  const isFought = isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen';
+  const isStopped = account.isStopped || reader.isStopped === true;
+  const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
@@ -28,7 +29,7 @@ export function storyOf(account: Account, reader: Reader): Story {
   const isExcuse = !stars.clean && (insight?.type === 'answers' || insight?.type === 'general');
   const isLucky = attacked !== null && !stars.agreed && !account.isParted;
   const orders = sentences(ordersWords(account).map(cast.sentence));
-  const headline = plain ? plainHeadline(account) : headlineOf(account);
+  const headline = plain ? plainHeadline(account) : isStopped ? stoppedHeadline(account) : headlineOf(account);
   const won = plain ? attacked !== null : account.won;
   const unfought = isFought ? null : m.dawn_battle_unfought();
   const miss = {
@@ -48,7 +49,11 @@ export function storyOf(account: Account, reader: Reader): Story {
     headline,
     won,
     outcome: plain ? headline.words : outcomeWords(account),
-    cause: plain ? plainCause(telling) : causeWords(telling, isFought),
+    cause: plain
+      ? plainCause(telling)
+      : isStopped && ending !== 'broken'
+        ? [m.dawn_sentence({ words: outcomeWords(account) })]
+        : causeWords(telling, isFought),
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
     battle: isFought ? battleOf(account, won && !account.isParted) : null,
@@ -65,6 +70,11 @@ function outcomeWords(account: Account): string {
   const [value, ...more] = timesOf(account);
   if (value === undefined) return m.dawn_head_undecided();
   return more.length === 0 ? m.dawn_head_chosen({ value }) : m.dawn_head_broken({ values: listed([value, ...more]) });
+}
+
+/** Neither side wins a battle that is stopped. */
+function stoppedHeadline({ outcome }: Account): Story['headline'] {
+  return { words: outcome === 'broken' ? m.dawn_stopped_broken() : m.dawn_stopped(), won: null };
 }
 
 /** Consensus alone is no success: the headline also goes by what the armies made of it. */

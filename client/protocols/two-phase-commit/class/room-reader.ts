@@ -60,22 +60,17 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
     },
     taskOf(seat, lastAct, now) {
       const view = views.get(seat);
-      return view === undefined || view.down || view.ended ? null : taskOf(view, scene !== undefined, lastAct, now);
+      if (view === undefined || view.down || view.ended) return null;
+      const task = taskOf(view, scene !== undefined, lastAct, now);
+      // A time-out allows a move, but waiting is as right while a classmate still has a letter to answer.
+      const isTimeOut = taskOf(view, scene !== undefined, lastAct, view.waitingSince) === null;
+      const isAwaited = [...views.values()].some((one) => !one.down && unanswered(one).length > 0);
+      return task && isTimeOut && isAwaited ? { ...task, mayWait: true } : task;
     },
     holding(seat) {
       const state = views.get(seat)?.notebook.state;
       const doubt = inDoubt(referee).some((one) => one === seat) ? [m.tpc_in_doubt()] : [];
       return { lines: state === undefined ? [] : [stateWords(state), ...doubt] };
-    },
-    sights(seat, who) {
-      const view = views.get(seat);
-      if (view === undefined) return [];
-      const letters = seat === OFFICER ? [...view.received.values()].map(({ letter }) => letter) : unanswered(view);
-      const lines = letters.map(({ from, kind }) => m.sight_reply({ who: who(from), letter: kind }));
-      return [
-        { label: m.sight_letters(), lines: lines.length > 0 ? lines.slice(-armies) : [m.sight_none()] },
-        { label: m.sight_notebook(), lines: [stateWords(view.notebook.state)] },
-      ];
     },
     read(): Reading {
       const result = outcomeOf(referee);

@@ -66,6 +66,8 @@ export interface Account extends AnyAccount<RuleId> {
   readonly isParted: boolean;
   /** The game is a scene of the story, which ends before any battle. */
   readonly isScene: boolean;
+  /** The game is a battle or a scene that was ended by hand, with no call for last orders. False without the record. */
+  readonly isStopped: boolean;
   readonly mistakes: readonly Mistake[];
   readonly alsoBlamed: readonly Mistake[];
   /** The proposals that rest on an unsafe move, each with that move. */
@@ -98,6 +100,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const last = game?.trails.at(-1);
   return {
     ...{ outcome, ending, won, stars, chosen, blame, isParted, isScene },
+    isStopped: index !== null && isStopped(index, verdict),
     fort: game?.fort ?? null,
     prelude: game?.vanguard ?? 0,
     known: inOrder(knows),
@@ -120,6 +123,13 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,
     ...partiesIn(index, game?.trails ?? []),
   };
+}
+
+function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): boolean {
+  if (header['battle'] !== true || events.some(({ type }) => type === 'dawn')) return false;
+  if (!events.some(({ type }) => type === 'ended')) return false;
+  if (header['scene'] !== undefined) return outcome === 'undecided';
+  return new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size < header.armies;
 }
 
 /** Each one takes a replay of the game. */

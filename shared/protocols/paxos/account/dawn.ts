@@ -61,10 +61,12 @@ export interface Dawn {
 export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
   const { outcome, mistakes } = account;
   const strike = strikeIn(game, reader);
-  const plain = withStrike(wholeTable(game, mistakes), strike);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
+  const whole = wholeTable(game, mistakes);
+  // Beside a wrong move, the red army's flag would make an innocent one look wrong.
+  const plain = culprits.length > 0 ? withGuesses(whole, culprits) : withStrike(whole, strike);
   const carry = agreed ? carryIn(game, agreed, reader) : null;
   return {
     table: outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry),
@@ -145,6 +147,16 @@ function linked(table: Table, rounds: readonly Round[], generals: readonly Seat[
       ? { ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: generals.includes(cell.general) })) }
       : row,
   );
+}
+
+/** Marks the round whose own officer took it for chosen without proof. */
+function withGuesses(table: Table, culprits: readonly Mistake[]): Table {
+  return table.map((row) => {
+    const guess = culprits.find(
+      ({ severity, by, value }) => severity === 'belief' && by === row.officer && value === row.value,
+    );
+    return guess && row.verdict === undefined ? { ...row, broke: row.broke ?? guess.rule } : row;
+  });
 }
 
 function withCarry(table: Table, { general, from, into }: Carry): Table {

@@ -87,7 +87,10 @@ export function ownMoveIn(
   { slips, shown }: Experience = { slips: [], shown: [] },
 ): OwnMove | null {
   const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
-  const choices = choicesIn(record, seat).filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq));
+  const choices = choicesIn(record, seat)
+    .filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq))
+    // Refusing the time that won anyway saved nobody.
+    .filter(({ kind, value }) => kind !== 'refused' || value !== verdict.chosen[0]?.value);
   const hasSlipped = (kind: Kind): boolean => RULES[kind].some((rule) => slips.includes(rule));
   const ranked = KINDS.toSorted((a, b) => shown.indexOf(a) - shown.indexOf(b)).flatMap((kind) =>
     choices.filter((one) => one.kind === kind).slice(0, MOST_OF_A_KIND),

@@ -24,6 +24,9 @@ const MISSION_SILENCE = 65_000;
 /** In a mission or a battle, each army backs off this much longer than the previous one after a rejection. */
 const BACKOFF = 20_000;
 
+/** For how long a general who has been told the time leaves the order to a person who is their officer. */
+export const OFFICERS_ORDER_MS = 15_000;
+
 export function patienceOf(view: PlayerView): number {
   const { seat, slowestReply, header } = view;
   if (header.mission !== undefined) return patienceInMission(view);
@@ -103,7 +106,7 @@ function isUnanswered({ received, proposer }: PlayerView): boolean {
 /** True if so many generals rejected the last ballot number that it cannot reach a quorum. */
 export const isRefused = (view: PlayerView): boolean => refusedAt(view) !== null;
 
-function refusedAt({ received, proposer, header }: PlayerView): number | null {
+export function refusedAt({ received, proposer, header }: PlayerView): number | null {
   const refusing = new Set<number>();
   for (const { letter, firstAt } of received.values()) {
     if (letter.kind === 'reject' && letter.n === proposer.highest) refusing.add(armyOf(letter.from));

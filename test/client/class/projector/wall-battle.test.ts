@@ -1,34 +1,67 @@
-import { expect, test } from 'vitest';
+/** What the projector shows while a class plays battles. */
+import { afterEach, expect, test } from 'vitest';
 import { battleOnWall } from '../../../../client/class/projector/wall-battle.ts';
-import dashboard from '../../../../client/protocols/paxos/class/dashboard.ts';
+import WallBattles from '../../../../client/class/projector/WallBattles.svelte';
+import { reviewOf } from '../../../../client/class/rooms/review.ts';
+import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+import { scene } from '../../../shared/protocols/paxos/table/games.ts';
+import { deskRoom, fakeClass } from '../../support/board.ts';
+import { paxos } from '../../support/class-protocols.ts';
+import { student } from '../../support/dashboard.ts';
+import { PLAYING } from '../../support/plan.ts';
+import { cleanup, render, screen } from '../../support/render.ts';
 
-const CHOSEN = { kind: 'chosen', value: '09:00' };
-const BROKEN = { kind: 'broken', values: ['08:00', '09:00'] };
+afterEach(cleanup);
 
-const shown = (phase, summary, members = ['m1', 'm2', null]) =>
-  battleOnWall({
-    code: 'ROOM',
-    protocol: { dashboard },
-    model: {
-      view: { phase, seats: members.map((member) => ({ member })), series: { number: 2 }, game: { session: 'now' } },
-    },
-    summary: { session: 'now', phase, slips: [{ seat: 'A1', rule: 'promise-kept' }], ...summary },
+const CHOSEN = `P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 A2 promise\ndeliver promise 1
+P1 accept 1 06:00 -> A1 A2\ndeliver accept 1\nA1 A2 accept\ndeliver accepted 1
+P1 announce 06:00 -> A1 A2\ndeliver P1 announce\nA1 orders attack 06:00\nA2 orders attack 06:00\n`;
+
+function shown(last, { phase = 'over', session = 'now', result = {} } = {}) {
+  const record = scene(`${CHOSEN}A3 orders attack ${last}`);
+  record.header.battle = true;
+  const set = { trick: 'copy', battles: [{ winner: last === '06:00' ? 'blue' : 'red', ...result }] };
+  return battleOnWall({
+    model: { view: { phase, set, seats: [], series: { number: 2 }, game: { session: 'now', running: true } } },
+    summary: { session },
+    review: reviewOf(paxos, record, judgeRecord(record), []),
   });
+}
 
-test.each([CHOSEN, BROKEN])('the projector keeps the outcome of a running battle in the fog: $kind', (outcome) => {
-  const nothing = [{ room: 'ROOM', number: 2, outcome: null }];
-  expect(shown('playing', { outcome })).toEqual(nothing);
-  expect(shown('playing', { outcome, phase: 'over', session: 'before' })).toEqual(nothing);
-  expect(shown('over', { outcome, session: 'before' })).toEqual(nothing);
+test('a running battle stays in the fog', () => {
+  expect(shown('07:00', { phase: 'playing' })).toMatchObject({ title: 'The echo', dawn: null });
+  expect(shown('07:00', { session: 'before' }).dawn).toBeNull();
 });
 
-test('at dawn, it shows the outcome without saying who erred', () => {
-  expect(shown('over', { outcome: CHOSEN })[0].outcome).toEqual({ kind: 'chosen', words: '09:00 chosen' });
-  expect(shown('over', { outcome: BROKEN })).toEqual([
-    { room: 'ROOM', number: 2, outcome: { kind: 'broken', words: expect.stringMatching(/^agreement broken$/i) } },
-  ]);
+test('at dawn, it shows the charge without saying who erred', () => {
+  expect(shown('06:00').dawn).toMatchObject({ words: 'Victory at 06:00', battle: { won: true } });
+  expect(shown('07:00').dawn).toMatchObject({ words: 'The armies split', battle: { won: false } });
 });
 
-test.each([CHOSEN, BROKEN])('it shows no outcome for somebody who played alone: $kind', (outcome) => {
-  expect(shown('over', { outcome }, ['m1', null, null])[0].outcome).toBeNull();
+test.each(['06:00', '07:00'])('it shows no result for somebody who played alone: %s', (last) => {
+  expect(shown(last, { result: { alone: true } })).toMatchObject({ dawn: null, set: { battles: [{ winner: null }] } });
+});
+
+async function wall(count, agenda = {}) {
+  const series = { number: 5, nextIn: null, ready: [], score: { blue: 3, red: 1 } };
+  const room = await deskRoom('ROOM0', { people: { P1: {} }, rest: { series, set: { trick: 'delay', battles: [] } } });
+  const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
+  const students = all.map(({ code }) => student(code, 'Ann', { room: code, seat: 'P1', role: 'player' }));
+  const { model, view } = fakeClass(all, { students, agenda: { ...PLAYING, ...agenda } });
+  const { container } = render(WallBattles, { model, view, protocol: paxos, step: { sets: true }, left: null });
+  await Promise.resolve();
+  room.model.close();
+  return container.textContent;
+}
+
+test('the score adds up the rooms, and a pause is shown', async () => {
+  expect(await wall(2)).toMatch(/The class 6, the red army 2.*Room 1.*The slow road.*NP1/s);
+  expect(screen.queryByText('Paused')).toBeNull();
+  await wall(2, { nightsHeld: true });
+  expect(screen.getByRole('status').textContent).toBe('Paused');
+});
+
+test('67 rooms have only their wins and losses', async () => {
+  expect(await wall(67)).not.toMatch(/NP1|slow road/);
+  expect(screen.getAllByRole('listitem').at(-1).textContent).toMatch(/^Room 67.*3–1$/s);
 });

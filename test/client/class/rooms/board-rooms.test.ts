@@ -39,9 +39,9 @@ async function board(all: readonly DeskRoom[], rest: Partial<DeskView> = {}, pro
   return { ...one, onroom };
 }
 
-async function inFull(all: readonly DeskRoom[], opened: string) {
+async function inFull(all: readonly DeskRoom[], opened: string, rest = {}) {
   rooms = all;
-  const { model, view } = fakeClass(all);
+  const { model, view } = fakeClass(all, rest);
   const onlead = vi.fn();
   render(RoomFull, { model, view, opened, onlead });
   await settled();
@@ -274,7 +274,8 @@ describe('one room in full', () => {
   ])('names nobody while names are hidden, in the phase %s', async (phase, rest) => {
     const people = { P1: {}, A1: { here: false }, A2: { program: true }, A3: { bot: true } };
     const one = await deskRoom('ROOM01', { phase, people, events: [accept], rest });
-    await inFull([one], 'ROOM01');
+    const place = { room: 'ROOM01', seat: 'P1', role: 'player' };
+    await inFull([one], 'ROOM01', { students: [{ student: 's1', name: 'NP1', place, is: 'here' }] });
     expect(document.body.innerHTML).toContain('NP1');
     hide('names', true);
     await vi.advanceTimersByTimeAsync(1000);

@@ -8,6 +8,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
 import { hide } from '../../../../client/class/model/hidden.svelte.ts';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
+import { PATIENCE_MS } from '../../../support/patience.ts';
+import { headerFor } from '../../../support/play.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 
 let rooms: readonly DeskRoom[] = [];
@@ -36,6 +38,8 @@ const listedNames = () =>
   list()
     .queryAllByRole('listitem')
     .map((row) => row.querySelector('bdi')?.textContent);
+const visit = (name: string) => fireEvent.click(within(entry(name)).getByRole('button'));
+const seatOf = (name: string) => vi.waitFor(() => within(screen.getByRole('group', { name: `What ${name} sees` })).getByRole('heading').closest('.seat'), { timeout: PATIENCE_MS });
 const BATTLE = { battle: true, series: { number: 1, nextIn: null, ready: [] } };
 
 /** A letter that lies before general 2. */
@@ -47,6 +51,8 @@ const LETTER: readonly GameEvent[] = [
 async function board(all: readonly DeskRoom[], students: readonly StudentOfClass[]) {
   rooms = all;
   const one = fakeClass(all, { students });
+  const header = headerFor('help', {}, { id: all[0].model.view.game.header.id, battle: true, wishes: { P1: '11:30' } });
+  one.request.mockResolvedValue({ ok: true, text: `${JSON.stringify(header)}\n` });
   render(RoomsBoard, { model: one.model, view: one.view, onroom: vi.fn() });
   await settled();
   return one;
@@ -61,22 +67,25 @@ test('while everybody has something to do, or waits as they should, nobody is hu
   expect(list().getByText('No one needs help right now')).toBeTruthy();
 });
 
-test('the first entry shows what its student sees, a question and the time until a bot covers, and sends one hint', async () => {
+test('an entry opens on its student’s own seat, and a hint sends only the words shown', async () => {
   const { request } = await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} }, rest: BATTLE })],
     [student('Ada', 'ROOM01', 'A2')],
   );
   await vi.advanceTimersByTimeAsync(41_200);
-  expect(entry('Ada').textContent).toMatch(/Idle 0:41.*Hasn’t replied to a letter yet.*A bot covers in 0:4\d/s);
-  expect(screen.getByRole('group', { name: 'What Ada sees' }).textContent).toMatch(
-    /From NP1.*prepare #1.*Notebook.*no promise/s,
-  );
+  expect(entry('Ada').textContent).toMatch(/Idle 0:41\s*Has a letter to answer.$/);
+  expect(screen.queryByRole('dialog')).toBeNull();
+  await visit('Ada');
+  const seat = await seatOf('Ada');
+  expect(seat.textContent).toMatch(/NP1.*refuse anything below #1.*Write #1 and promise/s);
+  expect(within(seat).getByRole('button', { name: /^Refuse/ }).closest('fieldset').disabled).toBe(true);
   const note = screen.getByRole<HTMLTextAreaElement>('textbox', { name: /^Ask/ }).value;
-  expect(note).toContain('Which number is higher');
+  expect(note).toContain('What does this letter ask for?');
+  request.mockClear();
   await fireEvent.click(button('Send a hint'));
   await settled();
   await fireEvent.click(button('Hint sent'));
-  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada', note });
+  expect(request).toHaveBeenCalledExactlyOnceWith('hint', { student: 'Ada', note, noteOnly: true });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(button('Send a hint')).toBeTruthy();
   await fireEvent.click(button('More for Ada'));
@@ -88,8 +97,8 @@ test('the first entry shows what its student sees, a question and the time until
   rooms[0].line.send('log', { session: 'g-ROOM01', from: 2, events: [{ ...answered, notebook }] });
   await rooms[0].line.flush();
   await vi.advanceTimersByTimeAsync(1000);
-  expect(entry('Ada').textContent).toContain('Waiting for a letter');
-  await vi.advanceTimersByTimeAsync(6000);
+  expect(screen.getByRole('dialog').textContent).toContain('Waiting for a letter');
+  expect(seat.textContent).not.toContain('Write #1 and promise');
   expect(listedNames()).toEqual([]);
 });
 
@@ -102,10 +111,20 @@ test('a general whose letter is held isn’t stuck, and a press on the card show
   await vi.advanceTimersByTimeAsync(120_000);
   expect(listedNames()).toEqual([]);
   await fireEvent.click(button(/^general 2: NA2/));
-  await settled();
-  expect(entry('Ada').contains(document.activeElement)).toBe(true);
-  expect(entry('Ada').textContent).toContain('Waiting for a letter');
-  expect(entry('Ada').textContent).not.toContain('prepare');
+  expect((await seatOf('Ada')).textContent).not.toContain('#1');
+  expect(screen.getByRole('dialog').textContent).toContain('Waiting for a letter');
+});
+
+test('an officer’s seat offers their own time, which only the record has', async () => {
+  const reply = { id: 'L2', from: 'A2', to: 'P1', kind: 'promise', n: 1, accepted: null, re: 'L1' };
+  const events = [
+    ...LETTER,
+    { seq: 3, at: 0, type: 'answered', by: 'A2', re: 'L1', reply, notebook: { promised: 1, accepted: null } },
+    { seq: 4, at: 0, type: 'delivered', letter: 'L2', copy: 1 },
+  ];
+  await board([await deskRoom('ROOM01', { events, people: { P1: {} }, rest: BATTLE })], [student('Bo', 'ROOM01', 'P1')]);
+  await fireEvent.click(button(/^officer 1: NP1/));
+  expect((await seatOf('Bo')).textContent).toMatch(/Propose 11:30.*Not yet/s);
 });
 
 test('a student who has moved and then stops is stuck, and the list keeps its order under the pointer', async () => {
@@ -130,7 +149,8 @@ test('hidden names and outcomes stay out of the cards and the list', async () =>
   await vi.advanceTimersByTimeAsync(61_000);
   await fireEvent.click(button('More controls'));
   await fireEvent.click(button('Hide names'));
-  expect(entry('A student').textContent).toMatch(/From officer 1.*prepare #1/s);
+  await visit('A student');
+  expect((await seatOf('A student')).textContent).toMatch(/officer 1.*below #1/is);
   expect(document.body.innerHTML).not.toMatch(/Ada|Cy|NA2|NP1/);
   await fireEvent.click(button('Hide outcomes'));
   expect(document.body.textContent).not.toMatch(/#1/);
@@ -140,6 +160,7 @@ test('a bot takes the seat of whoever is away', async () => {
   const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
   expect(screen.getByText('Is offline, and other players are waiting.')).toBeTruthy();
+  await visit('Ada');
   await fireEvent.click(button('Add a bot'));
   const { request, answer } = one.line.take('arrange');
   expect(request.command).toEqual({ type: 'bot', seat: 'A2', on: true });
@@ -173,18 +194,18 @@ test.each([
   expect(list().queryByRole('button', { name: /^Add a bot/ })).toBeNull();
 });
 
-test('four are named, and the rest on request', async () => {
+test('eight are named, and the rest on request', async () => {
   const all: DeskRoom[] = [];
-  for (let i = 1; i <= 3; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
+  for (let i = 1; i <= 5; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
   await board(
     all,
     all.flatMap(({ code }) => (['P1', 'P2'] as const).map((seat) => student(`${code} ${seat}`, code, seat))),
   );
   await vi.advanceTimersByTimeAsync(61_000);
   const region = list();
-  expect(region.getAllByRole('listitem')).toHaveLength(4);
+  expect(region.getAllByRole('listitem')).toHaveLength(8);
   await fireEvent.click(button('Show 2 more'));
-  expect(region.getAllByRole('listitem')).toHaveLength(6);
+  expect(region.getAllByRole('listitem')).toHaveLength(10);
 });
 
 const weak = (weakness: number) => ({
@@ -197,17 +218,17 @@ const weak = (weakness: number) => ({
   },
 });
 
-test('whoever holds up a room comes first, and then the weakest with their reasons', async () => {
+test('whoever holds up a room comes first, and then the weakest who are here, with their reasons', async () => {
   await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
-    [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n)))],
+    [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n))), student('Gone', '', 'A1', { ...weak(90), place: null, is: 'gone' })],
   );
   await vi.advanceTimersByTimeAsync(61_000);
-  expect(listedNames()).toEqual(['Ada', 'W70', 'W50', 'W40']);
+  expect(listedNames()).toEqual(['Ada', 'W70', 'W50', 'W40', 'W30']);
   await fireEvent.click(button(/^W70/));
-  expect(entry('W70').textContent).toContain('Earlier: The officer proposed their own time');
   expect(entry('W70').textContent).toContain('Weakest at “Picking the time”');
-  expect(entry('W70').textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
+  expect(screen.getByRole('dialog').textContent).toContain('Earlier: The officer proposed their own time');
+  expect(screen.getByRole('dialog').textContent).toContain('3 of 4 moves and 1 of 1 vote · Didn’t do the warm-up');
   await fireEvent.click(button('More controls'));
   await fireEvent.click(button('Hide outcomes'));
   expect(listedNames()).toEqual(['Ada']);
@@ -220,7 +241,8 @@ test('a failed ticket comes before any other weakness', async () => {
     student('Bo', 'ROOM01', 'A2', { struggle }),
   ]);
   expect(listedNames()).toEqual(['Bo', 'Ada']);
-  expect(entry('Bo').textContent).toContain('Exit ticket: 1 of 9 right, 2 unanswered');
+  await visit('Bo');
+  expect(screen.getByRole('dialog').textContent).toContain('Exit ticket: 1 of 9 right, 2 unanswered');
 });
 
 test('a mistake is told once, as what the student did', async () => {
@@ -258,7 +280,7 @@ test('the list of students says what each is doing, and can show only those who 
   await vi.advanceTimersByTimeAsync(62_000);
   const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('bdi')?.textContent);
   expect(names()).toEqual(['Cy', 'Bo', 'Zoe']);
-  expect(button(/^Bo officer 1 · writing a letter$/)).toBeTruthy();
+  expect(button(/^Bo officer 1 · waiting for a letter$/)).toBeTruthy();
   expect(button(/^Zoe general 2 · letter unanswered · 1:0\d Needs help$/)).toBeTruthy();
   await fireEvent.change(screen.getByRole('combobox', { name: 'Show' }), { target: { value: 'help' } });
   expect(names()).toEqual(['Zoe']);
@@ -268,7 +290,7 @@ test('the time away starts again after a student has been back', async () => {
   const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2')]);
   await vi.advanceTimersByTimeAsync(121_000);
-  expect(button('Add a bot')).toBeTruthy();
+  expect(entry('Ada').textContent).toContain('Offline 2:0');
   for (const here of [true, false]) {
     one.line.send('room', hostedRoom('ROOM01', { people: { A2: { here } } }));
     await one.line.flush();

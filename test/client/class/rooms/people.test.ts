@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../../../client/class/rooms/people.ts';
-import { follow, newTrace, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import { follow, newTrace, OVERDUE_MS, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import type { Stage } from '../../../../shared/compat/lessons/script.ts';
@@ -94,7 +94,7 @@ describe('a student needs help', () => {
 
   test('with answers from a majority and no time written, since the last one that it took', () => {
     expect(troubles(people(PROMISED, { stage: RESTING }))).toEqual([['P1', 'accept', LATE - 4000]]);
-    expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + STILL_MS - 1 }))).toEqual([]);
+    expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + OVERDUE_MS - 1 }))).toEqual([]);
   });
 
   test('who has been offline for longer than a reload takes, whether or not others wait for the seat', () => {
@@ -114,11 +114,11 @@ describe('a student needs help', () => {
     expect(idle([ordered('P1')])).toEqual([]);
   });
 
-  test('who has taken over from a bot, only a minute after that', () => {
+  test('who has taken over from a bot, only 40 seconds after that', () => {
     const seated: GameEvent = { ...numbered(LATE), type: 'seated', seat: 'A1', player: 'm9', bot: false };
     const events = [sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a'), seated];
     const after = (ms: number) => troubles(people(events, { stage: RESTING, now: LATE + ms }));
-    expect([after(STILL_MS - 1), after(STILL_MS)]).toEqual([[], [['A1', 'letter', STILL_MS]]]);
+    expect([after(OVERDUE_MS - 1), after(OVERDUE_MS)]).toEqual([[], [['A1', 'letter', OVERDUE_MS]]]);
   });
 
   test('and no bot, who is away and asks to come back', () => {
@@ -172,7 +172,7 @@ describe('nobody hurries a student', () => {
       at('P1', people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING, now }));
     expect(after(50_000)).toMatchObject({ doing: 'waits', trouble: null });
     // By now it may try again, and need not.
-    expect(after(5 * STILL_MS)).toMatchObject({ doing: 'writes', trouble: null });
+    expect(after(5 * STILL_MS)).toMatchObject({ doing: 'waits', trouble: null });
   });
 
   test('whose part in the lesson has not come yet, or is over', () => {

@@ -6,6 +6,7 @@ import {
   summaryOf,
   follow,
   newTrace,
+  OVERDUE_MS,
   type RoomSummary,
   type SummaryFold,
 } from '../../../../client/class/rooms/room-summary.ts';
@@ -145,33 +146,30 @@ describe('a room is stuck', () => {
 });
 
 describe('players', () => {
-  test('with a letter before them for a minute are idle, however much else they do', () => {
+  test('with a letter before them for 40 seconds are idle, however much else they do', () => {
     const events = [prepare(0, 1), arrives(0, 1)];
     const idle = (now: number, more: readonly GameEvent[] = []) =>
       summary([...events, ...more], now).idle.filter(({ seat }) => seat === 'A2');
-    expect(idle(STILL_MS - 1)).toEqual([]);
-    expect(idle(STILL_MS)).toEqual([{ seat: 'A2', todo: 'letter', since: 0, begins: false }]);
+    expect(idle(OVERDUE_MS - 1)).toEqual([]);
+    expect(idle(OVERDUE_MS)).toEqual([{ seat: 'A2', todo: 'letter', since: 0, begins: false }]);
     expect(idle(STILL_MS, [silent(1000, 1)])).toEqual([]);
     // A late copy of a letter that was answered asks for nothing.
     expect(idle(STILL_MS, [silent(1000, 1), arrives(1500, 1)])).toEqual([]);
   });
 
-  test('an officer who has something to do and does nothing for a minute is idle, until they give the order', () => {
+  test('an officer who has something to do and does nothing is idle, until they give the order', () => {
     const officers = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo, since }) => [seat, todo, since]);
     // Who has sent a number leaves the others time to answer. Who has sent none is asked to begin.
     const both = [prepare(4000, 1), prepare(5000, 2, 'P2')];
-    expect(officers(both)).toEqual([['P3', 'first', 0]]);
-    expect(officers(both, 5 * STILL_MS)).toEqual([['P3', 'first', 0]]);
-    const all = [...both, prepare(5000, 3, 'P3')];
-    expect(officers(all)).toEqual([]);
-    // The minute in which it was told to wait does not count.
-    expect(officers(all, 5 * STILL_MS)).toEqual([['P1', 'again', 64_000]]);
+    expect(officers(both, 63_999)).toEqual([['P3', 'first', 0]]);
+    // The 20 seconds in which the desk told them to wait don't count.
+    expect(officers(both, 64_000)).toContainEqual(['P1', 'again', 24_000]);
     const order: GameEvent = { ...numbered(0), type: 'ordered', army: 1, by: 'P1', value: null };
     expect(officers([order]).map(([seat]) => seat)).toEqual(['P2', 'P3']);
   });
 
-  test('an officer who never wrote is idle, whatever the others do; one who is to try again lets them finish', () => {
+  test('an officer who never wrote is idle, whatever the others do; one who is to try again may wait for a letter under way', () => {
     const idle = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo }) => [seat, todo]);
     const others = [
@@ -180,9 +178,8 @@ describe('players', () => {
     ];
     expect(idle([prepare(5000, 1), departs(5000, 1, 10 * STILL_MS)])).toEqual(others);
     expect(idle([prepare(5000, 1), arrives(5000, 1)])).toEqual([...others, ['A2', 'letter']]);
-    const walking = [prepare(0, 1), prepare(0, 2, 'P2'), prepare(0, 3, 'P3'), departs(0, 1, 10 * STILL_MS)];
-    expect(idle(walking, 5 * STILL_MS)).toEqual([]);
-    expect(summary(walking, 5 * STILL_MS).tasks.map(({ todo }) => todo)).toEqual(['again', 'again', 'again']);
+    const walking = [prepare(0, 1), prepare(0, 2, 'P2'), departs(0, 1, 10 * STILL_MS), departs(0, 2, null)];
+    expect(idle(walking, 5 * STILL_MS)).toEqual([['P2', 'again'], ['P3', 'first']]);
   });
 
   test('bots, and whoever is away, are not idle; an idle player stays so through a pause', () => {

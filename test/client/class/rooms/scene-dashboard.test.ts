@@ -1,6 +1,6 @@
 /** What the dashboard says about a room of students while a scene runs. */
 import { describe, expect, test } from 'vitest';
-import { follow, newTrace, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import { follow, newTrace, OVERDUE_MS, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
@@ -40,7 +40,7 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
     follow(paxos.dashboard.rooms, trace, watched);
     const asked = people.filter((seat) => moveAsked(viewOf(play, seat)) !== null);
     const at = (ms: number) => summaryOf(room, watched, trace, state.at + ms);
-    yield { asked, summary: at(STILL_MS), sooner: at(STILL_MS - 1) };
+    yield { asked, summary: at(STILL_MS), sooner: at(OVERDUE_MS - 1) };
     const [seat] = asked;
     if (seat === undefined) return;
     const view = viewOf(play, seat);

@@ -74,9 +74,10 @@ test('a student who is stuck in the puzzle is listed with their board, and can b
   request.mockResolvedValue({ ok: true, revision: 1, attempts });
   render(PuzzleDesk, { model, view, kit: paxos });
   const list = within(screen.getByRole('region', { name: 'Go and see' }));
-  await list.findByRole('group', { name: 'What Bo sees' });
-  expect(list.getByRole('listitem', { name: 'Bo' }).textContent).toMatch(/Stuck.*dead end/s);
+  expect((await list.findByRole('listitem', { name: 'Bo' })).textContent).toMatch(/Stuck.*dead end/s);
   expect(list.queryByText('Ann')).toBeNull();
-  await fireEvent.click(list.getByRole('button', { name: 'Send a hint' }));
-  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo', note: expect.stringContaining('winning position') });
+  await fireEvent.click(list.getByRole('button', { name: /^Bo/ }));
+  expect(screen.getByRole('group', { name: 'What Bo sees' }).textContent).toMatch(/1 of 1/);
+  await fireEvent.click(screen.getByRole('button', { name: 'Send a hint' }));
+  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo', note: expect.stringContaining('winning position'), noteOnly: true });
 });

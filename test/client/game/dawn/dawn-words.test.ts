@@ -26,10 +26,10 @@ const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo',
 const CROSSING = example('story-crossing');
 
 /** As BattleDawn.svelte puts it together. */
-function tell({ header, events }, seat, { slips = [], shown = [], names = NAMES, people = undefined } = {}) {
+function tell({ header, events }, seat, { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false } = {}) {
   const { game, account } = judged({
     header: { wishes: { P1: '06:00', P2: '07:00' }, ...header, battle: true },
-    events,
+    events: isStopped ? events : events.filter(({ type }) => type !== 'ended'),
   });
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const [dawn, telling, story] = [
@@ -77,7 +77,7 @@ describe('a battle that is won', () => {
     expect(tell(CROSSED, 'P1')).toMatchObject({
       headline: 'Consensus reached: 07:00',
       beats: ['Bo and Cy accepted #2 07:00, and so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
-      sources: ['saw a majority', 'saw a majority', 'told by you'],
+      sources: ['you had proof', 'Pia had proof', 'told by you'],
       rest: carried,
       whatIf: ['What if you had proposed 06:00?', 'Then army 1 could have marched alone at 06:00.'],
     });
@@ -197,8 +197,9 @@ describe('a battle that goes wrong', () => {
 
   test('by one hasty tap tells one mistake, and corrects its order too', () => {
     const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
-    const { beats, whatIf } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
+    const { beats, whatIf, table } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
     expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
+    expect(table.map(({ broke }) => broke)).toEqual(['O7', undefined]);
     expect(whatIf?.[1]).toBe('Then the armies wait for proof, and none attacks at the wrong time.');
   });
 
@@ -216,6 +217,12 @@ describe('a battle that goes wrong', () => {
       rest: 'Ann and Pia kept outbidding each other: 3 rounds failed that way.',
       whatIf: null,
     });
+  });
+
+  test('is no defeat if it is stopped', () => {
+    const { story, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', { isStopped: true });
+    expect(story).toMatchObject({ headline: { words: 'The battle was stopped', won: null }, battle: null });
+    expect(rest).toBe('No time was chosen.');
   });
 
   test('by rain blames nobody', () => {

@@ -43,6 +43,17 @@ describe('seating', () => {
     expect(live.desk.view.played.map(({ battle }) => battle)).toEqual([1, 2]);
   });
 
+  test.each([
+    [1, 0],
+    [2, 5],
+  ])('the score of a room of %i covers its sets, unless it would say who erred', async (students, blue) => {
+    const live = await started(students, { sets: true });
+    const [{ code }] = live.rooms;
+    await live.pass(2000, () => live.rooms[0].state.series === 6);
+    const { room } = await live.server.connect().ask('enter', { code, token: live.token, session: null, have: 0 });
+    expect(room.series).toMatchObject({ number: 6, score: { blue, red: 0 } });
+  });
+
   test('with sets, a room goes straight on to its next, and a later step begins a new one', async () => {
     const live = await started(2, { sets: true });
     const played = new Map();

@@ -29,6 +29,9 @@ test('a hint waits for a student who is offline, reaches nobody else, and ends w
   await instructor.request('hint', { student, note: ' Which is higher? ' });
   await back.until(() => back.desk.hint > first, 'another hint');
   expect(back.desk.hintNote).toBe('Which is higher?');
+  expect(back.desk).not.toHaveProperty('hintNoteOnly');
+  await instructor.request('hint', { student, note: 'Why?', noteOnly: true });
+  await back.until(() => back.desk.hintNoteOnly === true, 'a note alone');
   expect(other.desk.hint).toBeUndefined();
   await instructor.until(() => instructor.desk.students.some(({ hinted }) => hinted), 'the mark of a hint');
   expect(instructor.desk.students.filter(({ hinted }) => hinted)).toMatchObject([{ student }]);

@@ -21,9 +21,7 @@ import {
   type MarchReferee,
 } from '../../../../../shared/protocols/paxos/march/referee.ts';
 import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { GameReader, Reading as AnyReading, Sight, Task } from '../../../../class/model/protocol-parts.ts';
-import { sightsOf } from '../../class/seat-words.ts';
-import { fortName } from '../../words/forts.ts';
+import type { GameReader, Reading as AnyReading, Task } from '../../../../class/model/protocol-parts.ts';
 import { attackersIn } from '../tiles.ts';
 
 export interface Reading extends AnyReading, Table {
@@ -65,10 +63,6 @@ export function newReader(game: WatchedGame): GameReader {
       const isYetToBegin = !isAcceptor(seat) && hasMoved.get(seat) === false;
       return isYetToBegin ? { seat, todo: 'first', since: lastAct, begins: false } : taskOf(view, lastAct, now);
     },
-    sights(seat, who) {
-      const view = views.find((one) => one.seat === seat);
-      return view === undefined ? [] : sightsAtFort(view, who);
-    },
     read({ on, now }): Reading {
       const statuses = statusesIn(referee, !on);
       const run = runOf(statuses);
@@ -78,16 +72,6 @@ export function newReader(game: WatchedGame): GameReader {
       return { outcome: { kind }, armies, march, statuses, attackers: attackersIn(referee), since };
     },
   };
-}
-
-/** The fort of a general's oldest letter, or else the first one that the player hasn't seen taken. */
-function sightsAtFort(view: MarchView, who: (seat: Seat) => string): readonly Sight[] {
-  const asked = isAcceptor(view.seat) ? view.pending.find((letter) => !isMoot(view, letter)) : undefined;
-  const open = view.pages.filter(({ order }) => order === null);
-  const page = asked ? atFort(view.pages, asked.fort) : (open.find(({ ballot }) => ballot !== null) ?? open[0]);
-  if (page === undefined) return [];
-  const fort = fortName(view.header.march, page.fort);
-  return sightsOf(page.view, who).map((sight) => ({ ...sight, label: `${fort} · ${sight.label}` }));
 }
 
 function taskOf(view: MarchView, lastAct: number, now: number): Task | null {

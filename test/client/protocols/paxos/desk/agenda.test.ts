@@ -43,7 +43,7 @@ function deskAt(view, state = {}) {
   const agenda = agendaOf({ ...STATE, view, ...state });
   const letter = agenda.isUrgent ? null : (unanswered(view)[0] ?? null);
   const asides = new Asides(() => agenda);
-  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '' }), asides.line];
+  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '' }), asides.line(false)];
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
@@ -52,7 +52,7 @@ function deskAt(view, state = {}) {
   for (const { onpress } of offers) onpress();
   localStorage.clear();
   const hints = stepFor(agenda, letter).help ?? [];
-  return { line, aside, hints, answer: asides.line, stamps: offers.map(({ title }) => title), taps };
+  return { line, aside, hints, answer: asides.line(false), stamps: offers.map(({ title }) => title), taps };
 }
 
 const desk = (game, state?) => deskAt(game.play.view, state);
@@ -76,7 +76,9 @@ describe('an officer', () => {
   test('reads what a promise is, what the replies say, and who is silent', () => {
     const game = asking(battle('P1'));
     expect(desk(game)).toMatchObject({ line: m.desk_round_promise(), stamps: [] });
-    expect(desk(game.answer('A1')).line).toBe('A1 has promised, and has accepted no time yet. You need any two generals.');
+    expect(desk(game.answer('A1')).line).toBe(
+      'A1 has promised, and has accepted no time yet. You need any two generals.',
+    );
     expect(desk(game.answer('A2').by('P1', accept(1, '06:00'))).line).toBe(m.desk_crossing());
     expect(desk(game, TIMED_OUT).line).toBe(m.desk_silent({ who: 'A1, A2 and A3' }));
     expect(desk(game.answer('A1', 'A2')).line).toBe('A1 and A2 have accepted.');

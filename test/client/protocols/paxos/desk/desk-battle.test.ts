@@ -218,6 +218,8 @@ describe('a general', () => {
     expect([prompt(), stamps()]).toEqual(['Is 06:00 chosen?', ['Yes', 'No', 'I can’t know']]);
     await tap('I can’t know');
     expect([prompt(), stamps(), game.moves]).toEqual([m.desk_quiz_right(), [], []]);
+    await pass(game.by('P3', prepare(3)), 1);
+    expect([prompt(), stamps().length]).toEqual([m.desk_quiz_right(), 3]);
     cleanup();
     await chosen(battle('A2')).sit();
     expect(stamps()).toEqual([]);

@@ -43,8 +43,9 @@ test('every mistake is marked where it was made, and nothing else is', () => {
       unsafe.filter((one) => table.length > 0 && !marks.some((mark) => isAt(mark, one))),
       id,
     ).toEqual([]);
+    const made = [...unsafe, ...account.mistakes.filter(({ severity }) => severity === 'belief')];
     expect(
-      marks.filter((mark) => !unsafe.some((one) => isAt(mark, one) && one.rule === mark.rule)),
+      marks.filter((mark) => !made.some((one) => isAt(mark, one) && one.rule === mark.rule)),
       id,
     ).toEqual([]);
     const guessers = account.mistakes.flatMap(({ by, severity }) => (severity === 'belief' ? armyOf(by) : []));

@@ -2,19 +2,16 @@
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
   import type { Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import Dialog from '../../../ui/parts/Dialog.svelte';
   import AttemptPlayer from './AttemptPlayer.svelte';
 
   /** One student's attempt in full, to replay or project. It follows their moves. */
   interface Props {
     kit: Kit;
     puzzle: string;
-    name: string;
     moves: readonly string[];
     onproject: (attempt: ShownAttempt) => void;
-    onclose: () => void;
   }
-  let { kit, puzzle, name, moves, onproject, onclose }: Props = $props();
+  let { kit, puzzle, moves, onproject }: Props = $props();
 
   /** Stepping back makes a copy, which the student's later moves can't change. */
   let paused = $state.raw<ShownAttempt | null>(null);
@@ -22,17 +19,14 @@
   const attempt: ShownAttempt = $derived(paused ?? { moves, at: moves.length });
 </script>
 
-<Dialog title={name} {onclose}>
-  <AttemptPlayer
-    {kit}
-    {puzzle}
-    {attempt}
-    onstep={(at: number) => (paused = at < attempt.moves.length ? { ...attempt, at } : null)}
-  >
-    <button class="button primary" disabled={attempt.moves.length === 0} onclick={() => onproject(attempt)}>
-      {m.attempts_project()}
-    </button>
-  </AttemptPlayer>
-  <p class="small muted">{paused ? m.attempts_paused() : m.attempts_live()}</p>
-  <p class="small muted">{m.attempts_how()}</p>
-</Dialog>
+<AttemptPlayer
+  {kit}
+  {puzzle}
+  {attempt}
+  onstep={(at: number) => (paused = at < attempt.moves.length ? { ...attempt, at } : null)}
+>
+  <button class="button" disabled={attempt.moves.length === 0} onclick={() => onproject(attempt)}>
+    {m.attempts_project()}
+  </button>
+</AttemptPlayer>
+<p class="small muted">{paused ? m.attempts_paused() : m.attempts_live()}</p>

@@ -1,0 +1,77 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import NeedChip from './NeedChip.svelte';
+  import { needOf, type Person } from './people.ts';
+  import { shownName, statusWords } from './people-words.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** Students with one line each, which says how they are doing. */
+  interface Props {
+    people: readonly Person[];
+    /** Their rooms, while those play. */
+    cards: readonly RoomCardModel[];
+    /** They are all in one room, so their seats stand in for its number. */
+    isRoom?: boolean;
+    onpick: (student: string) => void;
+  }
+  let { people, cards, isRoom = false, onpick }: Props = $props();
+
+  const uid = $props.id();
+  const protocols = offeredProtocols();
+</script>
+
+<ul>
+  {#each people as one, i (one.student)}
+    {@const card = cards.find(({ code }) => code === one.room?.code)}
+    {@const need = needOf(one)}
+    <li aria-labelledby="{uid}-{i}">
+      <button class="bare-button" aria-haspopup="dialog" onclick={() => onpick(one.student)}>
+        <span class="name breaks">
+          {#if isRoom && one.seat !== null}<Badge seat={one.seat} />{/if}
+          <bdi class="bold" id="{uid}-{i}">{shownName(one)}</bdi>
+          {#if card && !isRoom}<span class="where small muted">{m.board_room({ number: card.number })}</span>{/if}
+        </span>
+        {#if need !== null}<NeedChip {need} trouble={one.trouble} />{/if}
+        <span class="small full-row">{statusWords(protocols, card?.protocol, one)}</span>
+      </button>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    border: 1px solid var(--edge);
+    border-radius: var(--r-control);
+    background: var(--raised);
+  }
+  li + li {
+    border-top: 1px solid var(--edge);
+  }
+  button {
+    --chip: 1.375rem;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: start;
+    column-gap: var(--s-1);
+    width: 100%;
+    padding: var(--s-1) var(--s-2);
+    outline-offset: -3px;
+    text-align: start;
+  }
+  button:hover {
+    background: var(--sunk);
+  }
+  button span {
+    line-height: 1.25;
+  }
+  .name :global(.badge) {
+    width: 1.25rem;
+    height: 1.25rem;
+    vertical-align: -0.25rem;
+  }
+  .where {
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,80 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { GameHeader } from '../../../shared/engine/game/header.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
+  import { LivePlayerGame } from '../../game/model/live-player-game.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { providePresence } from '../../ui/board/absence.ts';
+  import { provideCast } from '../../ui/parts/cast.ts';
+  import WithProtocol from '../../ui/parts/WithProtocol.svelte';
+  import { namesAt } from '../../ui/words/named-cast.ts';
+  import { refusalWords } from '../../ui/words/refusals.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** A player's seat in a running game, drawn by their own desk from their own log. Another game or seat makes another one. */
+  interface Props {
+    model: ClassModel;
+    card: RoomCardModel;
+    session: string;
+    seat: Seat;
+  }
+  let { model, card, session, seat }: Props = $props();
+
+  const { protocol, model: room } = untrack(() => card);
+  provideCast(
+    () => card.summary ?? {},
+    () => (card.view === null ? new Map() : namesAt(card.view)),
+  );
+  providePresence(() => card.view?.seats ?? []);
+
+  let game = $state.raw<{ readonly header: GameHeader; readonly play: LivePlayerGame }>();
+  let failure = $state<string>();
+  let taken = 0;
+
+  function catchUp({ header, play }: NonNullable<typeof game>): void {
+    const events = room.watch?.header.id === header.id ? room.watch.game.seen.map(({ event }) => event) : [];
+    const news = perspectiveOf({ protocol, header, events }, seat).events.slice(taken);
+    taken += news.length;
+    if (news.length > 0) untrack(() => play.take(news));
+  }
+
+  // A watcher's header lacks the seats' secrets, such as an officer's own time. The record's has them.
+  void untrack(() => model.request('session', { session })).then((reply) => {
+    if (!reply.ok) return void (failure = refusalWords(reply));
+    const header = JSON.parse(reply.text.split('\n', 1).join('')) as GameHeader;
+    game = { header, play: new LivePlayerGame(protocol.playerHeader(header, seat), seat, protocol) };
+  });
+  $effect.pre(() => game && catchUp(game));
+</script>
+
+<div class="mirror">
+  {#if game === undefined}
+    <p class="waiting-note" role="status">{failure ?? m.board_entering()}</p>
+  {:else}
+    {@const { play } = game}
+    <WithProtocol of={play.header}>
+      {#snippet children({ desk: Desk })}
+        <Desk
+          {play}
+          {room}
+          act={() => Promise.resolve(null)}
+          now={room.now}
+          connected
+          paused={card.summary?.phase === 'paused'}
+          lesson={room.lesson}
+          isMirror
+        />
+      {/snippet}
+    </WithProtocol>
+  {/if}
+</div>
+
+<style>
+  .mirror {
+    height: clamp(30rem, 100dvh - 9rem, 38rem);
+    border: 1px solid var(--edge);
+    background: var(--paper);
+  }
+</style>

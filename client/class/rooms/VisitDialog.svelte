@@ -1,0 +1,93 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../protocol.ts';
+  import Dialog from '../../ui/parts/Dialog.svelte';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { hidden } from '../model/hidden.svelte.ts';
+  import HelpActions from './HelpActions.svelte';
+  import NeedChip from './NeedChip.svelte';
+  import { needOf, type Person } from './people.ts';
+  import { missedWords, mistakeWords, questionWords, shownName, statusWords, weakSpotWords } from './people-words.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+  import SeatMirror from './SeatMirror.svelte';
+
+  /** One student's own screen, and beside it what is wrong and how to help. */
+  interface Props {
+    model: ClassModel;
+    one: Person;
+    /** Their room, while it plays. */
+    card: RoomCardModel | undefined;
+    /** Given in a puzzle: draws a student's board. */
+    board?: Snippet<[Person]> | undefined;
+    /** Left out if their room is open already. */
+    onroom?: (code: string) => void;
+    onclose: () => void;
+  }
+  let { model, one, card, board, onroom, onclose }: Props = $props();
+
+  const protocols = offeredProtocols();
+
+  const { seat, trouble, struggle } = $derived(one);
+  const name = $derived(shownName(one));
+  const need = $derived(needOf(one));
+  const status = $derived(statusWords(protocols, card?.protocol, one));
+  const details = $derived(
+    [mistakeWords(one), struggle && weakSpotWords(protocols, struggle), struggle && missedWords(struggle)].filter(
+      (words) => words && words !== status,
+    ),
+  );
+  const session = $derived(card?.view?.phase === 'playing' && seat !== null ? card.view.game?.session : undefined);
+  const hasScreen = $derived(!hidden.outcomes && (board ?? session) !== undefined);
+  const question = $derived.by(() => {
+    if (hidden.outcomes || trouble?.kind === 'away') return '';
+    if (board !== undefined) return m.people_ask_puzzle();
+    return card ? questionWords(card.protocol, one, card.summary?.tasks.find((at) => at.seat === seat)?.todo) : '';
+  });
+</script>
+
+<Dialog title={name} {onclose} roomy={hasScreen}>
+  <div class="visit" class:hasScreen>
+    <div class="stack-3">
+      {#if card !== undefined}
+        {@const { number, protocol } = card}
+        <p class="muted">
+          {seat === null ? m.board_room({ number }) : m.people_where({ number, who: protocol.cast.label(seat) })}
+        </p>
+      {/if}
+      <p>
+        {#if need !== null}<NeedChip {need} {trouble} />{/if}
+        {status}
+        {#if one.hasHadHint}<b>{m.people_hinted()}</b>{/if}
+      </p>
+      {#each details as words (words)}<p class="small muted">{words}</p>{/each}
+      {#if card !== undefined || (board !== undefined && !one.hasSolved)}
+        <HelpActions {model} {one} {name} {question} {card} {onroom} />
+      {/if}
+    </div>
+    {#if hasScreen}
+      <div class="screen" role="group" aria-label={m.people_sees({ name })}>
+        {#if board}{@render board(one)}{:else if card && seat && session}
+          {#key `${session} ${seat}`}<SeatMirror {model} {card} {session} {seat} />{/key}
+        {/if}
+      </div>
+    {/if}
+  </div>
+</Dialog>
+
+<style>
+  .visit {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-items: start;
+    gap: var(--s-4);
+  }
+  @media (min-width: 62rem) {
+    .hasScreen {
+      grid-template-columns: minmax(0, 1fr) 18rem;
+    }
+    .screen {
+      order: -1;
+    }
+  }
+</style>

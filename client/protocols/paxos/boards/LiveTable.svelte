@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
+  import { isInstance } from '../../../../shared/engine/replay/session-index.ts';
+  import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
+  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+  import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
+  import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+  import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
+  import type { WatchProps } from '../../../game/room/protocol-parts.ts';
+  import Board from '../../../ui/board/Board.svelte';
+  import RoundTable from './RoundTable.svelte';
+
+  /** The whole table of a game that is being watched. */
+  let { watch, pinned }: WatchProps = $props();
+
+  const { armies } = $derived(watch.header);
+  const generals = $derived(acceptorsOf(armies));
+  const rows = $derived.by(() => {
+    const { seen, setting, walkers, referee } = watch.game;
+    const record = { header: setting, events: seen.map(({ event }) => event) } as SessionRecord;
+    const index = sessionIndexOf(record);
+    // A fort and a game of announcements keep their boards.
+    if (isInstance(index) || index.header.letters === 'announcements') return null;
+    const game = gameOf(index, judgeRecord(record));
+    // A letter that is still walking hasn't been delayed. It will arrive later.
+    const walking = [...walkers.values()].flatMap(({ letter, messenger }) => (messenger.due === null ? [] : letter.id));
+    const trails = game.trails.map((one) =>
+      walking.includes(one.letter.id) && !referee.messages.ended ? { ...one, arrived: one.arrived ?? Infinity } : one,
+    );
+    return wholeTable({ ...game, trails }, accountOf(game.verdict, index).mistakes, index.seqs.at(-1));
+  });
+</script>
+
+{#if rows !== null}
+  <div class="table">
+    <Board far={generals} near={proposersOf(armies)} camp={pinned}>
+      {#snippet table(room)}
+        <RoundTable table={rows} {generals} {room} slack={60} matters={({ n }: Round) => n === rows.at(-1)?.n} />
+      {/snippet}
+    </Board>
+  </div>
+{/if}
+
+<style>
+  .table {
+    height: clamp(26rem, 100dvh - 11rem, 40rem);
+  }
+</style>
