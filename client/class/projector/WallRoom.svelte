@@ -45,7 +45,7 @@
         <span>
           <Badge {seat} />
           {#if member !== null}
-            <WallName {name} width={width / row.length - 0.85 * size} height={1.2 * size} most={0.7 * size} />
+            <WallName {name} width={width / row.length - 1.1 * size} height={1.2 * size} most={0.7 * size} />
           {/if}
         </span>
       {/each}

@@ -107,19 +107,14 @@
     font-weight: 700;
   }
   .name {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 0.2em;
     font-weight: 700;
   }
-  .name :global(.badge) {
-    width: 1.55em;
-    height: 1.55em;
-  }
-  .name :global(.icon) {
-    width: 1em;
-    height: 1em;
+  /* They run with the text, which leaves a long name the seat's whole width. */
+  .name :global(:is(.badge, .icon)) {
+    display: inline-block;
+    width: 1.2em;
+    height: 1.2em;
+    vertical-align: -0.25em;
   }
   .seat span,
   bdi {

@@ -348,6 +348,7 @@
     min-height: 0;
     flex: 0 1 8rem;
     align-content: center;
+    margin-bottom: auto;
     color: var(--on-valley);
     text-shadow: 0 0 0.5rem var(--valley);
     text-align: center;
