@@ -48,6 +48,7 @@ function figuresOf(students: readonly StudentResult[]) {
       guesser: understanding('guesser'),
       cannotTell: understanding('cannot-tell'),
       helpOnly: understanding('help-only'),
+      leaves: understanding('leaves'),
       idle: understanding('idle'),
     },
     ranked: rounded(mean(pairs), 2),

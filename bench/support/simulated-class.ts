@@ -11,6 +11,7 @@ import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
+import { SCHEME } from '../../shared/class/model/marks.ts';
 import { BATTLE_PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -19,7 +20,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { ClassView, DeskView } from '../../shared/wire/class-view.ts';
 import type { MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
@@ -33,7 +34,7 @@ const QUESTIONS_PER_DISCUSSION = 2;
 /** Pings run in real time, and none is answered while the students, who share the server's thread, solve a puzzle. */
 const PATIENT = JSON.stringify({ pongMs: 60 * 60_000 });
 
-/** One who `leaves` plays correctly, and goes home just before the exit ticket. */
+/** One who `leaves` plays correctly, and goes home after three answers in the exit ticket. */
 export type Behaviour = Habit | 'leaves';
 
 export interface StudentResult {
@@ -153,6 +154,11 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   });
 
   const gone = new Set<(typeof students)[number]>();
+  for (const one of students.filter(({ habit }) => habit === 'leaves')) {
+    one.socket.on('class', (own: ClassView) => {
+      if (own.role === 'student' && own.quiz?.answered === 3) gone.add(one);
+    });
+  }
 
   async function pass(seconds: number, isMeasured = false): Promise<void> {
     for (let second = 0; second < seconds; second += 1) {
@@ -161,6 +167,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       for (let i = 0; i < 6; i += 1) await turn();
       const ticks = students.filter((one) => !gone.has(one)).map(({ student }) => student.tick(clock.now()));
       await Promise.race([Promise.all(ticks), dropped]);
+      for (const { habit, socket } of gone) if (habit === 'leaves') socket.disconnect();
       for (const { student, idle, moveless } of isMeasured ? students : []) {
         idle.count(student.doing === null);
         moveless.count(student.doing !== 'move');
@@ -182,11 +189,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(afterStep?: (kind: StepKind) => Promise<void>): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
-      for (const one of students.filter(({ habit }) => habit === 'leaves' && kind === 'ticket')) {
-        gone.add(one);
-        one.socket.disconnect();
-      }
-      if (index > 0) await teach({ type: 'go', from: index - 1, to: index });
+      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: SCHEME });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'battles'));
       await afterStep?.(kind);
@@ -219,7 +222,13 @@ export async function teachClass(
     (await view()).students.map(({ student, name }) => [student, name]),
   );
 
-  await teach({ type: 'assign', task: questionSet(conceptsOf(paxos.outline)), title: null, until: null });
+  await teach({
+    type: 'assign',
+    task: questionSet(conceptsOf(paxos.outline)),
+    title: null,
+    until: null,
+    scheme: SCHEME,
+  });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });

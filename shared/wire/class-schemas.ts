@@ -10,7 +10,7 @@ import { allPuzzles } from '../learning/puzzles/puzzles.ts';
 import { MOST_NAMES } from '../engine/room/names.ts';
 import { protocolId, roomSettings } from '../engine/room/settings-schema.ts';
 import { MOST_MOVES, KEEP_DAYS } from '../class/model/commands.ts';
-import { MARK_KINDS } from '../class/model/marks.ts';
+import { MARK_KINDS, SCHEME } from '../class/model/marks.ts';
 import { STAGES } from '../class/model/discussion.ts';
 import { planSteps } from '../class/steps/table.ts';
 import { tidyLine } from '../class/tidy-line.ts';
@@ -23,6 +23,7 @@ import { LONGEST_TOPIC, MOST_DATES } from '../class/model/meetings.ts';
 
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
+const scheme = v.exactOptional(v.literal(SCHEME));
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
 /** An address must not take it for a meeting's number. */
@@ -37,6 +38,7 @@ const assignmentTerms = {
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
   meeting: v.exactOptional(v.nullable(meetingKey)),
+  scheme,
 };
 
 const shortId = v.pipe(v.string(), v.maxLength(60));
@@ -204,6 +206,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       preview: v.exactOptional(v.literal(true)),
       from: numberOrNone,
       to: numberOrNone,
+      scheme,
     }),
     v.strictObject({
       type: v.literal('slide'),

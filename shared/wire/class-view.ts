@@ -1,4 +1,5 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
+import type { Countable } from '../class/marks/activities.ts';
 import type { Counting } from '../class/marks/counting.ts';
 import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
 import type { Task, Worksheet } from '../class/model/homework.ts';
@@ -276,6 +277,8 @@ export interface DeskView {
   readonly ticket: TicketView;
   /** Whether the current warm-up, vote or exit ticket counts. */
   readonly counting?: Counting;
+  /** The same for every activity of this sitting so far. */
+  readonly countables?: readonly Countable[] | undefined;
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
   readonly marking: Pick<Marking, 'gradeBy' | 'changes' | 'uploads'>;
   readonly keeping: Keeping;

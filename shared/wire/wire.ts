@@ -84,6 +84,8 @@ export const EXCUSES_SINCE = 9;
 export const DATES_SINCE = 9;
 /** A meeting's date can have a calendar day. */
 export const DAYS_SINCE = 10;
+/** Before this, `count-activity` is refused once the class has left the activity. */
+export const EARLIER_ACTIVITIES_SINCE = 10;
 /** A battle's messengers walk slowly if the red army's commander has this version. */
 export const SLOW_FOR_RED_SINCE = 10;
 /** The first version that knows sets of battles, in which the red army also captures and raids. */

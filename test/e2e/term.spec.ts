@@ -23,13 +23,13 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   const runMeeting = async (phone: Page) => {
     await besideDesk(page, (desk) => desk.teach({ type: 'plan', steps: STEPS }));
     await instructor.next('Start exit ticket').click();
-    const counts = page.getByRole('checkbox', { name: 'The exit ticket counts' });
+    await answer(phone);
+    await instructor.next('Wrap up').click();
+    const counts = page.getByRole('checkbox', { name: 'Exit ticket' });
     await counts.click();
     await expect(counts).not.toBeChecked();
     await counts.click();
     await expect(counts).toBeChecked();
-    await answer(phone);
-    await instructor.next('Wrap up').click();
   };
 
   await test.step('the instructor secures a way back in', async () => {

@@ -4,6 +4,7 @@
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
 import type { ClassCommand, StudentCommand } from '../../../shared/class/model/commands.ts';
+import { SCHEME } from '../../../shared/class/model/marks.ts';
 import { roundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
 import type { ClassView, SittingView } from '../../../shared/wire/class-view.ts';
@@ -160,7 +161,10 @@ export class ClassModel {
       if (!sends) return refused('unknown-section');
     }
     const step = WITHIN_STEP.has(command.type) ? stepIn(this.view) : null;
-    return this.#noting(this.#outbox.add({ kind: 'teach', command }, step), step !== null);
+    // However a meeting or a homework was prepared, one of these begins it.
+    const sent: ClassCommand =
+      command.type === 'go' || command.type === 'assign' ? { ...command, scheme: SCHEME } : command;
+    return this.#noting(this.#outbox.add({ kind: 'teach', command: sent }, step), step !== null);
   };
 
   readonly study = (command: StudentCommand): Promise<Refused | null> =>

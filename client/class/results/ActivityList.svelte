@@ -4,12 +4,8 @@
   import type { Activity } from '../../../shared/class/model/evidence.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { offeredProtocols } from '../../protocol.ts';
-  import AnswerText from '../../learning/questions/AnswerText.svelte';
-  import { questionSummary } from '../../learning/questions/words.ts';
-  import { dateWords } from '../../ui/words/dates.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
-  import { puzzleTitle } from '../../ui/words/by-id.ts';
+  import ActivityName, { activityName } from './ActivityName.svelte';
 
   /** Everything that a participation mark counts, whether it was done or missed. */
   interface Props {
@@ -26,7 +22,6 @@
     partner: m.activity_missed,
   };
 
-  const protocols = offeredProtocols();
   const uid = $props.id();
   const outcomes = $derived(activities.filter(({ excused }) => !excused).map(({ done }) => done));
   let saving = $state<Activity | null>(null);
@@ -36,20 +31,6 @@
     saving = activity;
     await onexcuse?.(activity, on);
     saving = null;
-  }
-
-  function nameOf({ kind }: ActivityView, index: number): string {
-    const number = activities.slice(0, index + 1).filter((one) => one.kind === kind).length;
-    const isAlone = activities.filter((one) => one.kind === kind).length === 1;
-    return {
-      game: () => m.activity_game({ number }),
-      vote: () => m.activity_vote({ number }),
-      'warm-up': () => (isAlone ? m.plan_warm_up() : m.activity_puzzle({ number })),
-      play: m.activity_play,
-      ticket: m.plan_ticket,
-      homework: m.activity_homework,
-      'homework end': m.activity_homework_end,
-    }[kind]();
   }
 
   /** Homework may not be due yet. */
@@ -82,17 +63,10 @@
       {#each activities as one, i (i)}
         <li>
           <p class="breaks">
-            {nameOf(one, i)}
-            <span class="small muted">
-              {#if one.kind === 'game' && one.at !== null}
-                {dateWords(one.at)}
-              {:else if one.kind === 'warm-up' && one.puzzle !== undefined}
-                {puzzleTitle(one.puzzle)}
-                {#if one.done}· {one.solved ? m.activity_solved() : m.activity_tried()}{/if}
-              {:else if one.kind === 'vote' && one.question !== null}
-                <AnswerText of={one.question} text={questionSummary(protocols, one.question)} />
-              {/if}
-            </span>
+            <ActivityName activity={one} among={activities} />
+            {#if one.kind === 'warm-up' && one.puzzle !== undefined && one.done}
+              <span class="small muted">· {one.solved ? m.activity_solved() : m.activity_tried()}</span>
+            {/if}
           </p>
           <span class="chip" class:soft-good={one.done}>
             {#if !one.excused}<Icon
@@ -106,7 +80,7 @@
             <button
               class="button"
               aria-busy={saving === id}
-              aria-label={m.activity_action({ action, name: nameOf(one, i) })}
+              aria-label={m.activity_action({ action, name: activityName(one, activities) })}
               onclick={() => void excuse(id, !excused)}
             >
               {action}

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import CountsBox from './CountsBox.svelte';
+  import { traitsAt } from '../../../shared/class/steps/traits.ts';
   import GoAndSee from './GoAndSee.svelte';
+  import WhatCounts from './WhatCounts.svelte';
 
   /** A step on the dashboard: what the class is doing, and beside it who needs help. */
   interface Props extends ComponentProps<typeof GoAndSee> {
@@ -25,9 +26,9 @@
     {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
     <div class="actions line-2">{@render actions?.()}</div>
   </header>
-  <div class="main stack-2">
-    {#if view.counting}<div class="counts"><CountsBox {model} counting={view.counting} /></div>{/if}
-    <div class="stack-3">{@render children()}</div>
+  <div class="main stack-3">
+    {#if traitsAt(view.agenda).isWrapUp}<WhatCounts {model} {view} />{/if}
+    {@render children()}
   </div>
   <div class="side" class:sticks={aside === undefined}>
     {#if aside}<div class="aside stack-3">{@render aside()}</div>{/if}
@@ -76,12 +77,6 @@
     }
     .aside {
       order: 0;
-    }
-  }
-  @media (min-width: 60rem) and (pointer: fine) {
-    .counts {
-      --touch: 1.75rem;
-      margin-top: calc(-1 * var(--s-2));
     }
   }
   /* The list stays beside a long page of rooms. */

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { FEWEST_ANSWERS } from '../../../shared/class/marks/marks.ts';
   import { allConcepts } from '../../../shared/learning/questions/concepts.ts';
   import type { EvidenceView, WorkView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -8,7 +7,7 @@
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { questionWords } from '../../learning/questions/words.ts';
-  import { outcomeWords } from '../../ui/words/marks.ts';
+  import { outcomeWords, schemeWords } from '../../ui/words/marks.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import EvidenceList from '../results/EvidenceList.svelte';
   import { sentences } from '../../ui/words/text.ts';
@@ -55,14 +54,14 @@
       {#if marks.graded?.size === 0}
         <dd class="muted">{UNGRADED[marks.uncounted ?? 'none']()}</dd>
       {:else if marks.incomplete}
-        <dd class="muted">{m.marks_own_incomplete({ count: FEWEST_ANSWERS })}</dd>
+        <dd class="muted">{m.marks_own_incomplete()}</dd>
       {:else if evidence.length === 0}
         <dd class="muted">{m.marks_nothing_asked()}</dd>
       {:else}
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
         <dd class="small muted readable">
           {marks.graded
-            ? sentences([m.marks_graded_right(marks.graded), m.marks_graded_rule()])
+            ? sentences([m.marks_graded_right(marks.graded), schemeWords(marks)])
             : m.marks_understanding_rule()}
         </dd>
       {/if}

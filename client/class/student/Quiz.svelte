@@ -8,6 +8,7 @@
   import AnswersInView from '../../learning/questions/AnswersInView.svelte';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
+  import { schemeWords } from '../../ui/words/marks.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
@@ -68,8 +69,9 @@
   {#if current !== null}
     {#key id}
       <p class="muted small">
-        {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br
-          />{m.marks_graded_rule()}{/if}
+        {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br />{schemeWords(
+            quiz,
+          )}{/if}
       </p>
       <AnswersInView isAnswered={current.answer !== null}>
         <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>

@@ -1,10 +1,15 @@
 /** Words for the attempts behind a mark. */
 import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
-import type { MarkKind } from '../../../shared/class/model/marks.ts';
+import type { MarkKind, Schemed } from '../../../shared/class/model/marks.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
 export function markWords(kind: MarkKind): string {
   return kind === 'understanding' ? m.marks_understanding() : m.grades_part();
+}
+
+/** How a set of questions is marked. */
+export function schemeWords({ scheme }: Schemed): string {
+  return scheme ? m.marks_blanks_free() : m.marks_graded_rule();
 }
 
 export function outcomeWords(outcome: AttemptOutcome): string {

@@ -35,6 +35,7 @@ import { withShownPlans } from '../state/shown-plan.ts';
 
 export const POLICY: Policy = {
   countedBy: 'instructor',
+  countsEarlier: true,
   marches: true,
   shown: (step) => step,
   rotation: rotated,
@@ -100,7 +101,7 @@ export function decideClass(
     case 'count-column':
       return done(...decideMarking(state.marking, command));
     case 'count-activity':
-      return countActivity(state, command, context.now);
+      return countActivity(protocol.outline, state, command, context.now, policy);
     case 'correct-key':
       return correctKey(protocols, state, command, context.recalled);
     case 'keep-lesson': {

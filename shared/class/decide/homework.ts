@@ -63,7 +63,7 @@ export function assign(
   command: Extract<ClassCommand, { type: 'assign' }>,
   { countedBy }: Policy,
 ): ClassDecision {
-  const { title, until, records, leftOut = false, draft } = command;
+  const { title, until, records, leftOut = false, draft, scheme } = command;
   const whole = inheriting(command, draftIn(state, draft));
   const homework = admit(protocols, state, whole, draft);
   const { meeting = null } = whole;
@@ -80,6 +80,7 @@ export function assign(
       ...(records && { records }),
       ...(meeting !== null && { meeting }),
       ...(countedBy === 'instructor' && { required: true }),
+      ...(scheme && { scheme }),
     },
     ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
   );

@@ -3,8 +3,10 @@ import type { ClassCommand, CorrectKey } from '../model/commands.ts';
 import type { ClassDecision, DecisionContext } from '../model/decision.ts';
 import type { ClassState } from '../model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
+import { hasSittingBegun } from '../state/games.ts';
 import { decideClass, POLICY } from './class.ts';
 import { wantsSubject } from './discussion.ts';
+import { schemeAfter } from './marks.ts';
 import { changeFor, effectOf, roomsForStep } from './plan.ts';
 import { roomsToSeat } from './seats.ts';
 
@@ -15,6 +17,8 @@ export interface Instruction {
   readonly recalls: CorrectKey | null;
   /** If the command opens a question, where the host finds it. */
   readonly subject: (state: ClassState) => 'best' | 'highlighted' | null;
+  /** Whether it begins a sitting in which only those who are connected are present. */
+  readonly needsConnection: (state: ClassState) => boolean;
   readonly endsSitting: (state: ClassState, context: DecisionContext) => boolean;
   /** Whether the running games end at once, without last orders. */
   readonly endsGames: (state: ClassState, context: DecisionContext) => boolean;
@@ -33,6 +37,11 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
       if (!wantsSubject(state, command)) return null;
       return type === 'open-moment' ? 'highlighted' : 'best';
     },
+    needsConnection: (state) =>
+      type === 'go' &&
+      !hasSittingBegun(state) &&
+      effectOf(state.plan, command, false) !== null &&
+      schemeAfter(state, command).scheme !== undefined,
     endsSitting(state, context) {
       if (type !== 'next-meeting' && type !== 'hold-meeting') return false;
       const decision = decide(state, context);

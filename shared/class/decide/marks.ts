@@ -1,18 +1,30 @@
 /** Decides what changes the marks: a marked game, a corrected key, the end of a meeting, and the choices in the gradebook. */
-import type { Outlined } from '../../engine/game/outline.ts';
+import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { sameName } from '../../engine/room/names.ts';
+import { offering } from '../marks/counting.ts';
 import { meetingMarks } from '../marks/scope-marks.ts';
 import type { ChangeUpload, CorrectKey, CountActivity, CountColumn, GradeBy, MarkGame } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, MeetingEvent } from '../model/events.ts';
 import { scopeKey, workIn } from '../model/evidence.ts';
-import { MOST_UPLOADS, uploadColumn, uploadsIn, type Marking, type Upload } from '../model/marks.ts';
+import {
+  MOST_UPLOADS,
+  uploadColumn,
+  uploadsIn,
+  type Marking,
+  type Meeting,
+  type Schemed,
+  type Upload,
+} from '../model/marks.ts';
+import type { Policy } from '../model/policy.ts';
 import { rightOptions } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
+import { offeringTicket } from '../questions/quiz.ts';
 import { correctedOptions, evolveKeys, ownQuestionsIn } from '../state/answer-keys.ts';
 import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
-import { ticketSittings } from '../state/sittings.ts';
+import { schemeOf, sittingOf, sittingsOf, ticketSittings } from '../state/sittings.ts';
+import { isGame, isPlay } from '../state/turnout.ts';
 import { countingAt, rulesOf } from '../steps/table.ts';
 
 export function decideMarking(marking: Marking, command: GradeBy | CountColumn | MarkGame): readonly ClassEvent[] {
@@ -100,13 +112,37 @@ export function beginCounting(state: ClassState): readonly MeetingEvent[] {
   return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
 }
 
-export function countActivity(state: ClassState, { activity: named, on }: CountActivity, now: number): ClassDecision {
-  const { activity } = countingAt(state, now) ?? {};
+/** The scheme of the current meeting once a step is taken. One that any section has begun keeps its own. */
+export function schemeAfter(state: ClassState, { scheme }: Schemed): Schemed {
+  const isHeld = ({ began, marks }: Meeting): boolean => began !== null || Object.keys(marks).length > 0;
+  const earlier = sittingsOf(state, sittingOf(state).meeting).flatMap((sitting) => state.term.ended[sitting - 1] ?? []);
+  if (hasSittingBegun(state) || earlier.some(isHeld)) return schemeOf(state, { meeting: state.meeting });
+  return scheme ? { scheme } : {};
+}
+
+export function setScheme(state: ClassState, asked: Schemed): readonly MeetingEvent[] {
+  const next = schemeAfter(state, asked);
+  return next.scheme === schemeOf(state, { meeting: state.meeting }).scheme ? [] : [{ type: 'scheme-set', ...next }];
+}
+
+export function countActivity(
+  outline: Outline,
+  state: ClassState,
+  { activity: named, on }: CountActivity,
+  now: number,
+  { countsEarlier }: Policy,
+): ClassDecision {
+  const { meeting, term, plan, closed = [] } = state;
+  const current = countingAt(state, now);
+  const isOpen = current?.activity === named && !current.isPast;
+  const earlier = countsEarlier && !isOpen ? [...closed].find(([one]) => one === named && !isGame(one)) : undefined;
+  const activity = earlier?.[0] ?? current?.activity;
   if (activity !== named) return refuse('changed-meanwhile');
-  const { meeting, term, plan } = state;
   if (term.counted?.[meeting]?.[activity] === on) return done();
   const counted = { type: 'activity-counted', meeting, activity, on } as const;
-  const who = on ? (rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? []) : [];
-  if (who.length === 0) return done(counted);
-  return done(counted, { type: 'participated', scope: { meeting }, who, activity, done: false });
+  const who = earlier?.[1] ?? rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? [];
+  // Who has missed a step of games is known from its `turnout`.
+  if (!on || who.length === 0 || isPlay(activity)) return done(counted);
+  const isLeftTicket = earlier !== undefined && activity === 'ticket';
+  return done(counted, ...(isLeftTicket ? offeringTicket(outline, state, who) : offering(state, activity, who)));
 }

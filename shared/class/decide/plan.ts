@@ -1,9 +1,11 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
 import { campaignOutline, type Outline } from '../../engine/game/outline.ts';
+import { hasLasted } from '../marks/counting.ts';
 import type { Go, ShowSlide } from '../model/commands.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { workIn } from '../model/evidence.ts';
+import type { Schemed } from '../model/marks.ts';
 import {
   PLAN_LIMITS,
   gamesAt,
@@ -22,8 +24,10 @@ import { hasSeenTicket } from '../questions/quiz.ts';
 import { discussionsOfMeeting, isVotingStep } from '../state/discussion.ts';
 import { inTurn, afterEvents } from '../state/evolve.ts';
 import { sessionsIn } from '../state/games.ts';
+import { schemeOf } from '../state/sittings.ts';
+import { playActivity } from '../state/turnout.ts';
 import { rulesOf } from '../steps/table.ts';
-import { adoptTickets, beginCounting } from './marks.ts';
+import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { endWaiting, growCompanies, newRound, replaceBots, seat, roomsToSeat } from './seats.ts';
 import { fitArmies, roadsOf } from '../steps/missions.ts';
 import { nameFreshPuzzle } from '../steps/warm-up.ts';
@@ -31,7 +35,7 @@ import type { Policy } from '../model/policy.ts';
 import { traitsOf } from '../steps/traits.ts';
 
 /** A change of step, before the waiting students are seated. */
-export interface StepChange {
+export interface StepChange extends Schemed {
   readonly prepare: (state: ClassState) => readonly ClassEvent[];
   readonly seats: (state: ClassState) => boolean;
   /** New games begin in every room, so anybody may change seats. */
@@ -99,6 +103,7 @@ export function changeFor(
     // Students may have come, or lost their seats, while the games were paused.
     seats: (now) => (effect === 'start' || effect === 'resume') && games?.seats(outline, now) === true,
     startsGames: effect === 'start',
+    ...(go.scheme && { scheme: go.scheme }),
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
@@ -143,6 +148,7 @@ export function takeStep(
     state,
     // A meeting's first step settles the rules by which it is marked.
     adoptTickets,
+    (now) => setScheme(now, change),
     (now) => (countedBy === 'instructor' ? beginCounting(now) : []),
     // Starting afresh forgets the questions, on which nobody has voted.
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
@@ -158,7 +164,13 @@ export function takeStep(
 }
 
 export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
-  return rulesOf(state.plan.steps[state.plan.at]).activity?.close(outline, state, now) ?? [];
+  const { plan, rooms, students } = state;
+  const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
+  const hadGames = gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(plan, now);
+  // Each room has its own games, at its own pace, so somebody who comes later has missed them as one.
+  return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
+    ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
+    : closed;
 }
 
 function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {

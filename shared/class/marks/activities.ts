@@ -11,12 +11,14 @@ import {
 } from '../model/evidence.ts';
 import type { ClassState } from '../model/state.ts';
 import { hasLegacyGrades } from '../state/games.ts';
+import { countingOf, type Counting } from './counting.ts';
 import { participationOf } from './marks.ts';
 import { causeOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { withSolutions } from '../state/puzzle-work.ts';
+import { isGame, markedWork } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
-import { ACTIVITIES } from '../steps/table.ts';
+import { ACTIVITIES, countingAt } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
 
 /** Only for an activity that the student missed in a meeting at which they were present. */
@@ -59,6 +61,19 @@ export function activitiesOf(
   }));
 }
 
+export type Countable = Counting & ActivityDetail;
+
+/** The activities of the current sitting that the instructor can count or rule out, in order. */
+export function countablesIn(protocols: Outlined, state: ClassState, now: number): readonly Countable[] {
+  const current = countingAt(state, now);
+  const left = [...(state.closed?.keys() ?? [])].filter((activity) => !isGame(activity));
+  return [...new Set([...left, ...(current ? [current.activity] : [])])].flatMap((activity) => {
+    const counting = activity === current?.activity ? current : countingOf(state, { activity, since: null }, now);
+    const detail = describe(protocols, state, { sitting: state.meeting, activity, work: NO_WORK });
+    return counting ? { ...counting, ...detail } : [];
+  });
+}
+
 function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
   return Object.entries(activities).map(([activity, done]) => [activity as Activity, done === true]);
 }
@@ -75,7 +90,7 @@ export function excuseFor(state: ClassState, excuse: Omit<Excused, 'type' | 'mar
 
 /** Empty for a student who was absent. */
 function markedIn(state: ClassState, meeting: number, who: string): readonly Entry[] {
-  const work = workIn(state.portfolio, { meeting }).get(who) ?? NO_WORK;
+  const work = markedWork(state, { meeting }, who);
   const final = state.term.ended[meeting - 1]?.marks;
   const own = final === undefined || who in final ? entriesOf(work) : [];
   // A game that could be marked only after its meeting had ended is not part of the mark.

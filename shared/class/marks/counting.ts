@@ -4,6 +4,7 @@
  */
 import type { ClassEvent } from '../model/events.ts';
 import type { Activity } from '../model/evidence.ts';
+import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { traitsAt } from '../steps/traits.ts';
 
@@ -45,18 +46,32 @@ export function countingOf(state: ClassState, current: OpenActivity | null, now:
 }
 
 /**
- * The events that end the current activity: `offers` if it counts, and otherwise none. Under the earlier rule, it counts
- * if anybody has taken part.
+ * The events that end the current activity, at which `who` were expected. `offers` are among them only if it counts. Under
+ * the earlier rule, it counts if anybody has taken part.
  */
 export function closing(
   state: ClassState,
   current: OpenActivity | null,
   now: number,
-  anybodyTookPart: boolean,
+  { who, anybodyTookPart }: { readonly who: readonly Student[]; readonly anybodyTookPart: boolean },
   offers: readonly ClassEvent[],
 ): readonly ClassEvent[] {
   const counting = countingOf(state, current, now);
-  if (counting === null) return anybodyTookPart ? offers : [];
+  if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
-  return counts ? [{ type: 'activity-counted', meeting: state.meeting, activity, on: true }, ...offers] : [];
+  // Passing through a step again must not count against those who came later.
+  const isPassing = state.closed?.has(activity) === true && !hasLasted(current, now);
+  return [
+    ...(isPassing ? [] : [{ type: 'activity-closed', activity, who } as const]),
+    ...(counts ? [{ type: 'activity-counted', meeting: state.meeting, activity, on: true } as const, ...offers] : []),
+  ];
+}
+
+export function hasLasted({ since }: Pick<OpenActivity, 'since'>, now: number): boolean {
+  return since !== null && now - since >= SHORTEST_ACTIVITY_MS;
+}
+
+/** Puts an activity into these students' marks. Those who have taken part keep their credit. */
+export function offering({ meeting }: ClassState, activity: Activity, who: readonly Student[]): readonly ClassEvent[] {
+  return [{ type: 'participated', scope: { meeting }, who, activity, done: false }];
 }

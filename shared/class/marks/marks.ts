@@ -3,10 +3,10 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { NO_WORK, countedActivities, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
-import type { ConceptCount, Marks, Participation } from '../model/marks.ts';
+import type { ConceptCount, Marks, Participation, Schemed } from '../model/marks.ts';
 
-/** A ticket with fewer answers is incomplete. */
-export const FEWEST_ANSWERS = 4;
+/** A ticket with fewer answers can be taken again in a later sitting. */
+const FEWEST_ANSWERS = 4;
 
 /** What a wrong attempt costs. With four options, random guesses then add up to nothing. */
 const PENALTY = 1 / 3;
@@ -20,25 +20,31 @@ export function outcomeOf(evidence: Evidence): AttemptOutcome {
 }
 
 /** The marks for a meeting whose exit ticket has `size` questions. Everything else only informs the diagnosis. */
-export function ticketMarks(protocols: Outlined, work: Work, size: number): Marks {
-  const marks = gradedMarks(protocols, work, size, ({ ticket }) => ticket === true);
-  return size > 0 && marks.graded.answered < FEWEST_ANSWERS ? { ...marks, understanding: 0, incomplete: true } : marks;
+export function ticketMarks(protocols: Outlined, work: Work, size: number, schemed: Schemed = {}): Marks {
+  const marks = gradedMarks(protocols, work, size, schemed, ({ ticket }) => ticket === true);
+  const { answered } = marks.graded;
+  if (size === 0 || answered >= FEWEST_ANSWERS) return marks;
+  return schemed.scheme && answered > 0
+    ? { ...marks, partial: true }
+    : { ...marks, understanding: 0, incomplete: true };
 }
 
 /**
- * The marks for a set of `size` questions. A missing answer counts as a wrong one. Students see each result at once, so
- * otherwise it could pay to stop after a lucky start.
+ * The marks for a set of `size` questions. A blank earns what a guess does on average, which is nothing. Under the first
+ * scheme, it counts as a wrong answer.
  */
 export function gradedMarks(
   protocols: Outlined,
   work: Work,
   size: number,
+  schemed: Schemed = {},
   isGraded: (evidence: Evidence) => boolean = () => true,
 ): Marks & Required<Pick<Marks, 'graded'>> {
   const answers = work.evidence.filter((one) => isGraded(one) && !isUnanswered(one));
   const right = answers.filter((one) => one.right).length;
-  const understanding = percent(right - PENALTY * (size - right), size);
-  return { ...marksOf(protocols, work), understanding, graded: { size, answered: answers.length, right } };
+  const wrong = (schemed.scheme ? answers.length : size) - right;
+  const understanding = percent(right - PENALTY * wrong, size);
+  return { ...marksOf(protocols, work), ...schemed, understanding, graded: { size, answered: answers.length, right } };
 }
 
 /**

@@ -1,14 +1,15 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
 import type { Outlined } from '../../engine/game/outline.ts';
-import { NO_WORK, workIn, type Scope, type Work } from '../model/evidence.ts';
+import { NO_WORK, isUnanswered, workIn, type Scope, type Work } from '../model/evidence.ts';
 import { contentsOf, type Task, type Worksheet } from '../model/homework.ts';
-import type { Marks, Meeting } from '../model/marks.ts';
+import type { Marks, Meeting, Schemed } from '../model/marks.ts';
 import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
-import { sittingOf, sittingsOf } from '../state/sittings.ts';
+import { schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
+import { markedWork, withMissed } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 /** Everyone's marks in a scope. */
@@ -31,7 +32,7 @@ export function marksFor(
   who: string,
   studentOf: (person: Person) => Student | null = () => null,
 ): Marks {
-  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
+  const work = markedWork(state, scope, who);
   if ('meeting' in scope) return meetingMarks(protocols, state, scope.meeting, work);
   const assignment = assignmentIn(state, scope.assignment);
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
@@ -40,6 +41,7 @@ export function marksFor(
   const { size, done: answered, right, grade } = worksheetScore(protocols, state, task, sheet);
   return {
     ...marksOf(protocols, work),
+    ...schemeOf(state, scope),
     understanding: grade,
     ...(uniform && contentsOf(task).items.length === 0 && { graded: { size, answered, right } }),
     weakest: weakestSince(protocols, state, task, work, studentOf(who)),
@@ -50,31 +52,32 @@ export function marksFor(
 export function meetingMarks(protocols: Outlined, state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
   if (!isGradedByTicket(state, meeting)) return marksOf(protocols, work);
   const [size = 0, counted] = [state.term.ticketSizes[meeting], state.term.counted?.[meeting]];
-  const marks = ticketMarks(protocols, work, size);
+  const marks = ticketMarks(protocols, work, size, schemeOf(state, { meeting }));
   const counts = counted === undefined || (counted.ticket ?? marks.graded?.answered === size);
   if (counts) return marks;
-  const ungraded = ticketMarks(protocols, work, 0);
+  const ungraded = ticketMarks(protocols, work, 0, schemeOf(state, { meeting }));
   if (counted.ticket === false) return { ...ungraded, uncounted: 'unticked' };
   // A ticket that is still open may yet count for everyone.
   const isOpen = meeting === state.meeting && traitsAt(state.plan).ticket === 'open';
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
-const isOnlyPractice = ({ activities, evidence }: Work): boolean =>
-  Object.keys(activities).length === 0 && evidence.length > 0 && evidence.every(({ practice }) => practice);
+/** A ticket that was ruled out after it had closed leaves an unanswered question behind, which the first scheme marks. */
+const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: Schemed): boolean =>
+  Object.keys(activities).length === 0 &&
+  evidence.length > 0 &&
+  evidence.every((one) => one.practice ?? (scheme && isUnanswered(one)));
 
 export function currentMarks(protocols: Outlined, state: ClassState): Meeting['marks'] {
-  const { portfolio, meeting, term } = state;
+  const { meeting, term } = state;
   return Object.fromEntries(
-    [...workIn(portfolio, { meeting })]
-      .filter(([, work]) => !isOnlyPractice(work))
+    [...workIn(withMissed(state), { meeting })]
+      .filter(([, work]) => !isOnlyPractice(work, schemeOf(state, { meeting })))
       .map(([student, work]) => {
-        const { understanding, incomplete, graded } = meetingMarks(protocols, state, meeting, work);
+        const { understanding, incomplete, partial, graded } = meetingMarks(protocols, state, meeting, work);
         const ungraded = term.counted?.[meeting] !== undefined && graded?.size === 0;
-        return [
-          student,
-          { ...participationOf(work), understanding, ...(incomplete && { incomplete }), ...(ungraded && { ungraded }) },
-        ];
+        const flags = { ...(incomplete && { incomplete }), ...(partial && { partial }), ...(ungraded && { ungraded }) };
+        return [student, { ...participationOf(work), understanding, ...flags }];
       }),
   );
 }
@@ -118,12 +121,13 @@ export function worksheetScore(protocols: Outlined, state: ClassState, task: Tas
 
 function questionScore(protocols: Outlined, state: ClassState, size: number, sheet: Worksheet): WorksheetScore {
   if (size === 0) return { size, done: 0, right: 0, grade: 0 };
-  const work = workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person) ?? NO_WORK;
+  const scope = { assignment: sheet.assignment };
+  const work = workIn(state.portfolio, scope).get(sheet.person) ?? NO_WORK;
   if (work.shelved) {
     const { answered: done, right, understanding: grade } = work.shelved;
     return { size, done, right, grade };
   }
-  const { understanding, graded } = gradedMarks(protocols, work, size);
+  const { understanding, graded } = gradedMarks(protocols, work, size, schemeOf(state, scope));
   const { answered: done, right } = graded;
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
   const grade = isUniform(state, sheet.assignment)

@@ -4,7 +4,7 @@ import type { Scope } from '../model/evidence.ts';
 import type { Meeting } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
-import { sittingOf } from '../state/sittings.ts';
+import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { recordOf, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
 import { meetingsOf } from './scope-marks.ts';
@@ -32,8 +32,8 @@ export function heldSittings(protocols: Outlined, state: ClassState): readonly H
 }
 
 /**
- * The first sitting in which the student did the exit ticket, so that coming again is no second try. Failing that, the one in
- * which they took part most, and for an absent student their section's.
+ * The first sitting in which the student did the exit ticket, so that coming again is no second try. Failing that, the last in
+ * which they did part of it, then the one in which they took part most, and for an absent student their section's.
  */
 export function countedSitting(
   sittings: readonly HeldSitting[],
@@ -44,7 +44,8 @@ export function countedSitting(
     pseudonyms.flatMap((who) => sitting.marks[who] ?? []).map((marks) => ({ sitting, marks })),
   );
   const visit =
-    visits.find(({ sitting, marks }) => sitting.ticket !== 'none' && !marks.incomplete && !marks.ungraded) ??
+    visits.find(({ sitting, marks }) => sitting.ticket !== 'none' && hasFinalTicket(marks)) ??
+    visits.findLast(({ marks }) => marks.partial) ??
     visits.toSorted((a, b) => b.marks.participation - a.marks.participation)[0];
   const own = sittings.filter((one) => one.isRequired && (one.section === null || one.section === section));
   return visit?.sitting ?? own.find(({ ticket }) => ticket !== 'none' && ticket !== 'optional') ?? own[0];

@@ -8,7 +8,7 @@ import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { assignmentIn, dueFor, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
-import { sittingOf } from '../state/sittings.ts';
+import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { askingIn } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
@@ -152,10 +152,9 @@ export function countedIn(
 ): string | null {
   const rank = (who: string): number => {
     const own = marks[who];
-    return own === undefined
-      ? -1
-      : (progressOf(protocols, state, scope, who) ??
-          ('incomplete' in own || own.ungraded ? 0 : 1000) + own.participation);
+    if (own === undefined) return -1;
+    const ticket = hasFinalTicket(own) ? 1000 : own.partial ? 500 : 0;
+    return progressOf(protocols, state, scope, who) ?? ticket + own.participation;
   };
   const marked = pseudonyms.filter((who) => who in marks);
   if (marked.length < 2) return marked[0] ?? null;
@@ -244,7 +243,7 @@ function meetingColumns(
       marksOf,
       isPending: (record, own) => {
         const isUnfinished = own === null || 'incomplete' in own;
-        if ((isUnfinished || own.ungraded) && sittingFor(record)?.ticket === 'open') return true;
+        if ((isUnfinished || !hasFinalTicket(own)) && sittingFor(record)?.ticket === 'open') return true;
         return isUnfinished && !hasMet(sittings, sectionOf(state, register, record.id), sectionsIn(state, register));
       },
       lacksTicket,

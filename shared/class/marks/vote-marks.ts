@@ -5,7 +5,7 @@ import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/state.ts';
 import { currentDiscussion, isWatching, wasRevealed } from '../state/discussion.ts';
-import { closing, type OpenActivity } from './counting.ts';
+import { closing, offering, type OpenActivity } from './counting.ts';
 
 export function openVote(state: ClassState): OpenActivity | null {
   const [vote, { since }] = [currentDiscussion(state), state.plan];
@@ -52,10 +52,8 @@ function participation(state: ClassState, vote: Discussion, now: number): readon
   // Returning to a question must not count against those who came later.
   if (seen === true || (state.term.counted?.[meeting]?.[event.activity] === true && isInMarks(state, vote)))
     return voted;
-  return [
-    ...closing(state, openVote(state), now, voters.length > 0, [{ ...event, who: electorate(state), done: false }]),
-    ...voted,
-  ];
+  const turnout = { who: electorate(state), anybodyTookPart: voters.length > 0 };
+  return [...closing(state, openVote(state), now, turnout, offering(state, event.activity, turnout.who)), ...voted];
 }
 
 /** Whether anybody's participation includes this vote yet. */

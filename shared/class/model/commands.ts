@@ -15,7 +15,7 @@ import type {
 } from './events.ts';
 import type { Attempting, Beginning, DraftCommand, WrittenTask } from './homework.ts';
 import type { AddMaterial } from './material.ts';
-import type { ColumnId, MarkKind, Upload } from './marks.ts';
+import type { ColumnId, MarkKind, Schemed, Upload } from './marks.ts';
 import type { SeatPlace, Student } from './people.ts';
 import type { ShownAttempt } from './puzzle-attempts.ts';
 import type { Step, StoredStep, HeldScene } from './plan.ts';
@@ -50,7 +50,7 @@ export type ClassCommand =
   | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
   | { readonly type: 'drop-lesson'; readonly lesson: string }
   /** Assigns a lesson, which is then played without help. `own`: it is one of the class's lessons. */
-  | {
+  | (Schemed & {
       readonly type: 'assign';
       readonly lesson: string;
       readonly own: boolean;
@@ -65,9 +65,9 @@ export type ClassCommand =
       /** The draft that it replaces. */
       readonly draft?: number;
       readonly meeting?: MeetingKey | null;
-    }
+    })
   /** Assigns a worksheet. */
-  | {
+  | (Schemed & {
       readonly type: 'assign';
       readonly task: WrittenTask;
       readonly title: string | null;
@@ -76,7 +76,7 @@ export type ClassCommand =
       readonly leftOut?: boolean;
       readonly draft?: number;
       readonly meeting?: MeetingKey | null;
-    }
+    })
   | DraftCommand
   | AddMaterial
   /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
@@ -169,8 +169,11 @@ export interface NextMeeting {
   readonly from: number;
 }
 
-/** Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. */
-export interface Go {
+/**
+ * Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. Only the
+ * step that begins a meeting sets its `scheme`.
+ */
+export interface Go extends Schemed {
   readonly type: 'go';
   /** If the step is a march, each room shows its first night's picture before it starts. */
   readonly preview?: true;
@@ -217,7 +220,7 @@ export interface Try extends Omit<Solve, 'type'> {
   readonly type: 'try';
 }
 
-/** Says whether the current warm-up, vote or exit ticket counts. */
+/** Says whether the current activity counts, or an earlier one of this sitting. */
 export interface CountActivity {
   readonly type: 'count-activity';
   readonly activity: string;

@@ -9,7 +9,7 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { DiscussionStage, Film, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope, Miss } from './evidence.ts';
 import type { Beginning, DraftEvent, Homework } from './homework.ts';
-import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload, Participation } from './marks.ts';
+import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload, Participation, Schemed } from './marks.ts';
 import type { Leftovers, Person, SeatPlace, Student } from './people.ts';
 import type { ShownAttempt } from './puzzle-attempts.ts';
 import type { Plan, StoredStep } from './plan.ts';
@@ -89,6 +89,7 @@ export type ClassEvent =
       readonly until: number | null;
       readonly records?: readonly string[];
       readonly required?: true;
+      readonly scheme?: Schemed['scheme'];
       readonly meeting?: MeetingKey;
     })
   | {
@@ -163,7 +164,10 @@ export interface ActivityCounted {
 export type MeetingEvent =
   | TermRecord
   | ActivityCounted
+  /** The class has left an activity, at which it expected these students. */
+  | { readonly type: 'activity-closed'; readonly activity: Activity; readonly who: readonly Student[] }
   | { readonly type: 'counting-begun' }
+  | (Schemed & { readonly type: 'scheme-set' })
   | { readonly type: 'tickets-graded'; readonly from: number }
   | {
       readonly type: 'ticket-begun';

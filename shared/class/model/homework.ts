@@ -4,6 +4,7 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
+import type { Schemed } from './marks.ts';
 import type { MeetingKey } from './meetings.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion } from './questions.ts';
@@ -102,7 +103,7 @@ export type Homework =
 
 export type Assignment = Homework & AssignmentTerms;
 
-export interface AssignmentTerms {
+export interface AssignmentTerms extends Schemed {
   readonly title: string | null;
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;

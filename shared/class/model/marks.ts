@@ -9,6 +9,16 @@ import type { KeyedOwn } from './questions.ts';
 export const MARK_KINDS = ['understanding', 'participation'] as const;
 export type MarkKind = (typeof MARK_KINDS)[number];
 
+/**
+ * The marking scheme that today's pages ask for. Under it, a blank answer costs nothing, a latecomer has missed what came
+ * earlier, and only those who are connected at the start are present. Wherever it is missing, the first scheme applies.
+ */
+export const SCHEME = 2;
+
+export interface Schemed {
+  readonly scheme?: typeof SCHEME;
+}
+
 /** First attempts at one concept. Those that are neither right, wrong nor helped were left unanswered. */
 export interface ConceptCount {
   readonly asked: number;
@@ -17,7 +27,7 @@ export interface ConceptCount {
   readonly helped: number;
 }
 
-export interface Marks {
+export interface Marks extends Schemed {
   /** From 0 to 100: the share of the offered activities that the student took part in. */
   readonly participation: number;
   /** Every activity is excused, so the participation mark is left blank. */
@@ -26,6 +36,8 @@ export interface Marks {
   readonly understanding: number;
   /** The student gave too few answers in the exit ticket. Their understanding is then 0. */
   readonly incomplete?: true;
+  /** They gave only a few answers. These earn their mark, but a ticket in a later sitting replaces it. */
+  readonly partial?: true;
   /**
    * The graded questions, from which alone the understanding mark comes. `size` is 0 in a meeting without a ticket.
    * Missing where every attempt counts: in a lesson, and in the meetings and homework of earlier releases.
@@ -42,7 +54,7 @@ export interface Marks {
 
 export type Participation = Pick<Marks, 'participation' | 'allExcused'>;
 
-export type MarkPair = Pick<Marks, keyof Participation | 'understanding' | 'incomplete'> & {
+export type MarkPair = Pick<Marks, keyof Participation | 'understanding' | 'incomplete' | 'partial'> & {
   /** No exit ticket counts for this student. Only in the meetings of `Term.counted`. */
   readonly ungraded?: true;
 };
@@ -155,6 +167,8 @@ export interface Term {
    * an older client began it. An activity then counts as soon as one student takes part.
    */
   readonly counted?: Readonly<Record<number, Readonly<Partial<Record<Activity, boolean>>>>>;
+  /** By the meeting's number in the gradebook, because all its sittings are marked alike. */
+  readonly schemes?: Readonly<Record<number, Schemed>>;
 }
 
 export const NO_TERM: Term = {

@@ -11,6 +11,8 @@ export type Rotation = (outline: Outline, armies: number, places: Places) => Pla
 export interface Policy {
   /** Who makes an activity count for those who did nothing in it: the instructor, or any student who takes part. */
   readonly countedBy: 'instructor' | 'students';
+  /** Whether `count-activity` also decides on activities that the class has left. */
+  readonly countsEarlier: boolean;
   /** Whether missions are the protocol's campaign on a road, such as the march, or nights of the protocol itself. */
   readonly marches: boolean;
   /** A step as the sender is shown it, which is what they start. */

@@ -119,6 +119,8 @@ export interface ClassState {
   readonly battles?: ReadonlyMap<string, BattleSet> | undefined;
   /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */
   readonly turnout?: readonly Participated[] | undefined;
+  /** The activities that this sitting has left, each with the students who were expected at it. */
+  readonly closed?: ReadonlyMap<Activity, readonly Student[]> | undefined;
   /** The class's own lessons, by id. */
   readonly lessons: ReadonlyMap<string, Lesson>;
   /** The first one is number 1. */

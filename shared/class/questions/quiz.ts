@@ -8,11 +8,12 @@ import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
-import { closing } from '../marks/counting.ts';
+import { closing, offering } from '../marks/counting.ts';
 import type { QuizCommand } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
+import type { Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import { EXTRA_TIME_MS } from '../model/plan.ts';
 import {
@@ -28,7 +29,7 @@ import type { ClassState } from '../model/state.ts';
 import { isGradedByTicket } from '../state/meetings.ts';
 import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
-import { sittingOf } from '../state/sittings.ts';
+import { schemeOf, sittingOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 /** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
@@ -57,7 +58,7 @@ export interface Quiz {
   readonly blueprint: ((protocols: Outlined) => readonly Concept[]) | null;
 }
 
-export interface QuizView {
+export interface QuizView extends Schemed {
   readonly purpose: Quiz['purpose'];
   readonly size: number;
   readonly answered: number;
@@ -192,9 +193,16 @@ function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: Posed, optio
   return { concept: question.concept, right: rightOptions(question).includes(option), helped: false, source };
 }
 
-/** When the class leaves a ticket that counts, a student who answered nothing has missed the question that they were shown. */
 export function closeTicket(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
-  const tickets = [...state.students.keys()].map((student) => ticketOf(outline, state, student));
+  const who = [...state.students.keys()];
+  const anybodyTookPart = who.some((student) => answersTo(state, ticketOf(outline, state, student)).length > 0);
+  const current = { activity: 'ticket', since: state.plan.since } as const;
+  return closing(state, current, now, { who, anybodyTookPart }, offeringTicket(outline, state, who));
+}
+
+/** In a ticket that counts, a student who answered nothing has missed the question that they were shown. */
+export function offeringTicket(outline: Outline, state: ClassState, who: readonly Student[]): readonly ClassEvent[] {
+  const tickets = who.map((student) => ticketOf(outline, state, student));
   const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
   const scope = { meeting: state.meeting };
   const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
@@ -212,13 +220,8 @@ export function closeTicket(outline: Outline, state: ClassState, now: number): r
       });
     return evidence.length === 0 ? [] : [{ type: 'observed', scope, who: quiz.who, evidence }];
   });
-  const who = [...state.students.keys()];
   const fixed = isAnswered ? [] : tickets.slice(0, 1).flatMap((quiz) => fixing(state, quiz));
-  return closing(state, { activity: 'ticket', since: state.plan.since }, now, isAnswered, [
-    ...fixed,
-    ...unanswered,
-    { type: 'participated', scope, who, activity: 'ticket', done: false },
-  ]);
+  return [...fixed, ...unanswered, ...offering(state, 'ticket', who)];
 }
 
 const LATEST = memo<ClassQuestion | undefined>();
@@ -227,7 +230,13 @@ export function quizView(protocols: QuestionSources, state: ClassState, quiz: Qu
   const posed = posedIn(state, quiz);
   const answers = answersTo(state, quiz);
   const { purpose, size } = quiz;
-  const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
+  const counts = {
+    purpose,
+    size,
+    answered: answers.length,
+    right: answers.filter(({ right }) => right).length,
+    ...schemeOf(state, quiz.scope),
+  };
   const last = posed.at(-1);
   const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(protocols, quiz, last));
   if (question === undefined) return { ...counts, current: null };

@@ -131,8 +131,9 @@ export function worksheetView(
   return { quiz: view && isSealed ? sealed(view) : view, solved: sheet.solved };
 }
 
-function sealed({ purpose, size, answered, current }: QuizView): QuizView {
+function sealed({ purpose, size, answered, current, scheme }: QuizView): QuizView {
   return {
+    ...(scheme && { scheme }),
     purpose,
     size,
     answered,

@@ -72,6 +72,8 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'tickets-graded':
     case 'ticket-begun':
     case 'counting-begun':
+    case 'scheme-set':
+    case 'activity-closed':
       return evolveMeetings(state, event);
     case 'activity-counted': {
       const next = evolveMeetings(state, event);
@@ -137,7 +139,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'start-set':
       return { ...state, start: event.at };
     case 'assigned': {
-      const { title, until, records, required, meeting } = event;
+      const { title, until, records, required, meeting, scheme } = event;
       const homework =
         'task' in event
           ? {
@@ -153,6 +155,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
         gone: false,
         ...(records && { records }),
         ...(required && { required }),
+        ...(scheme && { scheme }),
         ...(meeting !== undefined && { meeting }),
       };
       return { ...state, assignments: [...state.assignments, { ...homework, ...terms }] };
@@ -200,7 +203,8 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'stepped': {
       const term = { ...state.term, began: event.afresh ? null : (state.term.began ?? event.at) };
       const { discussions } = event.afresh ? withoutDiscussions(state) : state;
-      return { ...state, term, discussions, plan: evolvePlan(state, event) };
+      const closed = event.afresh && state.closed && { closed: undefined };
+      return { ...state, ...closed, term, discussions, plan: evolvePlan(state, event) };
     }
     case 'planned':
     case 'slide-shown':

@@ -13,7 +13,7 @@ import { sittingOf, sittingsIn } from './sittings.ts';
 import { talliesIn } from './discussion.ts';
 import { withNumber } from './meeting-list.ts';
 import { withSolutions } from './puzzle-work.ts';
-import { withoutOffers } from './turnout.ts';
+import { withMissed, withoutOffers } from './turnout.ts';
 
 export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
   return ticketsFrom !== null && meeting >= ticketsFrom;
@@ -38,6 +38,14 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return { ...state, term: { ...term, ticketsFrom: event.from } };
     case 'counting-begun':
       return { ...state, term: { ...term, counted: { ...term.counted, [state.meeting]: {} } } };
+    case 'scheme-set': {
+      const schemes = { ...term.schemes, [sittingOf(state).meeting]: event.scheme ? { scheme: event.scheme } : {} };
+      return { ...state, term: { ...term, schemes } };
+    }
+    case 'activity-closed': {
+      const who = new Set([...(state.closed?.get(event.activity) ?? []), ...event.who]);
+      return { ...state, closed: new Map(state.closed).set(event.activity, [...who]) };
+    }
     case 'activity-counted': {
       const { meeting, activity, on } = event;
       const counted = { ...term.counted, [meeting]: { ...term.counted?.[meeting], [activity]: on } };
@@ -61,7 +69,7 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         meeting: event.meeting + 1,
         ...(event.next && { sittings: [...sittingsIn(state), event.next] }),
         plans: withEntry(state.plans, sittingOf(state).meeting, state.plan.steps),
-        portfolio: withSolutions(state),
+        portfolio: withSolutions({ ...state, portfolio: withMissed(state) }),
         tallies: talliesIn(state),
         term: {
           ...term,
@@ -79,6 +87,7 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         rooms: [],
         ...(state.battles && { battles: undefined }),
         ...(state.turnout && { turnout: undefined }),
+        ...(state.closed && { closed: undefined }),
         warmUp: NO_WARM_UP,
         ...(state.namedWarmUps && { namedWarmUps: new Map() }),
         round,

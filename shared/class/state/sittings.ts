@@ -2,6 +2,7 @@
  * The log treats each sitting as a meeting of its own, so `ClassState.meeting` and stored scopes count sittings. People and
  * requests count meetings. The two numbers are the same until a meeting is held twice.
  */
+import type { MarkPair, Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/state.ts';
@@ -32,6 +33,15 @@ export function storedScopes(state: Held, scope: Scope): readonly Scope[] {
   return 'meeting' in scope ? sittingsOf(state, scope.meeting).map((meeting) => ({ meeting })) : [scope];
 }
 
+/** The marking scheme of a sitting or a homework, as a field to pass on. */
+export function schemeOf(state: ClassState, scope: Scope): Schemed {
+  const { scheme } =
+    ('meeting' in scope
+      ? state.term.schemes?.[sittingOf(state, scope.meeting).meeting]
+      : state.assignments[scope.assignment - 1]) ?? {};
+  return scheme === undefined ? {} : { scheme };
+}
+
 /** The sittings of a meeting in which somebody has answered the exit ticket. They all have the same one. */
 export function ticketSittings(state: Held & Pick<ClassState, 'term'>, meeting: number): readonly number[] {
   return sittingsOf(state, meeting).filter((sitting) => sitting in state.term.ticketSizes);
@@ -49,8 +59,12 @@ export function sittingsAttended(state: ClassState, who: Student): readonly Sitt
 export function hasEarlierTicket(state: ClassState, pseudonyms: readonly string[]): boolean {
   return ticketSittings(state, sittingOf(state).meeting)
     .flatMap((sitting) => pseudonyms.flatMap((who) => state.term.ended[sitting - 1]?.marks[who] ?? []))
-    .some(({ incomplete, ungraded }) => !incomplete && !ungraded);
+    .some(hasFinalTicket);
 }
+
+/** Whether no later sitting can replace these marks. */
+export const hasFinalTicket = ({ incomplete, partial, ungraded }: MarkPair): boolean =>
+  !incomplete && !partial && !ungraded;
 
 /** Whether a student of this section would be sitting in. One without a section belongs to every sitting. */
 export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | null): boolean {

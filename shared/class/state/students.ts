@@ -77,6 +77,7 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
     })),
     warmUp: unsolved(warmUp),
     ...(state.turnout && { turnout: state.turnout.filter((one) => !one.who.some((other) => who.includes(other))) }),
+    ...(state.closed && { closed: mapped(state.closed, (all) => all.filter((one) => !who.includes(one))) }),
     ...(namedWarmUps && { namedWarmUps: new Map([...namedWarmUps].map(([id, one]) => [id, unsolved(one)])) }),
     played: state.played.filter(({ room }) => !rooms.includes(room)),
     term: {

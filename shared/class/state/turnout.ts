@@ -4,10 +4,20 @@
  */
 import { withEntry } from '../collections.ts';
 import type { ActivityCounted, Participated } from '../model/events.ts';
-import { isUnanswered, scopeKey, workIn, type Activity, type Portfolio } from '../model/evidence.ts';
+import {
+  NO_WORK,
+  isUnanswered,
+  scopeKey,
+  workIn,
+  type Activity,
+  type Portfolio,
+  type Scope,
+  type Work,
+} from '../model/evidence.ts';
 import { gamesAt, stepAt, stepId, type Plan } from '../model/plan.ts';
 import type { ClassState } from '../model/state.ts';
 import { traitsOf } from '../steps/traits.ts';
+import { schemeOf } from './sittings.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */
 export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
@@ -16,6 +26,7 @@ export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
 }
 
 export const isPlay = (activity: Activity): boolean => activity.startsWith('play ');
+export const isGame = (activity: Activity): boolean => activity.startsWith('game ');
 
 /** Under the earlier rule of counting, the instructor has no say. */
 export function isCounted({ term }: ClassState, { scope, activity }: Participated): boolean {
@@ -37,4 +48,31 @@ export function withoutOffers(portfolio: Portfolio, { meeting, activity }: Activ
       : [[who, { ...work, activities: Object.fromEntries(rest) }] as const];
   });
   return withEntry(portfolio, scopeKey({ meeting }), new Map(everyone));
+}
+
+/**
+ * A student's work as it is marked. Under today's scheme, they have also missed whatever counted while they weren't in the
+ * sitting. That is stored only when the sitting ends, so a latecomer isn't listed as struggling, and somebody who only
+ * looks in at the wrap-up stays without marks.
+ */
+export function markedWork(state: ClassState, scope: Scope, who: string): Work {
+  const { portfolio, meeting, term, closed = [] } = state;
+  const work = workIn(portfolio, scope).get(who) ?? NO_WORK;
+  const isCurrent = scopeKey(scope) === scopeKey({ meeting });
+  if (!isCurrent || !schemeOf(state, scope).scheme || Object.keys(work.activities).length === 0) return work;
+  const missed = [...closed].flatMap(([activity, expected]) => {
+    const counts = term.counted?.[meeting]?.[isGame(activity) ? 'game' : activity] === true;
+    return counts && !(activity in work.activities) && !expected.includes(who) ? [[activity, false] as const] : [];
+  });
+  return missed.length === 0 ? work : { ...work, activities: { ...Object.fromEntries(missed), ...work.activities } };
+}
+
+/** Files what each student has missed in the current sitting with their other work. */
+export function withMissed(state: ClassState): Portfolio {
+  const scope = { meeting: state.meeting };
+  if (!schemeOf(state, scope).scheme) return state.portfolio;
+  const everyone = [...workIn(state.portfolio, scope).keys()].map(
+    (who) => [who, markedWork(state, scope, who)] as const,
+  );
+  return withEntry(state.portfolio, scopeKey(scope), new Map(everyone));
 }

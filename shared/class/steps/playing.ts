@@ -17,7 +17,8 @@ export const playing: ActivityRules = {
   open,
   // Only a student who left a move undone has missed it.
   expected: () => [],
-  close: (_outline, state, now) => closing(state, open(state), now, false, []),
+  close: (_outline, state, now) =>
+    closing(state, open(state), now, { who: [...state.students.keys()], anybodyTookPart: false }, []),
   answeredBy: () => [],
   describe: () => ({ kind: 'play' }),
 };

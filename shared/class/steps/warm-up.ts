@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Outline } from '../../engine/game/outline.ts';
 import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
-import { closing, type OpenActivity } from '../marks/counting.ts';
+import { closing, offering, type OpenActivity } from '../marks/counting.ts';
 import type { ShowAttempt, ShowSolution, Solve, Try } from '../model/commands.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent } from '../model/events.ts';
@@ -107,12 +107,12 @@ export function decideWarmUp(
     // Under the earlier rule, only a solution earns it.
     const isEarlier = state.plan.since !== null && state.term.counted?.[state.meeting] === undefined;
     const earns = !isEarlier && activities?.[warmUpActivity(state.plan)] !== true;
-    return { ok: true, events: earns ? [participation(state, [student], true)] : [] };
+    return { ok: true, events: earns ? [participation(state, student)] : [] };
   }
   if (!solves([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
   const best = currentWarmUp(state).solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
-  return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };
+  return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
 }
 
 export function decideShowSolution(state: ClassState, { on }: ShowSolution): ClassDecision {
@@ -142,9 +142,8 @@ function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
   const { term, meeting, plan, students } = state;
   const counted = term.counted?.[meeting];
   if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
-  return closing(state, openWarmUp(state), now, currentWarmUp(state).solutions.size > 0, [
-    participation(state, [...students.keys()], false),
-  ]);
+  const turnout = { who: [...students.keys()], anybodyTookPart: currentWarmUp(state).solutions.size > 0 };
+  return closing(state, openWarmUp(state), now, turnout, offering(state, warmUpActivity(plan), turnout.who));
 }
 
 export function warmUpView(
@@ -179,6 +178,6 @@ export function puzzleOf(outline: Outline, state: ClassState, at = state.plan.at
   return puzzle;
 }
 
-function participation({ meeting, plan }: ClassState, who: readonly Student[], done: boolean): ClassEvent {
-  return { type: 'participated', scope: { meeting }, who, activity: warmUpActivity(plan), done };
+function participation({ meeting, plan }: ClassState, student: Student): ClassEvent {
+  return { type: 'participated', scope: { meeting }, who: [student], activity: warmUpActivity(plan), done: true };
 }

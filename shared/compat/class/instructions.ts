@@ -20,6 +20,7 @@ import { gamesIn } from '../../class/steps/traits.ts';
 import {
   CLASS_BATTLES_SINCE,
   COUNTING_SINCE,
+  EARLIER_ACTIVITIES_SINCE,
   MARCH_SINCE,
   MEETING_LIST_SINCE,
   NEXT_PUZZLES_SINCE,
@@ -42,6 +43,7 @@ function policyOf(version: number): Policy {
   return {
     ...POLICY,
     shown: (step) => startedBy(version, step),
+    countsEarlier: version >= EARLIER_ACTIVITIES_SINCE,
     keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
     ...(version < NEXT_PUZZLES_SINCE && {
@@ -187,6 +189,7 @@ function retiredInstruction(
     type: CHARGED_AS[command.type] ?? command.type,
     recalls: null,
     subject: ({ plan }) => (plan.at === step?.from && plan.steps[step.to]?.kind === 'discuss' ? 'best' : null),
+    needsConnection: () => false,
     endsSitting: () => false,
     endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
     newRooms(state, context) {

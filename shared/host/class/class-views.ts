@@ -6,7 +6,8 @@ import { highlightedMoment } from '../../class/state/discussion.ts';
 import { deskDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
 import { conceptsToRevisit, struggleIn, ticketTerms, type TicketTerms } from '../../class/marks/diagnosis.ts';
-import { meetingMarks } from '../../class/marks/scope-marks.ts';
+import { countablesIn } from '../../class/marks/activities.ts';
+import { marksFor } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame, hasSittingBegun } from '../../class/state/games.ts';
 import { grouped, memo } from '../../class/collections.ts';
 import { gamesOf } from '../../class/decide/plan.ts';
@@ -60,6 +61,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
   const counting = countingAt(state, classroom.now());
+  const countables = countablesIn(protocols, state, classroom.now());
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketTerms(state);
@@ -135,6 +137,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
     ...(counting && { counting }),
+    ...(countables.length > 0 && { countables }),
     marking: {
       gradeBy: state.marking.gradeBy,
       changes: state.marking.changes,
@@ -247,8 +250,8 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     (other) => other.student !== student && other.place.seat === place?.seat,
   );
   const aliases = names.recordOf(student)?.pseudonyms ?? [];
-  const work =
-    workIn(state.portfolio, { meeting: state.meeting }).get(ticketHolder(outline, state, student, aliases)) ?? NO_WORK;
+  const [scope, holder] = [{ meeting: state.meeting }, ticketHolder(outline, state, student, aliases)];
+  const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
   const [sitting, section] = [sittingOf(state), names.sectionOf(student)];
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
   // Their own section may be asked the same questions later.
@@ -276,9 +279,9 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     warmUp: isOutside ? null : ownWarmUp(outline, state, student),
     quiz: quiz && quizView(protocols, state, quiz),
     homework: openHomework(state, classroom.now(), names.recordOf(student), section),
-    marks: OWN_MARKS([work, state.term, state.meeting, state.plan.at], () => ({
+    marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at], () => ({
       meeting: sitting.meeting,
-      ...meetingMarks(protocols, state, state.meeting, work),
+      ...marksFor(protocols, state, scope, holder),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
     discussion: isOutside ? null : studentDiscussion(state, student),

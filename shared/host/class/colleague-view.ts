@@ -42,6 +42,7 @@ export function colleagueView(whole: DeskView, teacher: Teacher, { state, names,
       rooms: [],
       unreadable: [],
       discussion: null,
+      countables: undefined,
       ticket: { ...view.ticket, own: [], revisit: [] },
     }),
   };

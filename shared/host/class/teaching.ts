@@ -95,6 +95,7 @@ export class Teaching {
     const fresh: Room[] = [];
     const context = (): DecisionContext => this.#context(gathered, fresh);
     this.#term.callRoll();
+    if (instruction.needsConnection(log.decided)) this.#term.sendDisconnectedHome();
     if (gathered.endsSitting || instruction.endsGames(log.decided, context())) endGames(gathered.rooms);
     const trial = instruction.decide(log.decided, context());
     if (!trial.ok) return answer(refused(trial.code));

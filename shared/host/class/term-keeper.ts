@@ -1,5 +1,6 @@
 /** Carries a class from one meeting to the next: who is present, its last use, and the grades of an earlier release. */
 import type { EarlierGrades } from '../../class/marks/term-marks.ts';
+import { workIn } from '../../class/model/evidence.ts';
 import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
@@ -64,6 +65,15 @@ export class TermKeeper {
     if (decided.meeting === 1 && !hasLinks()) return;
     const students = [...decided.students].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],
+    );
+    if (students.length > 0) void this.record({ type: 'went-home', students });
+  }
+
+  /** Those who reconnect are welcomed again. A plan may open with an activity, and whoever has done that has come. */
+  sendDisconnectedHome(): void {
+    const { students: present, portfolio, meeting } = this.#log.decided;
+    const students = [...present.keys()].filter(
+      (student) => this.#presence.whereabouts(student).is !== 'here' && !workIn(portfolio, { meeting }).has(student),
     );
     if (students.length > 0) void this.record({ type: 'went-home', students });
   }

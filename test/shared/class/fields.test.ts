@@ -10,13 +10,13 @@ const sorted = (words) => words.trim().split(/\s+/).sort();
 const STATE = `
   code name link addedLinks team keyCorrections passphrase settings locked rehearsal listedOnly linksOnly
   sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
-  arrived rooms members round played expired missions battles turnout lessons assignments drafts lastDraft start attempts
+  arrived rooms members round played expired missions battles turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
   keepDays discussions tallies highlight plan`;
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting absent revisit locked rehearsal settings
-  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting
+  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting countables
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
   recoverable waitingAccounts lan stalled`;
 

@@ -13,7 +13,7 @@
   import OwnResults from '../../results/OwnResults.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markWords, schemeWords } from '../../../ui/words/marks.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { marksFor } from './column-details.ts';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
@@ -73,8 +73,8 @@
   }
 
   function understandingRule(): string {
-    if (everyone.some(({ graded }) => graded !== undefined))
-      return sentences([homework === undefined ? m.book_ticket_rule() : '', m.marks_graded_rule()]);
+    const some = everyone.find(({ graded }) => graded !== undefined);
+    if (some) return sentences([homework === undefined ? m.book_ticket_rule() : '', schemeWords(some)]);
     if (homework === undefined) return m.marks_understanding_rule();
     if ('lesson' in homework) return sentences([m.marks_understanding_rule(), m.marks_first_attempt()]);
     if (homework.task.kind === 'course') return m.assign_rule_course();

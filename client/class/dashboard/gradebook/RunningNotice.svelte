@@ -4,7 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { currentSittingWords } from '../../../ui/words/gradebook.ts';
   import EndMeeting from '../../meetings/EndMeeting.svelte';
-  import CountsBox from '../../rooms/CountsBox.svelte';
+  import WhatCounts from '../../rooms/WhatCounts.svelte';
 
   /** Says that a meeting's marks aren't final yet, and offers to end it. */
   interface Props {
@@ -21,7 +21,7 @@
   <p><b id={uid}>{m.book_running({ sitting: currentSittingWords(view) })}</b></p>
   <p class="small">{m.book_running_why()}</p>
   <!-- The bell may have cut the step short, and this can't be changed once the meeting has ended. -->
-  {#if view.counting && !view.otherSection}<CountsBox {model} counting={view.counting} />{/if}
+  <WhatCounts {model} {view} />
   <EndMeeting {model} {view} {...rest} />
 </div>
 

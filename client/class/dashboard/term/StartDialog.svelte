@@ -11,7 +11,7 @@
   import { groupsOf, standingOf } from '../../meetings/term.ts';
   import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import CountsBox from '../../rooms/CountsBox.svelte';
+  import WhatCounts from '../../rooms/WhatCounts.svelte';
   import { positionIn } from '../../../../shared/class/state/meeting-list.ts';
 
   /** Says what starting a meeting ends, and asks who is meeting unless the row has said so. */
@@ -53,7 +53,7 @@
     <p class="breaks">
       {(isLive(view) ? m.meetings_ends_live : m.meetings_ends)({ sitting: currentSittingWords(view) })}
     </p>
-    {#if view.counting && !view.otherSection}<CountsBox {model} counting={view.counting} />{/if}
+    <WhatCounts {model} {view} />
   {/if}
   {#if sitting.meeting !== position}<p>{m.meetings_moves_up({ meeting: sitting.meeting })}</p>
   {:else if chosen !== undefined && ['held', 'live'].includes(standingOf(view, sitting))}

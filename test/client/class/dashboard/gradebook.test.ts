@@ -159,12 +159,12 @@ describe('a meeting that is still running', () => {
   test('is ended from the export, which warns of running games and then has the final marks', async () => {
     const { taught, answers, model } = await open(
       BOOK,
-      viewAt(2, { finishing: 2, counting: { activity: 'ticket', counts: true, countsIn: null } }),
+      viewAt(2, { finishing: 2, countables: [{ kind: 'ticket', activity: 'ticket', counts: true, countsIn: null }] }),
     );
     model.rooms.set('R', { view: { phase: 'playing' } });
     await press('Export grades');
     screen.getByText(/^Ends the games that are still running. Ends the exit ticket for 2 students/);
-    await tick('The exit ticket counts');
+    await tick('Exit ticket');
     await press('End the meeting');
     expect(taught.splice(0)).toEqual([{ type: 'count-activity', activity: 'ticket', on: false }]);
     answers['gradebook'] = { gradebook: bookOf([row('Came')], [meeting(1, { topic: 'Final' })]) };

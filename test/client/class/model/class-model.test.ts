@@ -287,6 +287,15 @@ describe('asking the class', () => {
     expect(done).toHaveBeenCalledExactlyOnceWith(null);
   });
 
+  test.each([
+    { type: 'go', from: 0, to: 1 },
+    { type: 'assign', lesson: 'first-battle', own: false, title: null, until: null },
+  ])('$type asks for today’s marking scheme', async (command) => {
+    await enterClass(deskView([]));
+    void model.teach(command);
+    expect(line.take('teach').request.command).toEqual({ ...command, scheme: 2 });
+  });
+
   test('a refusal is told, and shown until the next thing is asked', async () => {
     await enterClass(deskView([]));
     const done = vi.fn();

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { Activity } from '../../../shared/class/model/evidence.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import SureButton from '../../ui/parts/SureButton.svelte';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import ActivityName from '../results/ActivityName.svelte';
+
+  /** Asks which of a meeting's activities count, before it ends. Unanswered, those count that were open for long enough. */
+  let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DeskView } = $props();
+
+  const clock = new Ticking(() => performance.now());
+  const { countables = [] } = $derived(view);
+
+  const count = (activity: Activity, on: boolean) => void model.teach({ type: 'count-activity', activity, on });
+</script>
+
+{#if countables.length > 0}
+  <fieldset>
+    <legend class="legend">{m.counts_question()}</legend>
+    {#each countables as one (one.activity)}
+      <!-- A meeting can also be ended in the middle of an activity. -->
+      {@const counts = one.counts || (one.countsIn !== null && one.countsIn <= clock.now - model.seenAt)}
+      {@const isForFinishers = !counts && one.marksFinishers === true}
+      <p class="line-1-2">
+        <label class="option">
+          <input
+            class="tick-box"
+            type="checkbox"
+            checked={counts || isForFinishers}
+            onclick={(event) => {
+              // The box shows only what the server has stored.
+              event.preventDefault();
+              count(one.activity, !counts && !isForFinishers);
+            }}
+          />
+          <span class="breaks">
+            <ActivityName activity={one} among={countables} />
+            {#if isForFinishers}<span class="small muted">{m.counts_finishers()}</span>{/if}
+          </span>
+        </label>
+        {#if isForFinishers}
+          <SureButton sure={m.counts_everyone_sure()} onsure={() => count(one.activity, true)}>
+            {m.counts_everyone()}
+          </SureButton>
+        {/if}
+      </p>
+    {/each}
+  </fieldset>
+{/if}
