@@ -33,10 +33,10 @@
 {activityName(activity, among)}
 <span class="small muted">
   {#if activity.kind === 'game' && activity.at !== null}
-    {dateWords(activity.at)}
+    · {dateWords(activity.at)}
   {:else if activity.kind === 'warm-up' && activity.puzzle !== undefined}
-    {puzzleTitle(activity.puzzle)}
+    · {puzzleTitle(activity.puzzle)}
   {:else if activity.kind === 'vote' && activity.question !== null}
-    <AnswerText of={activity.question} text={questionSummary(protocols, activity.question)} />
+    · <AnswerText of={activity.question} text={questionSummary(protocols, activity.question)} />
   {/if}
 </span>

@@ -10,6 +10,7 @@
   /** Asks which of a meeting's activities count, before it ends. Unanswered, those count that were open for long enough. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DeskView } = $props();
 
+  const uid = $props.id();
   const clock = new Ticking(() => performance.now());
   const { countables = [] } = $derived(view);
 
@@ -17,8 +18,9 @@
 </script>
 
 {#if countables.length > 0}
-  <fieldset>
-    <legend class="legend">{m.counts_question()}</legend>
+  <div class="card pad-4" role="group" aria-labelledby={uid}>
+    <h3 class="heading-4" id={uid}>{m.counts_question()}</h3>
+    <p class="small muted">{m.counts_effect()}</p>
     {#each countables as one (one.activity)}
       <!-- A meeting can also be ended in the middle of an activity. -->
       {@const counts = one.counts || (one.countsIn !== null && one.countsIn <= clock.now - model.seenAt)}
@@ -37,7 +39,7 @@
           />
           <span class="breaks">
             <ActivityName activity={one} among={countables} />
-            {#if isForFinishers}<span class="small muted">{m.counts_finishers()}</span>{/if}
+            {#if isForFinishers}<span class="small muted">· {m.counts_finishers()}</span>{/if}
           </span>
         </label>
         {#if isForFinishers}
@@ -47,5 +49,13 @@
         {/if}
       </p>
     {/each}
-  </fieldset>
+  </div>
 {/if}
+
+<style>
+  @media (pointer: fine) {
+    label {
+      min-height: 2rem;
+    }
+  }
+</style>

@@ -13,7 +13,7 @@ function ask(...countables) {
 }
 
 test.each([
-  [{ counts: false, marksFinishers: true }, 'Exit ticket Only for those who finish it', true],
+  [{ counts: false, marksFinishers: true }, 'Exit ticket · only for those who finish it', true],
   [{ counts: false, marksFinishers: true, countsIn: 0 }, 'Exit ticket', true],
   [{ counts: true }, 'Exit ticket', true],
   [{ counts: false }, 'Exit ticket', false],
