@@ -5,7 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../ui/words/events.ts';
-  import ActivityName, { activityName } from './ActivityName.svelte';
+  import ActivityName, { activityName } from '../rooms/ActivityName.svelte';
 
   /** Everything that a participation mark counts, whether it was done or missed. */
   interface Props {

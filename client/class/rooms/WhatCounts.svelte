@@ -5,7 +5,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import ActivityName from '../results/ActivityName.svelte';
+  import ActivityName from './ActivityName.svelte';
 
   /** Asks which of a meeting's activities count, before it ends. Unanswered, those count that were open for long enough. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DeskView } = $props();
