@@ -1,7 +1,9 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import type { OpenHomework } from '../../shared/wire/class-view.ts';
   import { formatCode } from '../platform/net/credentials.ts';
+  import Later from '../ui/parts/Later.svelte';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';
@@ -26,7 +28,13 @@
     <StudentIdentity {code}>
       {#snippet children({ place, refresh, release, signOut }: Identity)}
         {#if place === null}
-          <EnterByCode {code} of="class" onform={prefetch} onentered={refresh} />
+          <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
+            {#snippet homework(homework: readonly OpenHomework[])}
+              <Later part={() => import('../class/student/HomeworkList.svelte')}>
+                {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} />{/snippet}
+              </Later>
+            {/snippet}
+          </EnterByCode>
         {:else}
           <Joined title={m.class_title({ code: formatCode(code) })} screen={inClass} {prefetch}>
             {#snippet children(InClass)}

@@ -14,7 +14,7 @@
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import ClassBar from '../class/student/ClassBar.svelte';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
-  import JoinMeeting from '../class/student/JoinMeeting.svelte';
+  import OutOfClass from '../class/student/OutOfClass.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
   import { tabTitle } from '../game/room/tab-title.ts';
@@ -81,9 +81,9 @@
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
   {:else}
     <RehearsalBadge rehearsal={view.rehearsal} />
-    {#if view.absent}
+    {#if view.absent || (view.recess && model.debrief.cursor === null)}
       <NoticeBoard {model} />
-      <JoinMeeting {view} onattend={attend} onmarks={() => (showsMarks = true)} />
+      <OutOfClass {view} onattend={attend} onmarks={() => (showsMarks = true)} />
     {:else}
       <Later part={() => import('./StudentPages.svelte')}>
         {#snippet children(StudentPages)}

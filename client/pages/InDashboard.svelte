@@ -229,7 +229,7 @@
             bind:opened={address.room}
             onlead={(session: string) => lead(session, address.room)}
           />
-        {:else if tab === 'teach' && view.otherSection}
+        {:else if tab === 'teach' && view.otherSection && !view.recess}
           <p class="readable">{m.team_other_section()}</p>
           <p><button class="button primary" onclick={() => (address.tab = 'meetings')}>{m.team_start_own()}</button></p>
         {:else if tab === 'teach'}
@@ -259,10 +259,10 @@
         <PlanBar
           {model}
           {view}
-          isHidden={!isPresenting && (tab !== 'teach' || leadsWithOffers({ model, view, protocol }))}
+          isHidden={!isPresenting &&
+            (tab !== 'teach' || view.recess !== undefined || leadsWithOffers({ model, view, protocol }))}
           bind:height={planHeight}
           onnext={() => address.showStep()}
-          onresults={() => (address.tab = 'marks')}
           onedit={editPlan}
           onread={() => (readsPlan = true)}
         />

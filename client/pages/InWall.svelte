@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
   import { meetingProtocol, classProtocols } from '../class/model/class-protocols.ts';
+  import WallRecess from '../class/steps/WallRecess.svelte';
   import WallReplay from '../class/projector/WallReplay.svelte';
   import { chosenHost, hostsFor } from '../platform/net/invite-address.ts';
   import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
@@ -63,7 +64,7 @@
     if (cursor !== null) return m.wall_look();
     const held = view?.agenda.held ?? null;
     if (held !== null) return held === 'seats' ? m.wall_find() : null;
-    if (step === undefined || viewsOf(step).showsCode) return null;
+    if (step === undefined || view?.recess || viewsOf(step).showsCode) return null;
     return step.title ?? viewsOf(step).publicName?.() ?? titleOf(step);
   });
 
@@ -115,6 +116,8 @@
     {:else if view.agenda.held === 'seats'}
       <h1 class="hidden">{m.wall_find()}</h1>
       <WallSeats {view} />
+    {:else if view.recess}
+      <WallRecess {view} />
     {:else if meeting !== null && step !== undefined}
       {@const left = timeLeft(view.agenda, clock.now - model.seenAt)}
       {#key step.id}

@@ -86,12 +86,13 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
 
   const classCommands = [
     v.strictObject({ type: v.literal('settle'), settings: classSettings }),
-    v.strictObject({ type: v.literal('next-meeting'), from: number }),
+    v.strictObject({ type: v.literal('next-meeting'), from: number, recess: v.exactOptional(v.literal(true)) }),
     v.strictObject({
       type: v.literal('hold-meeting'),
       from: number,
       meeting: number,
       section: v.exactOptional(v.nullable(section)),
+      recess: v.exactOptional(v.literal(true)),
     }),
     v.strictObject({ type: v.literal('name-class'), name: topic, seen: v.exactOptional(topic) }),
     v.strictObject({ type: v.literal('set-topic'), meeting: meetingKey, topic, seen: v.exactOptional(topic) }),

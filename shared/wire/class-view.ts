@@ -29,6 +29,10 @@ export interface ClassCard {
   readonly locked: boolean;
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
+  /** The open homework that is for everybody. Missing if there is none. */
+  readonly homework?: readonly OpenHomework[];
+  /** Comes with `homework` while students are arriving for a meeting, or are in one. */
+  readonly expectsStudents?: true;
 }
 
 /** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
@@ -247,6 +251,8 @@ export interface DeskView {
   readonly planEdits: number;
   /** The current meeting, counted from 1. */
   readonly meeting: number;
+  /** The sitting that has ended, until the next one is started. */
+  readonly recess?: Sitting | undefined;
   /** The students of earlier meetings who have not come to this one. They are not in `students`. */
   readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key' | 'recordName'>[];
   /** Until the meeting begins: the concepts that the class found hardest last time. */
@@ -324,6 +330,8 @@ export interface StudentView {
   readonly student: Student;
   /** The student has the class open, but hasn't come to the current meeting. */
   readonly absent?: true;
+  /** Set until the next sitting is started. `cameAt`: when the last one began, if this student came to it. */
+  readonly recess?: { readonly cameAt: number | null };
   /** The section that is meeting, if it is not the student's own. */
   readonly guestOf?: Section;
   /** The student did this meeting's exit ticket in an earlier sitting, whose marks count. */

@@ -16,6 +16,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @ci
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
   await instructor.addHomework();
+  await page.getByRole('radio', { name: 'Play a game' }).check();
   await page.getByLabel('Lesson', { exact: true }).selectOption({ label: 'One officer' });
   await page.getByLabel('Title (optional)').fill('Week 3');
   const until = page.getByLabel('Deadline (optional)');
@@ -103,6 +104,7 @@ test('the homework form, and the page behind the link, look right', async ({ bro
   await page.getByRole('tab', { name: /^(Meetings|课次)$/ }).click();
   await page.getByText(/^(Add homework|添加作业)$/).click();
   await lookAround(page, 'assignment-form');
+  await page.getByRole('radio').nth(1).check();
   await page.getByRole('button', { name: /^(Assign|布置)$/ }).click();
   const link = page.getByRole('textbox', { name: /^(Link for students|给学生的链接)$/ });
   await expect(link).toBeVisible();

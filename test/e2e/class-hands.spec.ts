@@ -73,8 +73,8 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await first.until(() => first.room?.game?.running === true, 'the game');
   await press(instructor.next('Wrap up'));
   await first.until(() => first.room?.phase === 'over', 'the end of the game');
-  await press(instructor.plan.getByRole('button', { name: 'View results' }));
-  await expect(instructor.page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
+  await press(instructor.next('End the meeting'));
+  await expect(instructor.page.getByRole('heading', { name: 'Meeting 1 is over' })).toBeFocused();
 }
 
 test('the plan by keyboard: its length, and each step', async ({ page, baseURL }) => {

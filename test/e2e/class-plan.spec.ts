@@ -103,7 +103,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
     await desk.getByRole('button', { name: 'Go to this step' }).click();
     await expect(wall.getByRole('heading', { name: 'Key points' })).toBeVisible();
     await lookAtWall(wall, '4-end');
-    await expect(next(desk)).toContainText('View results');
+    await expect(next(desk)).toContainText('End the meeting');
   });
   for (const one of [instructor, ...simulated]) one.close();
 });

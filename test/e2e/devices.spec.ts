@@ -27,6 +27,7 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   const deadline = page.getByLabel('Deadline (optional)');
   const card = page.getByRole('dialog', { name: 'Week 3' });
   await expect(page.getByText('In your time zone: China Standard Time.')).toBeVisible();
+  await deadline.clear();
   await deadline.pressSequentially('01022099');
   await button(page, /^Assign$/).click();
   await expect(page.getByRole('tabpanel').getByRole('alert')).toContainText('Enter both a full date and a time');

@@ -54,11 +54,8 @@ test('a term is planned, taught from its rows and copied @picture', async ({ pag
     });
     await expect(page.getByText(/haven’t had this meeting yet: Lab Thu/)).toBeVisible();
     await look(page, 'meetings-wrap-up', 'laptop');
-    await instructor.button(/^Assign now/).click();
-    await instructor.button(/^Give them a week/).click();
-    await look(page, 'meetings-assign', 'laptop');
-    await instructor.button(/^Assign$/).click();
-    await expect(page.getByText(/^Assigned until/)).toBeVisible();
+    await instructor.button(/^Assign homework/).click();
+    await expect(page.getByText('Assigned', { exact: true })).toBeVisible();
   });
 
   await instructor.tab('Meetings');

@@ -55,10 +55,17 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
       await ada.locator('[data-option][aria-disabled="false"]').first().click();
     }
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
-    await instructor.button('Add homework').click();
-    await page.getByRole('radio', { name: 'Generated questions' }).check();
+    await instructor.button('Change').click();
     await picture('homework', page.getByRole('dialog'));
-    await page.getByRole('button', { name: 'Assign', exact: true }).click();
+    await page.keyboard.press('Escape');
+    await instructor.button(/^Assign homework/).click();
+    await look(page, 'term-end', 'laptop');
+    await instructor.next('Show the key points').click();
+    await instructor.next('End the meeting').click();
+    await expect(page.getByRole('heading', { name: 'Meeting 1 is over' })).toBeFocused();
+    await look(page, 'term-summary', 'laptop');
+    await ada.reload();
+    await expect(ada.getByRole('heading', { name: 'Class is over' })).toBeVisible();
     await ada.getByRole('link', { name: /questions$/ }).click();
     await ada.getByRole('button', { name: 'Open homework' }).click();
     await answer(ada);
@@ -67,14 +74,12 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
 
   await test.step('only Bo comes to the second meeting, on a new phone', async () => {
     await expect(page.getByText('0 of 2 online')).toBeVisible();
-    await instructor.tab('Teach');
-    await look(page, 'term-end', 'laptop');
-    await instructor.button('End the meeting').press('Enter');
-    await instructor.button('Yes, end Meeting 1').press('Enter');
+    await instructor.button('Start Meeting 2').press('Enter');
     await expect(page.getByRole('region', { name: 'Teach a meeting' }).getByText('Meeting 2')).toBeVisible();
     await expect(page.locator('main :focus')).toBeVisible();
     const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });
     await phone.goto(new URL(`/class/${code}`, page.url()).href);
+    await expect(phone.getByRole('link', { name: /questions$/ })).toBeVisible();
     await phone.getByLabel('Your name').fill('Bo');
     await phone.keyboard.press('Enter');
     await phone.getByRole('button', { name: 'That’s me, let me back in' }).click();

@@ -7,12 +7,12 @@
   import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import { ownQuestion } from '../../../shared/class/steps/step-rules.ts';
-  import { withoutQuestions, type StoredDraft } from '../../../shared/class/model/homework.ts';
+  import type { StoredDraft } from '../../../shared/class/model/homework.ts';
   import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
   import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/learning/lessons/schema.ts';
-  import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
+  import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
@@ -31,7 +31,7 @@
   import { hidden } from '../model/hidden.svelte.ts';
   import { watchRecords } from '../model/records.svelte.ts';
   import NamesSwitch from '../rooms/NamesSwitch.svelte';
-  import { timeOf, weekAfter } from '../meetings/dates.ts';
+  import { usualDeadline } from '../meetings/term.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import MeetingSelect from './MeetingSelect.svelte';
   import ChapterChoice from './ChapterChoice.svelte';
@@ -52,15 +52,17 @@
     isDue?: boolean | undefined;
     /** The meeting that new homework follows. */
     meeting?: MeetingKey | undefined;
+    /** That meeting's concepts. */
+    taught?: readonly Concept[] | undefined;
     onclose: (isAssigned: boolean) => void;
   }
-  let { model, view, diagnosis, draft, isDue = false, meeting: given, onclose }: Props = $props();
+  let { model, view, diagnosis, draft, isDue = false, meeting: given, taught, onclose }: Props = $props();
 
   const uid = $props.id();
   /** Each kind of homework, with the part of a protocol that it needs. */
   const KINDS = [
-    ['lesson', m.assign_kind_lesson, 'lessons'],
     ['questions', m.assign_kind_questions, 'questions'],
+    ['lesson', m.assign_kind_lesson, 'lessons'],
     ['course', m.assign_kind_course, 'puzzles'],
     ['own', m.assign_kind_own, 'teaching'],
   ] as const;
@@ -97,8 +99,9 @@
     : new BrowserDraft<v.InferOutput<typeof FORM>>(`homework-draft/${path}/form`, (value) => v.is(FORM, value));
   const left = unfinished.value;
 
-  const savedKind = sheet?.kind === 'puzzles' ? 'course' : sheet?.kind;
-  const firstConcepts = sheet?.kind === 'questions' ? sheet.concepts : conceptsOf(protocol.outline);
+  const savedKind = game ? 'lesson' : sheet?.kind === 'puzzles' ? 'course' : sheet?.kind;
+  const firstConcepts =
+    sheet?.kind === 'questions' ? sheet.concepts : untrack(() => taught ?? conceptsOf(protocol.outline));
   const missed = practice?.map(({ concept }) => concept);
   let kind = $state(practice ? 'questions' : (left?.kind ?? savedKind ?? kinds[0]?.[0] ?? 'lesson'));
   let concepts = $state([...(missed ?? left?.concepts ?? firstConcepts)]);
@@ -115,8 +118,10 @@
   let counts = $state(left?.counts ?? (!practice && !saved?.leftOut));
   let due = $state(left?.due ?? null);
   let deadline = $state<DeadlineField>();
-  /** Every section gets at least a week. */
-  const suggestedDeadline = $derived(weekAfter(Math.max(Date.now(), ...(followed?.dates?.map(timeOf) ?? []))));
+  /** A draft keeps its deadline, unless it is being assigned and has none that is still to come. */
+  const offeredDeadline = $derived(
+    saved && (!isDue || (saved.until ?? 0) > Date.now()) ? saved.until : usualDeadline(view, meeting, Date.now()),
+  );
   /** Homework for a meeting that is still to come is saved, unless the instructor asks for more. */
   const leadsWithAssign = $derived(draft ? isDue : followed?.number !== null);
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
@@ -146,8 +151,6 @@
   let selected = $state.raw<readonly RecordId[] | null>(left?.selected ?? null);
   /** A field reports its last change as the dialog closes, which must not bring the saved form back. */
   let isSaved = false;
-  /** A draft that is due needs only its terms. */
-  let isFolded = $state(untrack(() => isDue));
   let isChecked = $state(false);
 
   const records = untrack(() => watchRecords(model, () => isForSome));
@@ -217,54 +220,46 @@
     onchange={keep}
     novalidate
   >
-    {#if isFolded && homework !== undefined}
-      <p class="line-2 breaks">
-        <span class="bold">
-          {'task' in homework ? taskWords(withoutQuestions(homework.task)) : m.assign_kind_lesson()}
-        </span>
-        <button class="button" type="button" onclick={() => (isFolded = false)}>{m.assign_unfold()}</button>
-      </p>
+    <DeadlineField bind:this={deadline} bind:typed={due} stored={offeredDeadline} onedit={keep} />
+    {#if !practice}
+      <div class="kinds" role="radiogroup" aria-label={m.assign_kind()}>
+        {#each kinds as [value, words] (value)}
+          <label class="option">
+            <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
+          </label>
+        {/each}
+      </div>
+    {/if}
+    {#if kind === 'lesson'}
+      <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
+        <LessonOptions {choices} />
+      </select>
+      {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
+      <p class="small quiet">{m.assign_level()}</p>
+    {:else if kind === 'course'}
+      <ChapterChoice bind:chosen={items} />
+    {:else if kind === 'own'}
+      <QuestionList
+        {questions}
+        of={view.settings.room}
+        most={QUESTION_LIMITS.inHomework}
+        checked={isChecked}
+        onchange={(changed: readonly OwnQuestion[]) => (typed.value = changed)}
+      />
+      <Choice
+        legend={m.assign_keys()}
+        options={[
+          [true, m.assign_keys_later(), m.assign_keys_later_words()],
+          [false, m.assign_keys_now(), m.assign_keys_now_words()],
+        ]}
+        value={sealed}
+        onchange={(value: boolean) => (sealed = value)}
+      />
     {:else}
-      {#if !practice}
-        <div class="kinds" role="radiogroup" aria-label={m.assign_kind()}>
-          {#each kinds as [value, words] (value)}
-            <label class="option">
-              <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
-            </label>
-          {/each}
-        </div>
-      {/if}
-      {#if kind === 'lesson'}
-        <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
-          <LessonOptions {choices} />
-        </select>
-        {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
-        <p class="small quiet">{m.assign_level()}</p>
-      {:else if kind === 'course'}
-        <ChapterChoice bind:chosen={items} />
-      {:else if kind === 'own'}
-        <QuestionList
-          {questions}
-          of={view.settings.room}
-          most={QUESTION_LIMITS.inHomework}
-          checked={isChecked}
-          onchange={(changed: readonly OwnQuestion[]) => (typed.value = changed)}
-        />
-        <Choice
-          legend={m.assign_keys()}
-          options={[
-            [true, m.assign_keys_later(), m.assign_keys_later_words()],
-            [false, m.assign_keys_now(), m.assign_keys_now_words()],
-          ]}
-          value={sealed}
-          onchange={(value: boolean) => (sealed = value)}
-        />
-      {:else}
-        <ConceptChoice among={missed} bind:chosen={concepts} />
-        <p class="small quiet">
-          {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
-        </p>
-      {/if}
+      <ConceptChoice among={missed} first={protocol.outline} bind:chosen={concepts} />
+      <p class="small quiet">
+        {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
+      </p>
     {/if}
     <label class="option"><input class="tick-box" type="checkbox" bind:checked={counts} />{m.book_counts()}</label>
     <Choice
@@ -307,13 +302,6 @@
       autocomplete="off"
     />
     <MeetingSelect {view} value={meeting} onchange={(key: MeetingKey | null) => (meeting = key)} />
-    <DeadlineField
-      bind:this={deadline}
-      bind:typed={due}
-      stored={saved?.until ?? null}
-      suggested={suggestedDeadline}
-      onedit={keep}
-    />
     {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
     <p class="send wrap-2">
       <!-- Enter presses the first button, and must not publish a draft that is only being edited. -->

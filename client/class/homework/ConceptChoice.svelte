@@ -1,28 +1,37 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Outline } from '../../../shared/engine/game/outline.ts';
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
-  import { classProtocols } from '../model/class-protocols.ts';
+  import { classProtocols, type ClassProtocol } from '../model/class-protocols.ts';
 
   /** Checkboxes for the concepts of a generated set, grouped by protocol. */
   interface Props {
     /** The only concepts on offer. */
     among: readonly Concept[] | undefined;
+    /** The protocol that leads. The others are folded away unless one of their concepts is chosen. */
+    first?: Outline;
     chosen: Concept[];
   }
-  let { among, chosen = $bindable() }: Props = $props();
+  let { among, first, chosen = $bindable() }: Props = $props();
 
   const protocols = classProtocols();
   const offeredIn = (outline: Outline) => conceptsOf(outline).filter((one) => among?.includes(one) ?? true);
   const offering = $derived(protocols.filter(({ outline }) => offeredIn(outline).length > 0));
+  const shown = untrack(() =>
+    offering.filter(
+      ({ outline }) => outline === (first ?? outline) || offeredIn(outline).some((one) => chosen.includes(one)),
+    ),
+  );
+  const folded = $derived(offering.filter((one) => !shown.includes(one)));
 </script>
 
-<fieldset>
-  <legend class="legend">{m.assign_concepts()}</legend>
-  {#each offering as { outline, cast } (outline.id)}
+{#snippet boxes(some: readonly ClassProtocol[], isTitled: boolean)}
+  {#each some as { outline, cast } (outline.id)}
     {@const title = cast.title()}
-    {#if offering.length > 1}<p class="small muted" aria-hidden="true">{title}</p>{/if}
+    {#if isTitled}<p class="small muted" aria-hidden="true">{title}</p>{/if}
     <div class="tick-columns" role="group" aria-label={title}>
       {#each offeredIn(outline) as concept (concept)}
         <label class="option">
@@ -31,6 +40,12 @@
       {/each}
     </div>
   {/each}
+{/snippet}
+
+<fieldset>
+  <legend class="legend">{m.assign_concepts()}</legend>
+  {@render boxes(shown, shown.length > 1)}
+  {#if folded.length > 0}<Fold heading={m.assign_other_concepts()} kept>{@render boxes(folded, true)}</Fold>{/if}
 </fieldset>
 
 <style>

@@ -1,8 +1,12 @@
 <script lang="ts">
-  import type { StoredDraft } from '../../../shared/class/model/homework.ts';
+  import type { ComponentProps } from 'svelte';
   import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
+  import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
+  import { positionIn } from '../../../shared/class/state/meeting-list.ts';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { classProtocols } from '../model/class-protocols.ts';
   import AssignDialog from './AssignDialog.svelte';
 
   /** Opens the form for new homework or for a draft. It outlives the line that opened it, which a colleague may remove. */
@@ -14,7 +18,10 @@
   }
   let { model, view, onassigned }: Props = $props();
 
-  let form = $state.raw<{ meeting?: MeetingKey; draft?: StoredDraft; isDue?: boolean; last: number } | null>(null);
+  type Opening = Pick<ComponentProps<typeof AssignDialog>, 'meeting' | 'taught' | 'draft' | 'isDue'>;
+
+  const protocols = classProtocols();
+  let form = $state.raw<{ opening: Opening; last: number } | null>(null);
   /** The highest number before this form assigned anything. */
   let awaitedAfter = $state<number | null>(null);
   const last = $derived(view.assignments.at(-1)?.assignment ?? 0);
@@ -25,14 +32,18 @@
     onassigned?.(last);
   });
 
-  export function add(meeting: MeetingKey): void {
-    form = { meeting, last };
+  export async function add(meeting: MeetingKey): Promise<void> {
+    const reply = await model.request('meeting', { meeting });
+    if (!reply.ok) return void (model.refusal = reply);
+    const { outline } = protocolIn(protocols, reply.meeting);
+    const taught = conceptsTaught(outline, reply.meeting.steps, positionIn(view.meetings, meeting));
+    form = { opening: { meeting, taught }, last };
   }
 
   /** `isDue`: the instructor has asked to assign it, and not only to look at it. */
   export async function edit(id: number, isDue: boolean): Promise<void> {
     const reply = await model.request('draft', { draft: id });
-    if (reply.ok) form = { draft: { id, homework: reply.homework }, isDue, last };
+    if (reply.ok) form = { opening: { draft: { id, homework: reply.homework }, isDue }, last };
     else model.refusal = reply;
   }
 
@@ -43,12 +54,5 @@
 </script>
 
 {#if form !== null}
-  {#key form}<AssignDialog
-      {model}
-      {view}
-      meeting={form.meeting}
-      draft={form.draft}
-      isDue={form.isDue}
-      onclose={close}
-    />{/key}
+  {#key form}<AssignDialog {model} {view} {...form.opening} onclose={close} />{/key}
 {/if}

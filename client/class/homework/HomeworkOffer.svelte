@@ -1,63 +1,151 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { Draft } from '../../../shared/class/model/homework.ts';
+  import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
+  import { isOpen, questionSet } from '../../../shared/class/state/assignments.ts';
+  import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+  import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '../../ui/words/homework.ts';
   import { listed } from '../../ui/words/text.ts';
-  import { currentKey } from '../meetings/meeting-list.ts';
-  import { homeworkAfter, isOpen, sectionsToMeet } from '../meetings/term.ts';
+  import { homeworkAfter, sectionsToMeet, usualDeadline } from '../meetings/term.ts';
+  import { watchMeeting } from '../meetings/watch-meeting.svelte.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import { classProtocols } from '../model/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
 
-  /** The current meeting's homework, which the wrap-up offers while the students are still in the room. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Its number. Another meeting needs a new component. */
+    meeting: number;
+    /** Assigning is the page's next step. */
+    leads?: boolean;
+  }
+  let { model, view, meeting, leads = true }: Props = $props();
 
   const uid = $props.id();
+  const protocols = classProtocols();
+  // svelte-ignore state_referenced_locally (a dashboard keeps its model)
+  const watched = watchMeeting(model, () => view, meeting, {});
   const mayEdit = $derived(model.may('co-instructor'));
-  const own = $derived(homeworkAfter(view, currentKey(view)));
+
+  const own = $derived(homeworkAfter(view, meeting));
+  const assigned = $derived(own.filter((one) => 'assignment' in one));
+  /** Practice for a few students is not the meeting's homework. */
+  const hasNone = $derived(own.every((one) => 'records' in one));
   /** Earlier releases tied no draft to a meeting, so the next one in line stands in. */
-  const spare = $derived(homeworkAfter(view, null).filter((one) => 'id' in one));
-  const homework = $derived(own.length > 0 ? own : spare.slice(0, 1));
-  const toMeet = $derived(sectionsToMeet(view));
+  const drafts = $derived(
+    (hasNone ? homeworkAfter(view, null) : own).filter((one) => 'id' in one).slice(0, hasNone ? 1 : undefined),
+  );
+  const usual = $derived.by(() => {
+    const plan = watched.meeting;
+    if (!mayEdit || !hasNone || drafts.length > 0 || plan === null) return null;
+    return questionSet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
+  });
+  const toMeet = $derived(sectionsToMeet(view, meeting));
+
   let forms = $state<HomeworkForms>();
+  const count = $derived(view.assignments.length);
+  /** The answer comes before the view that has the homework, and a second press in between would assign it twice. */
+  let isSending = $derived((void count, false));
+
+  const deadlineOf = (until: number | null): number | null =>
+    (until ?? 0) > Date.now() ? until : usualDeadline(view, meeting, Date.now());
+
+  async function contentsOf(draft: DraftView | null): Promise<Draft | null> {
+    if (draft === null) return usual && { task: usual, title: null, until: null };
+    const reply = await model.request('draft', { draft: draft.id });
+    if (!reply.ok) model.refusal = reply;
+    return reply.ok ? reply.homework : null;
+  }
+
+  async function assign(draft: DraftView | null): Promise<void> {
+    if (isSending) return;
+    isSending = true;
+    const homework = await contentsOf(draft);
+    if (homework === null) return void (isSending = false);
+    const { title, until, leftOut } = homework;
+    const refusal = await model.teach({
+      type: 'assign',
+      ...('task' in homework ? { task: homework.task } : { lesson: homework.lesson, own: homework.own }),
+      title,
+      until: deadlineOf(until),
+      meeting,
+      ...(leftOut && { leftOut }),
+      ...(draft && { draft: draft.id }),
+    });
+    if (refusal !== null) isSending = false;
+  }
 </script>
 
-{#if mayEdit || homework.length > 0}
-  <h3 class="heading-5" id={uid}>{m.homework_heading()}</h3>
-  <div class="card pad-4 stack-2 breaks" role="group" aria-labelledby={uid}>
-    <div class="stack-3 no-gap" aria-live="polite">
-      {#each homework as one, at (at)}
-        {@const title = homeworkTitle(one)}
-        <div class="stack-1">
-          <p class="bold"><bdi>{title}</bdi></p>
-          {#if one.title !== null}<p class="small muted">{homeworkWords(one)}</p>{/if}
-          {#if !('id' in one)}
-            <p>
-              {#if !isOpen(one, Date.now())}{m.homework_closed()}
-              {:else if one.until === null}{m.homework_assigned()}
-              {:else}{m.homework_assigned_until({ time: deadlineWords(one.until) })}{/if}
-            </p>
-          {:else if mayEdit}
-            <p>
-              <button
-                class="button"
-                aria-label={m.assign_about({ what: m.draft_assign(), title })}
-                onclick={() => void forms?.edit(one.id, true)}
-              >
-                {m.draft_assign()}
-              </button>
-            </p>
-          {:else}<p>{m.draft_not_yours()}</p>{/if}
-        </div>
-      {/each}
+{#snippet deadline(until: number | null)}
+  {#if until !== null}{m.assign_until_time({ time: deadlineWords(until) })}{/if}
+{/snippet}
+
+{#snippet offer(title: string, about: string, draft: DraftView | null)}
+  <div class="spread wrap-2">
+    <div class="what">
+      <p class="bold"><bdi>{title}</bdi></p>
+      <p class="small muted">{about}</p>
+      <p>
+        {#if mayEdit}{@render deadline(deadlineOf(draft?.until ?? null))}{:else}{m.draft_not_yours()}{/if}
+      </p>
     </div>
-    {#if mayEdit && toMeet.length > 0 && homework.some((one) => 'id' in one)}
-      <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
-    {/if}
-    {#if mayEdit && own.length === 0}
-      {#if homework.length === 0}<p class="muted">{m.homework_none()}</p>{/if}
-      <p><button class="button" onclick={() => forms?.add(currentKey(view))}>{m.homework_add()}</button></p>
+    {#if mayEdit}
+      <p class="wrap-2">
+        <button
+          class="button"
+          class:primary={leads && draft === (drafts[0] ?? null)}
+          aria-label={m.assign_about({ what: m.assign_new(), title })}
+          aria-busy={isSending}
+          onclick={() => void assign(draft)}
+        >
+          {m.assign_new()}
+        </button>
+        <button
+          class="button plain"
+          aria-haspopup="dialog"
+          onclick={() => void (draft ? forms?.edit(draft.id, true) : forms?.add(meeting))}
+        >
+          {m.homework_change()}
+        </button>
+      </p>
     {/if}
   </div>
-  <HomeworkForms bind:this={forms} {model} {view} />
+{/snippet}
+
+{#if usual !== null || assigned.length + drafts.length > 0}
+  <section class="card pad-4 stack-2 breaks" aria-labelledby={uid}>
+    <h2 class="heading-4" id={uid}>{m.homework_heading()}</h2>
+    <div class="stack-2 no-gap" aria-live="polite">
+      {#each assigned as one (one.assignment)}
+        <p class="line-2">
+          <b><bdi>{homeworkTitle(one)}</bdi></b>
+          {#if isOpen(one, Date.now())}
+            <span class="chip soft-good"><Icon name="check" />{m.homework_assigned()}</span>
+            <span>{@render deadline(one.until)}</span>
+          {:else}<span class="chip">{m.homework_closed()}</span>{/if}
+        </p>
+      {/each}
+    </div>
+    <!-- An edit gives a draft a new id. Its line stays, so that the focus can return to it. -->
+    {#each drafts as draft, at (at)}
+      {@render offer(homeworkTitle(draft), draft.title === null ? '' : homeworkWords(draft), draft)}
+    {/each}
+    {#if usual !== null}{@render offer(m.homework_usual(usual), listed(usual.concepts.map(conceptWords)), null)}{/if}
+    {#if mayEdit && toMeet.length > 0 && (usual !== null || drafts.length > 0)}
+      <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
+    {/if}
+  </section>
 {/if}
+<HomeworkForms bind:this={forms} {model} {view} />
+
+<style>
+  .what {
+    flex: 1 1 16rem;
+  }
+</style>

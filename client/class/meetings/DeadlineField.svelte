@@ -2,7 +2,7 @@
   import { LATEST_TIME, localTime } from '../../platform/browser/local-time.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import TextField from '../../ui/parts/TextField.svelte';
-  import { dateWords, zoneWords } from '../../ui/words/dates.ts';
+  import { zoneWords } from '../../ui/words/dates.ts';
 
   /** An optional deadline, entered in the browser's time zone. Times are milliseconds since 1970. */
   interface Props {
@@ -12,12 +12,10 @@
     after?: number | null;
     /** What has been entered: a local time, without a time zone. */
     typed?: string | null;
-    /** A local time that one press enters. */
-    suggested?: string;
     label?: string;
     onedit?: () => void;
   }
-  let { stored = null, after = null, typed = $bindable(null), suggested, label, onedit }: Props = $props();
+  let { stored = null, after = null, typed = $bindable(null), label, onedit }: Props = $props();
 
   const uid = $props.id();
 
@@ -70,11 +68,4 @@
     note="{uid}-zone"
   />
   <p class="small quiet" id="{uid}-zone">{m.assign_until_zone({ zone: zoneWords() })}</p>
-  {#if suggested !== undefined}
-    <p class="small">
-      <button class="bare-button text-button" type="button" onclick={() => edit(suggested)}>
-        {m.assign_until_week({ time: dateWords(new Date(suggested).getTime()) })}
-      </button>
-    </p>
-  {/if}
 </div>

@@ -7,9 +7,9 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentences } from '../../ui/words/text.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
-  import { sectionsToMeet } from './term.ts';
+  import { endCommand } from './term.ts';
 
-  /** Ends the current sitting at whichever step it is, and stores its marks. Who meets next is left open. */
+  /** Ends the current sitting at whichever step it is, and stores its marks. */
   interface Props {
     model: Pick<ClassModel, 'teach' | 'rooms'>;
     view: DeskView;
@@ -27,12 +27,7 @@
   );
 
   async function end(): Promise<void> {
-    const { meeting, sittings = [] } = view;
-    refusal = await model.teach(
-      sectionsToMeet(view).length > 0
-        ? { type: 'hold-meeting', from: sittings.length, meeting }
-        : { type: 'next-meeting', from: meeting },
-    );
+    refusal = await model.teach(endCommand(view));
     if (refusal === null) onended?.();
   }
 </script>

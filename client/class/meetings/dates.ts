@@ -22,6 +22,9 @@ export function heldTime(began: number, dates: readonly MeetingDate[] = []): num
   return planned === undefined ? began : timeOf(planned);
 }
 
+/** Whether a sitting that began at this time is still today's class. */
+export const isRecent = (began: number | null, now: number): boolean => began !== null && now - began < DAY_MS / 2;
+
 function later(time: LocalTime, days: number): LocalTime {
   const day = Math.min(Date.parse(dayOf(time)) + days * DAY_MS, Date.parse('9999-12-31'));
   return dayOf(new Date(Math.max(0, day)).toISOString()) + time.slice(10);

@@ -1,12 +1,11 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
-import { KEEP_DAYS, type KeepDays } from '../../../shared/class/model/commands.ts';
+import { KEEP_DAYS, type ClassCommand, type KeepDays } from '../../../shared/class/model/commands.ts';
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
-import { isTaking } from '../../../shared/class/state/assignments.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { traitsAt } from '../../../shared/class/steps/traits.ts';
 import type { AssignmentView, DeskView, DraftView, Keeping, SittingView } from '../../../shared/wire/class-view.ts';
-import { timeOf } from './dates.ts';
+import { timeOf, weekAfter } from './dates.ts';
 import { isUnbegun } from './meeting-list.ts';
 import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
@@ -40,11 +39,19 @@ export function standingOf(view: DeskView, sitting: Sitting): Standing {
   return sitting.meeting === due ? 'due' : sitting.meeting < due ? 'skipped' : 'later';
 }
 
-/** The sections that are due to hold the current meeting, and haven't begun it. */
-export function sectionsToMeet(view: DeskView): readonly Section[] {
+/** The sections that are due to hold a meeting, and haven't begun it. */
+export function sectionsToMeet(view: DeskView, meeting = view.meeting): readonly Section[] {
   return groupsOf(view).flatMap((section) =>
-    section !== null && standingOf(view, { meeting: view.meeting, section }) === 'due' ? section : [],
+    section !== null && standingOf(view, { meeting, section }) === 'due' ? section : [],
   );
+}
+
+/** Ends the current sitting. Who meets next is left open. */
+export function endCommand(view: DeskView): ClassCommand {
+  const { meeting, sittings = [] } = view;
+  return sectionsToMeet(view).length > 0
+    ? { type: 'hold-meeting', from: sittings.length, meeting, recess: true }
+    : { type: 'next-meeting', from: meeting, recess: true };
 }
 
 /** The day that is planned for a section. For the whole class, it is the earliest of them all. */
@@ -64,13 +71,25 @@ export function homeworkAfter(view: DeskView, meeting: MeetingKey | null): reado
   );
 }
 
-/** Whether any section may still work on it. */
-export function isOpen(assignment: AssignmentView, now: number): boolean {
-  const sections = assignment.deadlines?.map(({ section }) => section) ?? [];
-  return [null, ...sections].some((section) => isTaking(assignment, now, 0, section));
-}
-
 const DAY_MS = 86_400_000;
+
+/**
+ * The usual deadline for a meeting's homework: a week after the last section meets. A section without a date is taken to
+ * meet weekly. Null for a later meeting that has no date at all.
+ */
+export function usualDeadline(view: DeskView, key: MeetingKey | null, now: number): number | null {
+  const meeting = positionIn(view.meetings, key);
+  const summary = view.meetings[meeting - 1];
+  const isLater = meeting > view.meeting && summary?.began === null;
+  if (isLater && plannedDay(summary, null) === null) return null;
+  const sittings = sittingsSoFar(view);
+  const days = groupsOf(view).map((section) => {
+    if (summary === undefined || !['due', 'later'].includes(standingOf(view, { meeting, section }))) return now;
+    const last = sittings.findLast((one) => one.held && one.section === section)?.began;
+    return plannedDay(summary, section) ?? (section === null ? now : last ? last + 7 * DAY_MS : now + 6 * DAY_MS);
+  });
+  return new Date(weekAfter(Math.max(now, ...days))).getTime();
+}
 
 /**
  * The shortest period that keeps the first meeting's games until a fortnight after the last meeting, which leaves time to

@@ -1,17 +1,11 @@
 <script lang="ts" module>
-  import { isTaking } from '../../../shared/class/state/assignments.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import HomeworkOffer from '../homework/HomeworkOffer.svelte';
-  import MeetingTotals from '../meetings/MeetingTotals.svelte';
-  import NextMeeting from '../meetings/NextMeeting.svelte';
+  import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
-  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
-  import QrCode from '../../ui/parts/QrCode.svelte';
-  import { deadlineWords } from '../../ui/words/dates.ts';
-  import { homeworkTitle } from '../../ui/words/homework.ts';
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
   import { traitsOf } from '../../../shared/class/steps/traits.ts';
@@ -39,21 +33,15 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom, access }: DashboardProps<'end'> = $props();
+  let { model, view, step, onroom }: DashboardProps<'end'> = $props();
 </script>
 
 <StepLayout {model} {view} heading={step.title ?? m.plan_end()} {onroom}>
-  {#snippet aside()}
-    <HomeworkOffer {model} {view} />
-    <h3 class="heading-5">{m.end_meeting()}</h3>
-    <NextMeeting {model} {view} />
-    {@render access()}
-  {/snippet}
-  <MeetingTotals {view} />
   {#if finishing(view) > 0}
     {@const { finished, students } = view.ticket}
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>
   {/if}
+  <HomeworkOffer {model} {view} meeting={view.meeting} />
   {@render ticketResults(model, view)}
 </StepLayout>
 
@@ -66,10 +54,7 @@
     <!-- A meeting without battles or nights gets the key points of its last lesson. -->
     {@const hasSeries = view.agenda.steps.some((one) => ['battles', 'nights'].includes(traitsOf(one).games ?? ''))}
     {@const lesson = hasSeries ? undefined : protocol.lessons?.builtIn.find(({ id }) => id === last?.lesson)}
-    <!-- The newest two, because more QR codes would be too small to scan. -->
-    {@const homework = view.assignments
-      .filter((one) => !one.records && isTaking(one, Date.now(), 0, view.sittings?.at(-1)?.section))
-      .slice(-2)}
+    {@const homework = projectedHomework(view)}
     <div class="paper">
       <div class="points">
         <h1>{m.wall_remember()}</h1>
@@ -81,22 +66,7 @@
         </ol>
         {#if last !== undefined}<p>{m.wall_thanks()}</p>{/if}
       </div>
-      {#if homework.length === 0}{@render termsTable(lecture)}{:else}
-        <section class="points">
-          <h2>{m.homework_heading()}</h2>
-          <ul>
-            {#each homework as one (one.assignment)}
-              {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
-              <li>
-                <QrCode text={link} label={m.desk_qr({ address: link })} />
-                <p class="bold breaks">{homeworkTitle(one)}</p>
-                {#if one.until !== null}<p>{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
-              </li>
-            {/each}
-          </ul>
-          <p class="muted">{m.homework_on_phones()}</p>
-        </section>
-      {/if}
+      {#if homework.length === 0}{@render termsTable(lecture)}{:else}<WallHomework {view} {homework} />{/if}
     </div>
   {/if}
 {/snippet}
@@ -115,8 +85,7 @@
     display: grid;
     gap: 3vh;
   }
-  h1,
-  h2 {
+  h1 {
     font: 400 5vh / 1.2 var(--font-body);
     color: var(--ink-2);
   }
@@ -124,15 +93,5 @@
     padding-left: 1.6em;
     list-style: decimal;
     font: 700 min(3.9vh, 2.2vw) / 1.25 var(--font-display);
-  }
-  section {
-    text-align: center;
-  }
-  ul {
-    display: grid;
-    grid-auto-columns: min(22vw, 40vh);
-    grid-auto-flow: column;
-    justify-content: center;
-    gap: 3vw;
   }
 </style>

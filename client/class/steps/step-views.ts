@@ -20,8 +20,6 @@ export interface AtStep<Kind extends StepKind> {
 export interface DashboardProps<Kind extends StepKind> extends AtStep<Kind> {
   /** Shows the room with this code in full. */
   readonly onroom: (code: string) => void;
-  /** A reminder to secure the class, if it needs one. */
-  readonly access: Snippet;
   /** The instructor's notes, for a step that has room for them. */
   readonly notes: Snippet;
 }

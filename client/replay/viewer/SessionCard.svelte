@@ -16,7 +16,7 @@
 
   interface Props {
     card: Game;
-    ondelete: () => void;
+    ondelete?: () => void;
   }
   let { card, ondelete }: Props = $props();
 
@@ -76,17 +76,17 @@
       <Icon name="warn" /><span class="breaks">{mistakes}</span>
     </p>
   {/if}
-  <div class="delete">
-    <SureButton
-      deletes
-      icon
-      sure={m.keep_delete_sure()}
-      label={m.keep_named({ what: m.keep_delete(), game: title })}
-      onsure={ondelete}
-    >
-      <Icon name="close" />
-    </SureButton>
-  </div>
+  {#if ondelete}<div class="delete">
+      <SureButton
+        deletes
+        icon
+        sure={m.keep_delete_sure()}
+        label={m.keep_named({ what: m.keep_delete(), game: title })}
+        onsure={ondelete}
+      >
+        <Icon name="close" />
+      </SureButton>
+    </div>{/if}
 </li>
 
 <style>

@@ -1,4 +1,6 @@
 /** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
+import { isInRecess, isMeetingOn } from '../../../shared/class/state/sittings.ts';
+import { publicHomework } from '../../../shared/host/class/assignment-views.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
@@ -77,6 +79,10 @@ async function classCard(
 ): Promise<{ readonly class: ClassCard; readonly home: string } | null> {
   const classroom = await classes.find(code);
   if (classroom === null) return null;
-  const { name, locked, rehearsal } = classroom.state;
-  return { class: { code, locked, ...(name && { name }), ...(rehearsal && { rehearsal }) }, home: code };
+  const { state } = classroom;
+  const { name, locked, rehearsal } = state;
+  const homework = publicHomework(state, classroom.now());
+  const expectsStudents = state.plan.since === null ? !isInRecess(state) : isMeetingOn(state, classroom.now());
+  const offer = homework.length > 0 && { homework, ...(expectsStudents && { expectsStudents }) };
+  return { class: { code, locked, ...(name && { name }), ...(rehearsal && { rehearsal }), ...offer }, home: code };
 }

@@ -20,12 +20,15 @@ import { confirmation, decideSections, isUnknown } from './sections.ts';
 export function nextMeeting(
   protocols: ClassProtocols,
   state: ClassState,
-  { from }: NextMeeting,
+  { from, recess }: NextMeeting,
   context: DecisionContext,
   policy: Policy,
 ): ClassDecision {
   if (from !== sittingOf(state).meeting) return done();
-  return done(...endSitting(protocols, state, { meeting: from + 1, section: null }, context, policy));
+  return done(
+    ...endSitting(protocols, state, { meeting: from + 1, section: null }, context, policy),
+    ...beginRecess(recess),
+  );
 }
 
 export function holdMeeting(
@@ -41,12 +44,17 @@ export function holdMeeting(
     return current.meeting === meeting && current.section === section ? done() : refuse('changed-meanwhile');
   if (isUnknown(section, context)) return refuse('unknown-section');
   if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
-  if (command.section === undefined)
-    return done(...endSitting(protocols, state, { meeting, section }, context, policy));
-  return meeting === current.meeting && !hasSittingBegun(state)
-    ? decideSections(state, { type: 'label-sitting', sitting: from, section }, context)
-    : done(...endSitting(protocols, state, { meeting, section }, context, policy), ...confirmation(section, context));
+  if (command.section === undefined || meeting !== current.meeting || hasSittingBegun(state))
+    return done(
+      ...endSitting(protocols, state, { meeting, section }, context, policy),
+      ...(command.section === undefined ? [] : confirmation(section, context)),
+      ...beginRecess(command.recess),
+    );
+  const labelled = decideSections(state, { type: 'label-sitting', sitting: from, section }, context);
+  return labelled.ok && state.plan.recess ? done(...labelled.events, { type: 'recess-set', on: false }) : labelled;
 }
+
+const beginRecess = (on = false): readonly ClassEvent[] => (on ? [{ type: 'recess-set', on }] : []);
 
 /** A meeting that has a number gets its plan and its protocol back. A new one is the first that was prepared, if any was. */
 function endSitting(

@@ -167,6 +167,8 @@ export type KeepDays = (typeof KEEP_DAYS)[number];
 export interface NextMeeting {
   readonly type: 'next-meeting';
   readonly from: number;
+  /** Nobody is invited to the next one until `hold-meeting` or its first step starts it. */
+  readonly recess?: true;
 }
 
 /** Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. */

@@ -202,6 +202,7 @@ export type PlanEvent =
     })
   | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
   | { readonly type: 'nights-held'; readonly on: boolean }
+  | { readonly type: 'recess-set'; readonly on: boolean }
   | { readonly type: 'wall-held'; readonly scene: Plan['held'] };
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */

@@ -117,6 +117,8 @@ export interface Plan {
   readonly round: number;
   /** The scene that the instructor holds on the projector until the next step. */
   readonly held: string | null;
+  /** The last sitting has ended, and nobody has started this one. */
+  readonly recess?: boolean;
   /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
   /** The secret from which each night's road follows. Without it, Paxos's campaign is the one from before the march. */

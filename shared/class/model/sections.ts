@@ -53,6 +53,8 @@ export interface HoldMeeting {
   readonly from: number;
   readonly meeting: number;
   readonly section?: Section | null;
+  /** As in `next-meeting`. */
+  readonly recess?: true;
 }
 
 export type SectionCommand =

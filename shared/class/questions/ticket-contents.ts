@@ -8,6 +8,7 @@ import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { traitsOf } from '../steps/traits.ts';
+import { blueprint } from './blueprint.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
 const GENERATED = { least: 5, most: 8 };
@@ -35,6 +36,19 @@ export function ticketContents(outline: Outline, state: ClassState): TicketConte
     if (size === undefined) return plannedTicket(outline, steps);
     return { size, concepts: term.ticketConcepts?.[first] ?? [], own: term.ticketQuestions[first] ?? [], fixed: true };
   });
+}
+
+/** The concepts of a meeting with this plan: those that its exit ticket names, or else those whose turn it is. */
+export function conceptsTaught(outline: Outline, steps: readonly StoredStep[], meeting: number): readonly Concept[] {
+  const { size, own, concepts } = plannedTicket(outline, steps);
+  if (concepts.length > 0) return concepts;
+  const asked = blueprint(
+    [{ outline }],
+    conceptsOf(outline),
+    Math.max(GENERATED.least, size - own.length),
+    meeting - 1,
+  );
+  return conceptsOf(outline).filter((concept) => asked.includes(concept));
 }
 
 /** An instructor's question, with the number of answers for every option that got any. */

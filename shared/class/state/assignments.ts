@@ -136,6 +136,12 @@ export function isTaking(
   return now < extension || (terms.open && now < (dueFor(terms, section) ?? Infinity));
 }
 
+/** Whether any section may still work on it. */
+export function isOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
+  const sections = terms.deadlines?.map(({ section }) => section) ?? [];
+  return [null, ...sections].some((section) => isTaking(terms, now, 0, section));
+}
+
 /** The section's own deadline, or else the class's. */
 export function dueFor(
   { until, deadlines }: Pick<AssignmentTerms, 'until' | 'deadlines'>,

@@ -205,6 +205,7 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
     case 'planned':
     case 'slide-shown':
     case 'nights-held':
+    case 'recess-set':
     case 'wall-held':
       return { ...state, plan: evolvePlan(state, event) };
   }

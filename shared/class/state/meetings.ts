@@ -126,6 +126,8 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
       return { ...plan, slide: event.slide, beat: event.beat ?? 0, held: null };
     case 'nights-held':
       return { ...plan, nightsHeld: event.on };
+    case 'recess-set':
+      return { ...plan, recess: event.on };
     case 'wall-held':
       return { ...plan, held: event.scene };
   }

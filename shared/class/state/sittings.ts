@@ -57,6 +57,11 @@ export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | nu
   return sitting.section !== null && section !== null && sitting.section !== section;
 }
 
+/** Whether the class is between two sittings. Seating students starts the next one too. */
+export function isInRecess({ plan, rooms }: ClassState): boolean {
+  return plan.recess === true && rooms.length === 0;
+}
+
 /**
  * From the first step to the wrap-up, or until the last step's time is up. Instructors don't always get that far, so a step
  * that is an hour overdue is over too.

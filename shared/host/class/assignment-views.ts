@@ -7,11 +7,12 @@ import {
   hasFinished,
   isAssignedTo,
   dueFor,
+  isOpen,
   isTaking,
   questionCount,
   worksheetsAt,
 } from '../../class/state/assignments.ts';
-import type { Assignment } from '../../class/model/homework.ts';
+import type { Assignment, Homework } from '../../class/model/homework.ts';
 import { scopeKey } from '../../class/model/evidence.ts';
 import { homeworkColumn } from '../../class/marks/gradebook.ts';
 import { memo } from '../../class/collections.ts';
@@ -141,20 +142,31 @@ export function openHomework(
     const { title, gone } = assignment;
     const extension = extensionOf(record, i + 1);
     if (gone || !isTaking(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
-    const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
     const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
     return [
       {
         assignment: i + 1,
         title,
         until: deadlineOf(assignment, extension, section),
-        ...what,
+        ...workOf(assignment),
         ...finished,
         ...leftOutIn(state, i + 1),
       },
     ];
   });
 }
+
+/** What a visitor with only the class's code is offered. Their section is unknown, so a deadline must be everybody's. */
+export function publicHomework(state: ClassState, now: number): readonly OpenHomework[] {
+  return state.assignments.flatMap((assignment, i) => {
+    const { title, gone, records, until, deadlines = [] } = assignment;
+    if (gone || records || !isOpen(assignment, now)) return [];
+    return { assignment: i + 1, title, until: deadlines.length > 0 ? null : until, ...workOf(assignment) };
+  });
+}
+
+const workOf = (homework: Homework) =>
+  'task' in homework ? { task: homework.task } : { lesson: { title: homework.lesson.title } };
 
 /** The worksheets in the order they started. Null unless the assignment has questions or puzzles. */
 export function worksheetResults(
@@ -200,9 +212,8 @@ export function draftViews(protocols: ClassProtocols, state: ClassState): readon
     drafts.flatMap(({ id, homework: draft }) => {
       const homework = homeworkOf(protocols, state, draft);
       if (homework === null) return [];
-      const work = 'task' in homework ? { task: homework.task } : { lesson: { title: homework.lesson.title } };
       const { title, until, meeting = null } = draft;
-      return { id, title, until, ...(meeting !== null && { meeting }), ...work };
+      return { id, title, until, ...(meeting !== null && { meeting }), ...workOf(homework) };
     }),
   );
 }

@@ -25,7 +25,7 @@ import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { outlineInPlay } from '../../class/steps/missions.ts';
-import { hasEarlierTicket, isGuest, sittingOf } from '../../class/state/sittings.ts';
+import { hasEarlierTicket, isGuest, isInRecess, sittingOf } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
 import { traitsAt } from '../../class/steps/traits.ts';
 
@@ -91,6 +91,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...((names.sections.length > 1 || state.sittings || state.team?.some(({ sections }) => sections !== null)) && {
       sittings: sittingViews(state, names),
     }),
+    ...(isInRecess(state) && { recess: sittingOf(state, state.meeting - 1) }),
     absent: [...state.absent.keys()].map((student) => ({
       student,
       ...names.participant(student),
@@ -233,6 +234,11 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
   ];
 }
 
+function cameAt({ term }: ClassState, pseudonyms: readonly string[]): number | null {
+  const last = term.ended.at(-1);
+  return last && pseudonyms.some((who) => who in last.marks || last.unmarked?.includes(who)) ? last.began : null;
+}
+
 /** Null if the student is no longer in the class. */
 export function studentView(classroom: ViewedClass, student: Student): StudentView | null {
   const { code, protocols, state, names, stalled } = classroom;
@@ -262,6 +268,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     student,
     // A student whose return is being stored is shown as waiting.
     ...(token !== undefined && classroom.decided.absent.has(student) && { absent: true }),
+    ...(isInRecess(state) && { recess: { cameAt: cameAt(state, aliases) } }),
     ...(guestOf !== null && { guestOf }),
     ...(state.sittings && hasEarlierTicket(state, aliases) && { earlierTicket: true }),
     name: names.of(student),

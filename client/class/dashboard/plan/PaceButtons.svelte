@@ -1,16 +1,18 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
+  import { endsMeeting } from './next-press.ts';
   import type { Pace } from './pace.svelte.ts';
   import StepLine from './StepLine.svelte';
 
   /** Back and Next. Both stay on the page at every step, so they keep the focus. */
-  let { pace, onresults }: { pace: Pace; onresults: () => void } = $props();
+  let { pace }: { pace: Pace } = $props();
 
   const uid = $props.id();
 
   const { back, held } = $derived(pace);
-  const next = $derived(pace.next ?? { name: m.plan_results(), hint: m.plan_over_all(), command: onresults });
+  const next = $derived(pace.next ?? pace.end);
+  const isEnding = $derived(held !== null && endsMeeting(held.press));
 
   /** The second click of a double click may land on a control that the first one brought up. */
   let clicked: Element | null = null;
@@ -54,13 +56,13 @@
   >
     <span class="words">
       {#if held === null}
-        <b data-cuts>{m.plan_next({ name: next.name })}</b>
+        <b data-cuts>{m.plan_next({ name: next?.name ?? '' })}</b>
         {#if pace.isWaiting}<small class="warning">{m.plan_waiting()}</small>
-        {:else if next.warning}<small class="warning">{next.warning}</small>{:else}<small data-cuts>
-            <StepLine step={pace.next?.about} text={next.hint ?? ''} />
+        {:else if next?.warning}<small class="warning">{next.warning}</small>{:else}<small data-cuts>
+            <StepLine step={pace.next?.about} text={next?.hint ?? ''} />
           </small>{/if}
       {:else}
-        <b role="timer">{m.plan_next_held({ seconds: held.seconds })}</b>
+        <b role="timer">{(isEnding ? m.plan_end_held : m.plan_next_held)({ seconds: held.seconds })}</b>
       {/if}
     </span>
     <Icon name="forward" />

@@ -28,11 +28,10 @@
     /** In pixels, for other bars that stick to the bottom. */
     height?: number;
     onnext: () => void;
-    onresults: () => void;
     onedit: () => void;
     onread: () => void;
   }
-  let { model, view, isHidden = false, height = $bindable(), onnext, onresults, onedit, onread }: Props = $props();
+  let { model, view, isHidden = false, height = $bindable(), onnext, onedit, onread }: Props = $props();
 
   const uid = $props.id();
   const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
@@ -145,7 +144,7 @@
       {#if model.may('co-instructor')}<button class="link bare-button" onclick={onedit}>{m.plan_edit()}</button>{/if}
     </div>
     <div class="steps folds"><PlanSteps {meeting} {pace} {since} {timer} /></div>
-    <PaceButtons {pace} {onresults} />
+    <PaceButtons {pace} />
   </div>
 </section>
 

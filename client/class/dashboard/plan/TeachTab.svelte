@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { StepKind } from '../../../../shared/class/model/plan.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
@@ -8,11 +9,14 @@
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
   import { isGathering } from './just-play.ts';
+  import MeetingSummary from './MeetingSummary.svelte';
   import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';
 
   /** The current step, which has the whole area between the top bar and the plan. */
   interface Props extends Omit<DashboardProps<StepKind>, 'protocol' | 'step' | 'notes'> {
+    /** A reminder to secure the class, if it needs one. */
+    access: Snippet;
     onedit: () => void;
     /** Shows the whole plan with its notes. */
     onread: () => void;
@@ -32,12 +36,14 @@
   {/each}
 {/snippet}
 
-<CurrentSitting {model} {view} />
-{#if isGathering(view)}
+{#if !view.recess}<CurrentSitting {model} {view} />{/if}
+{#if view.recess}
+  <MeetingSummary {model} {view} sitting={view.recess} {access} />
+{:else if isGathering(view)}
   <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
 {:else if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
-      <Dashboard {model} {view} {protocol} {step} {onroom} {access} {notes} />
+      <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />
     </WithAnyProtocol>{/key}
 {/if}

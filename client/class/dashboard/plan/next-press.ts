@@ -2,6 +2,7 @@
 import type { StepKind } from '../../../../shared/class/model/plan.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import { endCommand } from '../../meetings/term.ts';
 import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
 import { stepName } from '../../../ui/words/by-id.ts';
@@ -20,10 +21,20 @@ export function nextPress(meeting: Meeting): Press | null {
   // A page that hasn't loaded the presented game doesn't know its turning points.
   if (debrief.goesOn && (debrief.leading || debrief.halts?.session === debrief.cursor?.session))
     return { name: m.plan_next_stop(), command: () => debrief.step(1) };
+  // A clicker that is pressed once too often must not start the next meeting.
+  if (meeting.view.recess) return endDebrief(meeting.model);
   const press = viewsOf(step).next?.({ ...meeting, step }) ?? pressTo(meeting, at + 1);
   if (press === null) return endDebrief(meeting.model);
   return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
 }
+
+/** What follows the plan's last step. No clicker reaches it, because an ended meeting can't be resumed. */
+export function endPress({ model, view }: Meeting): Press | null {
+  const warning = isPlaying(model) ? m.plan_next_ends() : '';
+  return view.recess ? null : { name: m.sitting_end(), hint: m.plan_end_hint(), warning, command: endCommand(view) };
+}
+
+export const endsMeeting = ({ command }: Press): boolean => 'recess' in command;
 
 /** Null at the very start. */
 export function backPress(meeting: Meeting): Press | null {

@@ -3,9 +3,9 @@ import { keyOf } from '../../../platform/browser/keyboard.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Press } from '../../steps/step-views.ts';
-import { backPress, endsGames, nextPress, type Meeting } from './next-press.ts';
+import { backPress, endPress, endsGames, endsMeeting, nextPress, type Meeting } from './next-press.ts';
 
-/** Games that have ended can't be brought back, so a press that ends them can be undone for this long. */
+/** Games and meetings that have ended can't be brought back, so a press that ends them can be undone for this long. */
 const HOLD_SECONDS = 5;
 /** A press this soon after another is a double click or a bouncing key. Only slides may follow each other quickly. */
 const SLIDE_GAP_MS = 250;
@@ -21,7 +21,7 @@ function isLight({ command, warning }: Press): boolean {
 
 /** Create it while a component is being set up. */
 export class Pace {
-  /** The press that is about to end the games, and the seconds left to undo it. */
+  /** The press that is about to end the games or the meeting, and the seconds left to undo it. */
   held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
   /** The server is slow to answer the last press. */
   isWaiting = $state(false);
@@ -59,6 +59,11 @@ export class Pace {
     return meeting && nextPress(meeting);
   }
 
+  get end(): Press | null {
+    const meeting = this.#meeting();
+    return meeting && endPress(meeting);
+  }
+
   get back(): Press | null {
     const meeting = this.#meeting();
     if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
@@ -79,7 +84,7 @@ export class Pace {
   take(press: Press | null, clicks = 0): void {
     const meeting = this.#meeting();
     if (meeting === null || clicks === 2 || !this.accepts(press)) return;
-    if (endsGames(meeting, press.command)) this.held = { press, seconds: HOLD_SECONDS };
+    if (endsMeeting(press) || endsGames(meeting, press.command)) this.held = { press, seconds: HOLD_SECONDS };
     else void this.#settle(press, this.#send(press));
   }
 

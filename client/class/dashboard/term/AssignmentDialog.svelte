@@ -20,7 +20,7 @@
   import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
-  import { isOpen } from '../../meetings/term.ts';
+  import { isOpen } from '../../../../shared/class/state/assignments.ts';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
 

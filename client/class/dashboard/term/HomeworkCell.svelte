@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+  import { isOpen } from '../../../../shared/class/state/assignments.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
-  import { isOpen, type HomeworkView } from '../../meetings/term.ts';
+  import type { HomeworkView } from '../../meetings/term.ts';
   import { progressOf } from './results.ts';
 
   /** A meeting's homework, each with its state in one line. */

@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { onDestroy, onMount, tick, untrack } from 'svelte';
+  import { onDestroy, onMount, tick, untrack, type Snippet } from 'svelte';
   import { findProtocol } from '../../../../shared/engine/game/protocol-id.ts';
+  import type { ClassCard, OpenHomework } from '../../../../shared/wire/class-view.ts';
   import type { RoomCard } from '../../../../shared/wire/room-view.ts';
   import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
   import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
@@ -28,8 +29,10 @@
     /** Called when the form appears. The line is idle from then on. */
     onform?: () => void;
     onentered: () => void;
+    /** Lists a class's homework, which can be done without joining. */
+    homework?: Snippet<[readonly OpenHomework[]]>;
   }
-  let { code, of, onform, onentered }: Props = $props();
+  let { code, of, onform, onentered, homework }: Props = $props();
 
   const WORDS = {
     room: {
@@ -75,7 +78,8 @@
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
-  const needsSignIn = $derived(HAS_SIGN_IN && looked?.ok === true && 'class' in looked && looked.class.locked);
+  const card: ClassCard | null = $derived(looked?.ok === true && 'class' in looked ? looked.class : null);
+  const needsSignIn = $derived(HAS_SIGN_IN && card?.locked === true);
   const words = $derived(WORDS[of]);
   const shown = $derived({ code: formatCode(code) });
 
@@ -135,7 +139,7 @@
     {:else}
       <section><JoinRetryNotice again={backoff.again} /></section>
     {/if}
-  {:else if looked.ok && 'class' in looked && looked.class.rehearsal === 'ended'}
+  {:else if card?.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if looked.ok}
     <section class="stack-4">
@@ -147,6 +151,7 @@
         <!-- Read out letter by letter, not as a word. -->
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
+        {#if card?.homework && !card.expectsStudents}{@render homework?.(card.homework)}{/if}
         {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="state">{locked ? lockedWords() : m.class_open()}</p>{/if}
         {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
@@ -186,6 +191,7 @@
           <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
         {/if}
       {/each}
+      {#if card?.homework && card.expectsStudents}{@render homework?.(card.homework)}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isAlone(code)}
     <RoomNote heading={m.alone_elsewhere()} words={m.alone_elsewhere_words()} />

@@ -170,7 +170,10 @@ describe('a meeting that is still running', () => {
     answers['gradebook'] = { gradebook: bookOf([row('Came')], [meeting(1, { topic: 'Final' })]) };
     await press('Yes, end Meeting 1 · B');
     await screen.findByText('The meeting has ended, and its marks are final.');
-    expect([taught, table()[0][2]]).toEqual([[{ type: 'next-meeting', from: 1 }], expect.stringContaining('Final')]);
+    expect([taught, table()[0][2]]).toEqual([
+      [{ type: 'next-meeting', from: 1, recess: true }],
+      expect.stringContaining('Final'),
+    ]);
   });
 
   test('is named to another section’s assistant, who can’t end it', async () => {

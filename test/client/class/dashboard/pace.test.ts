@@ -18,7 +18,7 @@ function barAt(position: Partial<Agenda>, steps: readonly Step[] = PLANS[50], ph
   const view = deskView({ agenda: agenda(position, steps) });
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
-  const props = { model, view, onnext: vi.fn(), onresults: vi.fn() };
+  const props = { model, view, onnext: vi.fn() };
   const { rerender } = render(PlanBar, props);
   const moveTo = (next: Partial<Agenda>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
   return { ...props, taught, moveTo, rerender };
@@ -197,13 +197,27 @@ test('Page Down is left to a text field', async () => {
   expect(taught).toEqual([]);
 });
 
-test('the same button leads to the results at the end, so it keeps the focus', async () => {
-  const { moveTo, onresults } = barAt({ at: 5 });
+test('after the last step the same button ends the meeting, which can be undone and which no clicker does', async () => {
+  const { moveTo, taught } = barAt({ at: 5 }, PLANS[50], 'over');
   const next = button(/^Next/);
   await moveTo({ at: 6 });
-  expect(button(/View results/)).toBe(next);
-  await click(/View results/);
-  expect(onresults).toHaveBeenCalledOnce();
+  expect(button(/End the meeting/)).toBe(next);
+  await key('PageDown');
+  await wait(6000);
+  await click(/End the meeting/);
+  await click('Undo');
+  await wait(6000);
+  expect(taught).toEqual([]);
+  await click(/End the meeting/);
+  await wait(6000);
+  expect(taught).toEqual([{ type: 'next-meeting', from: 1, recess: true }]);
+});
+
+test('between two meetings, a clicker starts nothing', async () => {
+  const { view, rerender, taught } = barAt({});
+  await rerender({ view: { ...view, recess: { meeting: 1, section: null } } });
+  await key('PageDown');
+  expect(taught).toEqual([]);
 });
 
 describe('the steps', () => {

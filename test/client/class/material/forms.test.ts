@@ -2,6 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import HomeworkOffer from '../../../../client/class/homework/HomeworkOffer.svelte';
+import { weekAfter } from '../../../../client/class/meetings/dates.ts';
 import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import LoadClass from '../../../../client/class/material/LoadClass.svelte';
 import { noteClass } from '../../../../client/platform/net/class-notes.ts';
@@ -11,6 +12,7 @@ import { materialSchema } from '../../../../shared/class/material/schema.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
+import { agenda } from '../../support/plan.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
 
 beforeEach(() => void begin());
@@ -19,13 +21,18 @@ afterEach(end);
 const terms = { title: 'Week 2', until: Date.parse('2099-01-01T23:59'), leftOut: true };
 const task = { kind: 'questions', concepts: ['promising'], count: 11 };
 
-async function openDraft(homework) {
+function offerDraft(homework) {
   const view = { ...deskView(), drafts: [{ id: 7, ...terms, task }] };
   const fake = fakeModel(view);
   fake.request.mockResolvedValue({ ok: true, homework });
-  render(HomeworkOffer, { model: fake.model, view });
-  await press('Assign now: Week 2');
-  await fireEvent.click(await screen.findByRole('button', { name: 'See or change it' }));
+  render(HomeworkOffer, { model: fake.model, view, meeting: 1 });
+  return fake;
+}
+
+async function openDraft(homework) {
+  const fake = offerDraft(homework);
+  await press('Change');
+  await screen.findByRole('dialog');
   return fake;
 }
 
@@ -35,18 +42,36 @@ test.each([
   { task: { kind: 'puzzles', puzzles: ['no-report'] } },
   { task: { kind: 'own', questions: [{ text: 'Is it?', options: ['Yes', 'No'], answer: 1 }], sealed: false } },
   { lesson: 'crossing', own: false },
-])('a draft is assigned as it was saved: %j', async (work) => {
+])('a draft is assigned as it was saved, in one press or from its form: %j', async (work) => {
   const { taught } = await openDraft({ ...terms, ...work });
   await press('Assign');
-  expect(taught).toEqual([{ type: 'assign', draft: 7, meeting: null, ...terms, ...work }]);
+  await press('Assign homework: Week 2');
+  await waitFor(() =>
+    expect(taught).toMatchObject(
+      [null, 1].map((meeting) => ({ type: 'assign', draft: 7, meeting, ...terms, ...work })),
+    ),
+  );
 });
 
-test('a draft whose deadline has passed can be saved, but not assigned', async () => {
-  const { taught } = await openDraft({ ...terms, task, until: 60_000 });
+const inAWeek = () => new Date(weekAfter(Date.now())).getTime();
+
+test.each([null, 60_000])('a draft whose deadline is %s is given a week', async (until) => {
+  const { taught } = await openDraft({ ...terms, task, until });
   await press('Assign');
-  await screen.findByText(/already passed/);
-  await press('Save as draft');
-  expect(taught).toMatchObject([{ type: 'save-draft', replaces: 7 }]);
+  await press('Assign homework: Week 2');
+  await waitFor(() => expect(taught.map((one) => one.until)).toEqual([inAWeek(), inAWeek()]));
+});
+
+test.each([
+  [{}, ['majorities', 'promising', 'accepting', 'reporting', 'choosing']],
+  [{ concepts: ['chosen', 'knowing'] }, ['chosen', 'knowing']],
+])('one press, or two, assigns the concepts of the ticket %j once', async (ticket, concepts) => {
+  const view = deskView({ agenda: agenda({}, [{ kind: 'ticket', minutes: 6, ...ticket }]) });
+  const { model, taught } = fakeModel(view);
+  render(HomeworkOffer, { model, view, meeting: 1 });
+  await press(/^Assign homework/);
+  await press(/^Assign homework/);
+  await waitFor(() => expect(taught).toMatchObject([{ task: { concepts }, until: inAWeek(), meeting: 1 }]));
 });
 
 test('a form that was closed reopens with its kind and title, until it is saved', async () => {
@@ -118,8 +143,8 @@ test('the wrap-up offers its own meeting’s draft, and not another’s', () => 
   const meetings = [1, 'next'].map((key) => ({ key, number: key === 1 ? 1 : null, topic: null, began: null }));
   const drafts = [{ title: 'Later', meeting: 'next' }, { title: 'Spare' }, { title: 'Today', meeting: 1 }];
   const view = { ...deskView(), meetings, drafts: drafts.map((one, id) => ({ id, until: null, task, ...one })) };
-  render(HomeworkOffer, { model: fakeModel(view).model, view });
-  expect(screen.getAllByRole('button').map((one) => one.getAttribute('aria-label'))).toEqual(['Assign now: Today']);
+  render(HomeworkOffer, { model: fakeModel(view).model, view, meeting: 1 });
+  expect(screen.getByRole('button', { name: /^Assign/ }).getAttribute('aria-label')).toBe('Assign homework: Today');
 });
 
 test('a new class doesn’t take the name of one that this browser leads', async () => {

@@ -6,7 +6,8 @@ import {
   sparesAbsentees,
   understandingAt,
 } from '../../../../client/class/dashboard/term/results.ts';
-import { homeworkAfter, standingOf } from '../../../../client/class/meetings/term.ts';
+import { weekAfter } from '../../../../client/class/meetings/dates.ts';
+import { endCommand, homeworkAfter, standingOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
 import { isBehind } from '../../../../shared/class/marks/gradebook.ts';
 import { partsOf } from '../../../../shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
@@ -264,6 +265,72 @@ test('a sitting for the wrong section is pointed out, and can be corrected after
   expect(await marks()).toEqual([100, 100, 'missing', 'pending']);
   const book = await term.book();
   expect(book.rows.filter((row) => isBehind(book, row)).map(({ name }) => name)).toEqual(['Cy']);
+});
+
+async function twoSections() {
+  const term = await threeWeeks();
+  await term.upload([
+    { ...entry('Ann'), section: 'Mon' },
+    { ...entry('Di'), section: 'Thu' },
+  ]);
+  const [ann, di] = [await term.attend('Ann'), await term.attend('Di')];
+  await term.hold(1, 'Mon');
+  await term.enter(ann);
+  await term.step('end');
+  return { term, ann, di };
+}
+
+test('a class is over until the next sitting is started, which those who have opened it are in', async () => {
+  const { term, ann, di } = await twoSections();
+  await term.teach(endCommand(await term.desk()));
+  await term.restart();
+  expect((await term.desk()).recess).toEqual({ meeting: 1, section: 'Mon' });
+  expect((await term.enter(di)).recess).toEqual({ cameAt: null });
+  expect((await term.enter(ann)).recess).toEqual({ cameAt: expect.any(Number) });
+  await term.enter(di);
+  await term.hold(1, 'Thu');
+  const { recess, students } = await term.desk();
+  expect([recess, students.map(({ name }) => name)]).toEqual([undefined, ['Di']]);
+});
+
+test.each([
+  { type: 'hold-meeting', from: 2, meeting: 2, section: null },
+  { type: 'go', from: 0, to: 1 },
+  { type: 'next-meeting', from: 2 },
+])('an older program ends a recess with %j', async (command) => {
+  const term = await threeWeeks();
+  await term.step('end');
+  await term.teach(endCommand(await term.desk()));
+  expect((await term.desk()).recess).toEqual({ meeting: 1, section: null });
+  accepted(await (await olderProgram(term, 9)).teach(command));
+  expect((await term.desk()).recess).toBeUndefined();
+});
+
+test('homework is due a week after the last section meets, even if that has no date', async () => {
+  const { term } = await twoSections();
+  const now = day(0) - DAY;
+  const due = async (key) => new Date(usualDeadline(await term.desk(), key, now)).getTime();
+  const weekAfterDay = (at) => new Date(weekAfter(at)).getTime();
+  const setDate = (section, at) => term.teach({ type: 'set-dates', dates: [{ meeting: 1, section, at }] });
+  await setDate('Thu', day(0) + 3 * DAY);
+  expect([await due(1), await due('three')]).toEqual([weekAfterDay(day(0) + 3 * DAY), weekAfterDay(day(2))]);
+  for (const section of ['Thu', null]) await setDate(section, null);
+  expect(await due(1)).toBe(weekAfterDay(now + 6 * DAY));
+});
+
+test('the class’s code leads to the homework that is open to everybody', async () => {
+  const { term } = await twoSections();
+  await term.teach({ type: 'assign', ...draft('For Ann', 1), records: [await term.recordOf('Ann')] });
+  await term.teach({ type: 'assign', ...draft('Closed', 1) });
+  await term.teach({ type: 'set-assignment', assignment: 3, open: false, until: null });
+  const look = async () => accepted(await term.phone.request('look', { code: term.code })).class;
+  expect(await look()).toEqual({
+    code: term.code,
+    locked: false,
+    homework: [{ assignment: 1, title: 'A', until: null, task }],
+  });
+  await term.hold(1, 'Thu');
+  expect((await look()).expectsStudents).toBe(true);
 });
 
 test('a student who came to a meeting that gave no marks still came', async () => {

@@ -1,0 +1,106 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Sitting } from '../../../../shared/class/model/sections.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { sittingWords } from '../../../ui/words/gradebook.ts';
+  import HomeworkOffer from '../../homework/HomeworkOffer.svelte';
+  import { isRecent } from '../../meetings/dates.ts';
+  import { inSection, meetingDue } from '../../meetings/sections.ts';
+  import { groupsOf, sittingsSoFar } from '../../meetings/term.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import Diagnosis from '../../results/Diagnosis.svelte';
+  import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
+  import { attendanceAt, understandingAt } from '../term/results.ts';
+
+  /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
+  let { model, view, sitting, access }: { model: ClassModel; view: DeskView; sitting: Sitting; access: Snippet } =
+    $props();
+
+  const gradebook = watchGradebook(
+    () => model,
+    () => view,
+  );
+  const { meeting, section } = $derived(sitting);
+  const book = $derived(gradebook.answer?.gradebook ?? null);
+  const came = $derived(book && attendanceAt(book, sitting));
+  const mean = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
+  const games = $derived(view.played.filter((one) => one.meeting === meeting && (one.section ?? null) === section));
+  const topic = $derived(view.meetings[meeting - 1]?.topic);
+
+  const sittings = $derived(sittingsSoFar(view));
+  const hasJustEnded = $derived(isRecent(sittings.at(-2)?.began ?? null, Date.now()));
+  /** A class that has met as a whole is taken to do so again. */
+  const next = $derived(
+    (section === null ? [null] : groupsOf(view))
+      .map((one) => ({ meeting: meetingDue(sittings, one), section: one }))
+      .toSorted((a, b) => a.meeting - b.meeting),
+  );
+
+  /** The button that ended the meeting has gone with the plan's bar. */
+  function takeFocus(heading: HTMLElement): void {
+    if (!document.activeElement?.closest('[role=tablist]')) heading.focus();
+  }
+</script>
+
+{#snippet total(figure: string | number, words: string, tab: string)}
+  <li>
+    <a class="card pad-4" href={withBase(`/desk/${view.code}?tab=${tab}`)}><b class="heading-6">{figure}</b> {words}</a>
+  </li>
+{/snippet}
+
+<div class="summary stack-4">
+  <header class="spread wrap-2 breaks">
+    <div>
+      <h2 class="heading-6 no-outline" tabindex="-1" {@attach takeFocus}>
+        {m.summary_heading({ sitting: sittingWords(sitting) })}
+      </h2>
+      {#if topic}<p class="muted"><bdi>{topic}</bdi></p>{/if}
+    </div>
+    <p class="wrap-2">
+      {#each next as one, at (one.section)}
+        <button
+          class="button breaks"
+          class:primary={!hasJustEnded && at === 0}
+          onclick={({ detail }) => detail > 1 || model.teach({ type: 'hold-meeting', from: sittings.length, ...one })}
+        >
+          {m.meetings_start_of({ sitting: sittingWords(one) })}
+        </button>
+      {/each}
+    </p>
+  </header>
+  <ul>
+    {@render total(came ? `${came.count} / ${came.all}` : '…', m.summary_came(), `meetings&meeting=${meeting}`)}
+    {#if games.length > 0}
+      {@render total(games.length, m.summary_games({ count: games.length }), `meetings&meeting=${meeting}`)}
+    {/if}
+    {#if mean !== null}{@render total(m.meetings_mean({ mean }), m.summary_understanding(), 'marks')}{/if}
+  </ul>
+  {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}
+  <Diagnosis {model} {view} scope={{ meeting }} />
+  {@render access()}
+</div>
+
+<style>
+  .summary {
+    grid-template-columns: minmax(0, 1fr);
+    width: min(100%, 60rem);
+    margin: var(--s-3) auto;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr));
+    gap: var(--s-3);
+  }
+  a {
+    display: grid;
+    align-content: start;
+    height: 100%;
+    color: inherit;
+    text-decoration: none;
+  }
+  a:hover {
+    text-decoration: underline;
+  }
+</style>

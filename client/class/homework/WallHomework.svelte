@@ -1,0 +1,58 @@
+<script lang="ts" module>
+  import { dueFor, isTaking } from '../../../shared/class/state/assignments.ts';
+  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
+
+  /** The newest two that are open to the students in the room. More QR codes would be too small to scan. */
+  export function projectedHomework({ assignments, recess, sittings }: DeskView): readonly AssignmentView[] {
+    const section = (recess ?? sittings?.at(-1))?.section ?? null;
+    return assignments
+      .filter((one) => !one.records && isTaking(one, Date.now(), 0, section))
+      .map((one) => ({ ...one, until: dueFor(one, section) }))
+      .slice(-2);
+  }
+</script>
+
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
+  import QrCode from '../../ui/parts/QrCode.svelte';
+  import { deadlineWords } from '../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../ui/words/homework.ts';
+
+  /** Homework on the projector, each with the QR code of its link. */
+  let { view, homework }: { view: DeskView; homework: readonly AssignmentView[] } = $props();
+</script>
+
+<section>
+  <h2>{m.homework_heading()}</h2>
+  <ul>
+    {#each homework as one (one.assignment)}
+      {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
+      <li>
+        <QrCode text={link} label={m.desk_qr({ address: link })} />
+        <p class="bold breaks">{homeworkTitle(one)}</p>
+        {#if one.until !== null}<p>{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
+      </li>
+    {/each}
+  </ul>
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 3vh;
+    font-size: min(3.2vh, 1.9vw);
+    text-align: center;
+  }
+  h2 {
+    font: 400 5vh / 1.2 var(--font-body);
+    color: var(--ink-2);
+  }
+  ul {
+    display: grid;
+    grid-auto-columns: min(22vw, 40vh);
+    grid-auto-flow: column;
+    justify-content: center;
+    gap: 3vw;
+  }
+</style>

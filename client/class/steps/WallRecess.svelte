@@ -1,0 +1,53 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { formatCode } from '../../platform/net/credentials.ts';
+  import { chosenHost, hostsFor } from '../../platform/net/invite-address.ts';
+  import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
+
+  /** The projector between two meetings. The class's code leads to the homework too, for those who can't scan. */
+  let { view }: { view: DeskView } = $props();
+
+  const homework = $derived(projectedHomework(view));
+</script>
+
+<div class="wall">
+  <div class="over">
+    <h1>{m.class_over()}</h1>
+    {#if homework.length > 0}
+      <p class="breaks">{m.wall_join({ address: chosenHost(hostsFor(location, view.lan)) })}</p>
+      <strong translate="no">{formatCode(view.code)}</strong>
+    {/if}
+  </div>
+  {#if homework.length > 0}<div><WallHomework {view} {homework} /></div>{/if}
+</div>
+
+<style>
+  .wall {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .wall > div {
+    display: grid;
+    align-content: center;
+    padding: 2vh 1.5vw;
+  }
+  .over {
+    background: var(--valley);
+    color: var(--on-valley);
+    font-size: min(4vh, 2.2vw);
+    text-align: center;
+  }
+  h1,
+  strong {
+    font: 700 min(12vh, 7vw) / 1.2 var(--font-display);
+  }
+  p {
+    margin-top: 6vh;
+  }
+  strong {
+    color: var(--lantern);
+    font-variant-numeric: lining-nums;
+  }
+</style>
