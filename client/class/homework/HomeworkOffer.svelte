@@ -57,7 +57,7 @@
     (until ?? 0) > Date.now() ? until : usualDeadline(view, meeting, Date.now());
 
   async function contentsOf(draft: DraftView | null): Promise<Draft | null> {
-    if (draft === null) return usual && { task: usual, title: null, until: null };
+    if (draft === null) return usual && { task: usual, title: m.homework_usual_title({ meeting }), until: null };
     const reply = await model.request('draft', { draft: draft.id });
     if (!reply.ok) model.refusal = reply;
     return reply.ok ? reply.homework : null;

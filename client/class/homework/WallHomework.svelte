@@ -43,6 +43,7 @@
     gap: 3vh;
     font-size: min(3.2vh, 1.9vw);
     text-align: center;
+    text-wrap: balance;
   }
   h2 {
     font: 400 5vh / 1.2 var(--font-body);

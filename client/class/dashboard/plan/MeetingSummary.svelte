@@ -54,9 +54,9 @@
   <header class="spread wrap-2 breaks">
     <div>
       <h2 class="heading-6 no-outline" tabindex="-1" {@attach takeFocus}>
-        {m.summary_heading({ sitting: sittingWords(sitting) })}
+        {m.summary_heading({ meeting })}
       </h2>
-      {#if topic}<p class="muted"><bdi>{topic}</bdi></p>{/if}
+      <p class="muted"><bdi>{[topic, section].filter(Boolean).join(' · ')}</bdi></p>
     </div>
     <p class="wrap-2">
       {#each next as one, at (one.section)}

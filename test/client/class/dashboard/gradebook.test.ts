@@ -329,12 +329,13 @@ describe('assigning', () => {
     await tick('Counts towards the average');
     await press('Assign');
     expect(taught).toEqual([
-      { type: 'assign', task: expect.anything(), title: 'Practice', until: null, meeting: null },
+      { type: 'assign', task: expect.anything(), title: 'Practice', until: expect.any(Number), meeting: null },
     ]);
   });
 
   test('the form reopens with its lesson, students and deadline', async () => {
     const { unmount } = await openForm();
+    await tick('Play a game');
     const menu = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Lesson' });
     // Svelte reads the choice with `:checked`, which happy-dom doesn't match on an option.
     vi.spyOn(menu, 'querySelector').mockReturnValue(menu.options[2] ?? null);
@@ -357,7 +358,7 @@ describe('assigning', () => {
     screen.getByText(/^Select at least one student/);
     await fireEvent.click(await screen.findByLabelText('Cy'));
     await press('Assign');
-    expect(taught).toMatchObject([{ type: 'assign', own: false, records: ['r-Cy'] }]);
+    expect(taught).toMatchObject([{ type: 'assign', task: { kind: 'questions' }, records: ['r-Cy'] }]);
     expect(taught[0]).not.toHaveProperty('leftOut');
   });
 });
