@@ -49,6 +49,7 @@
   import { provideUpload } from '../platform/net/pictures.ts';
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
   import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
+  import MeetingSummary from '../class/dashboard/term/MeetingSummary.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { ShownMeeting } from '../../shared/wire/meeting-view.ts';
 
@@ -229,7 +230,9 @@
             bind:opened={address.room}
             onlead={(session: string) => lead(session, address.room)}
           />
-        {:else if tab === 'teach' && view.otherSection && !view.recess}
+        {:else if tab === 'teach' && view.recess}
+          <MeetingSummary {model} {view} sitting={view.recess} {access} />
+        {:else if tab === 'teach' && view.otherSection}
           <p class="readable">{m.team_other_section()}</p>
           <p><button class="button primary" onclick={() => (address.tab = 'meetings')}>{m.team_start_own()}</button></p>
         {:else if tab === 'teach'}

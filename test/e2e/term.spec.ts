@@ -64,7 +64,6 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await instructor.next('End the meeting').click();
     await expect(page.getByRole('heading', { name: 'Meeting 1 is over' })).toBeFocused();
     await look(page, 'term-summary', 'laptop');
-    await ada.reload();
     await expect(ada.getByRole('heading', { name: 'Class is over' })).toBeVisible();
     await ada.getByRole('link', { name: /questions$/ }).click();
     await ada.getByRole('button', { name: 'Open homework' }).click();

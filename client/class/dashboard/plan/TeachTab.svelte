@@ -9,7 +9,6 @@
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
   import { isGathering } from './just-play.ts';
-  import MeetingSummary from './MeetingSummary.svelte';
   import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';
 
@@ -36,10 +35,8 @@
   {/each}
 {/snippet}
 
-{#if !view.recess}<CurrentSitting {model} {view} />{/if}
-{#if view.recess}
-  <MeetingSummary {model} {view} sitting={view.recess} {access} />
-{:else if isGathering(view)}
+<CurrentSitting {model} {view} />
+{#if isGathering(view)}
   <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
 {:else if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}

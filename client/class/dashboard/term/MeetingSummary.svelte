@@ -12,7 +12,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
-  import { attendanceAt, understandingAt } from '../term/results.ts';
+  import { attendanceAt, understandingAt } from './results.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
   let { model, view, sitting, access }: { model: ClassModel; view: DeskView; sitting: Sitting; access: Snippet } =
