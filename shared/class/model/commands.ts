@@ -167,6 +167,8 @@ export type KeepDays = (typeof KEEP_DAYS)[number];
 export interface NextMeeting {
   readonly type: 'next-meeting';
   readonly from: number;
+  /** Nobody is invited to the next one until `hold-meeting` or its first step starts it. */
+  readonly recess?: true;
 }
 
 /**

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { StepKind } from '../../../../shared/class/model/plan.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
@@ -13,6 +14,8 @@
 
   /** The current step, which has the whole area between the top bar and the plan. */
   interface Props extends Omit<DashboardProps<StepKind>, 'protocol' | 'step' | 'notes'> {
+    /** A reminder to secure the class, if it needs one. */
+    access: Snippet;
     onedit: () => void;
     /** Shows the whole plan with its notes. */
     onread: () => void;
@@ -38,6 +41,6 @@
 {:else if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
-      <Dashboard {model} {view} {protocol} {step} {onroom} {access} {notes} />
+      <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />
     </WithAnyProtocol>{/key}
 {/if}
