@@ -1,4 +1,5 @@
 /** What a protocol supplies for teaching a class: the `teaching` part. Its types are erased, like the engine's. */
+import type { WholeTable } from './model/discussion.ts';
 import type { Move } from '../engine/game/commands.ts';
 import type { GameEvent } from '../engine/game/events.ts';
 import type { GameHeader } from '../engine/game/header.ts';
@@ -83,6 +84,8 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
     record: SessionRecord,
     verdict: Judged,
   ) => readonly { readonly seq: number; readonly letters: readonly Letter[] }[];
+  /** For a protocol that is played on a table: the whole of it, unless it is too long to show. */
+  readonly tableIn?: ((record: SessionRecord, verdict: Judged) => WholeTable | undefined) | undefined;
   /** Whether a move that breaks this rule is worth discussing as a mistake. */
   readonly isMistake: (rule: RuleId) => boolean;
   /** A question about what the seat had read before its turn. Null if no fair question fits. */

@@ -223,7 +223,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       after: numberOrNone,
       moment: v.exactOptional(v.nullable(v.pipe(v.string(), v.maxLength(200)))),
     }),
-    v.strictObject({ type: v.literal('open-moment') }),
+    v.strictObject({ type: v.literal('open-moment'), ask: v.exactOptional(v.literal(true)) }),
     v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(numberOrNone) }),
   ] as const;
 

@@ -7,7 +7,7 @@ import { optionsOn, questionOn, verdictOn } from './table/lesson.ts';
 import { look, lookAround, NARROW } from './table/look.ts';
 import { read } from './table/officer.ts';
 import { Person } from './table/person.ts';
-import { instructorAt } from './table/class.ts';
+import { confirmOption, instructorAt } from './table/class.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true } as const;
 const NAME = '=李 2021001';
@@ -121,7 +121,7 @@ async function play(phone: Page): Promise<number> {
   await officer.move(officer.stamp('提议 06:00'));
   await read(officer, 1, 'accepted');
   for (const stamp of ['06:00 已选定', '通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
-  await optionsOn(phone).first().tap();
+  await confirmOption(optionsOn(phone).first());
   const result = await questionOn(phone)
     .getByText(/^(答对了。|不对，)/)
     .innerText();

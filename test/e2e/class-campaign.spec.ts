@@ -133,11 +133,11 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   await look(page, 'march', 'shortlist');
 
   await next.click();
+  await instructor.button('Show what led here').click();
   await expect(wall.locator('.screen svg').first()).toBeVisible();
   await look(wall, 'march', 'film');
-  await instructor.button('Another moment').click();
   // No debrief opens while a question's answer is hidden.
-  await instructor.button('End the discussion').click();
+  await instructor.jumpTo('Exit ticket');
   await expect(instructor.plan.locator('[aria-current=step]')).toContainText('Exit ticket');
 
   await page.getByRole('tab', { name: 'Meetings' }).click();

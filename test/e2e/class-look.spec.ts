@@ -158,7 +158,7 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
     .click();
   await lookAround(player, 'class-question', LOOKS);
   await lookAround(page, 'class-discuss', LOOKS);
-  for (const stage of [/Talk it over|同桌讨论/, /Vote again|再次投票/, /Reveal the answer|揭晓答案/])
+  for (const stage of [/Talk it over|同桌讨论/, /Vote again|再次投票/, /Reveal to the class|向全班揭晓/])
     await press(page, stage);
   await expect(player.getByText(/^(The answer is|答案是)/)).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);

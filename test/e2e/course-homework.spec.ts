@@ -1,6 +1,6 @@
 /** A chapter of the course and the instructor's own question, from the form to the gradebook. */
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt } from './table/class.ts';
+import { attend, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 
 test('the workshop, a lesson and an own question as homework', async ({ page, browser }) => {
@@ -30,7 +30,7 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
 
   await phone.getByRole('link', { name: '1 question' }).click();
   await button('Open homework').click();
-  await phone.locator('[data-option="b"]').click();
+  await confirmOption(phone.locator('[data-option="b"]'));
   await expect(phone.getByText('You’re done.')).toContainText('closed for everyone');
   await expect(phone.locator('[data-option].key')).toHaveCount(0);
   await look(phone, 'homework-sealed', 'phone');

@@ -8,7 +8,7 @@ import { picture } from './table/picture.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =
-  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|was chosen|ignored|1st vote|Student [2-6]/i;
+  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|chosen|ignored|1st vote|Student [2-6]/i;
 
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
@@ -70,7 +70,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
     }
   };
 
-  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/^The move that broke agreement/);
+  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/Room 1, officer 2 The move that broke agreement/);
   await expect(desk.getByRole('radio').first()).toBeChecked();
   await desk.getByRole('button', { name: 'Show answers' }).click();
   await expect(desk.getByRole('region', { name: 'Preview' })).toContainText(/Agreement broke.*made by Student \d/s);
@@ -78,8 +78,10 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await expect(wall.getByText('one decision together')).toBeVisible();
   await wall.keyboard.press('PageDown');
-  for (const caption of ['The fog lifts', 'Officer 1 sent', 'general 2 sent', 'Now it’s up to officer 2']) {
-    if (caption !== 'The fog lifts') await press('Show the next scene');
+  await expectSecret('Vote on your own');
+  await desk.getByRole('button', { name: 'Show what led here' }).click();
+  for (const [i, caption] of ['general 2 sent', 'Now it’s up to officer 2'].entries()) {
+    if (i > 0) await press('Show the next scene');
     await expect(wall.getByText(caption)).toBeVisible();
     await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');
     for (const page of [wall, phone]) expect(await textOf(page)).not.toMatch(GIVEAWAYS);
@@ -87,7 +89,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   }
   await look(wall, 'discussion-film', 'wall');
 
-  await press('Start the vote');
+  await press('Back to the vote');
   await option('Only 07:00').click();
   await expect(wall.getByText('1 of 6 voted')).toBeVisible();
   await expectSecret('Vote on your own');
@@ -109,16 +111,17 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await expect(phone.getByText(/^Your vote for . is in/)).toBeVisible();
   await expectSecret('Vote again');
 
-  await press('Reveal the answer');
+  await press('Reveal to the class');
   for (const page of [wall, phone]) {
     const key = page.getByRole('listitem').filter({ has: page.getByRole('button', { name: 'right answer' }) });
     await expect(key).toContainText(/Only 06:00.*1st vote\s*0\s*2nd vote\s*1/s);
+    await expect(page.getByRole('figure', { name: 'The whole game' })).toContainText(/06:00.*Chosen.*07:00/s);
     await expect(page.getByText('Use a reported time, not your own')).toBeVisible();
     expect(await textOf(page)).not.toMatch(/Student [2-6]/);
   }
   for (const [name, page] of Object.entries({ wall, phone })) await look(page, 'discussion-answer', name);
 
-  await press('Show what happened');
+  await desk.getByRole('button', { name: 'Show what happened' }).click();
   await expect(wall.getByText('Officer 2 proposed 07:00, although a promise had reported #1 06:00')).toBeVisible();
   expect(await textOf(wall)).not.toMatch(/Student|Room \d/);
 

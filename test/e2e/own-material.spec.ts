@@ -1,7 +1,7 @@
 /** An instructor adds their own material, goes back from every step, and passes the plan on to another class. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, PHONE } from './table/look.ts';
 
 const SLIDE = '# Quorums <b>overlap</b>\n\n```\nif (n < promised && x) reject<T>();\n```';
@@ -76,7 +76,7 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   async function vote(option: Locator): Promise<void> {
     await option.click();
     await expect(wall.getByText('1 of 1 voted')).toBeVisible();
-    for (const stage of ['Talk it over', 'Vote again', 'Reveal the answer']) await instructor.next(stage).click();
+    for (const stage of ['Talk it over', 'Vote again', 'Reveal to the class']) await instructor.next(stage).click();
   }
   const expectTally = () => expect(wall.getByRole('main')).toContainText(/1st vote\s*1/);
 
@@ -99,16 +99,13 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await reach('Discussion', () => expect(instructor.button('Play on')).toBeVisible());
   await expect(back).toHaveAccessibleDescription('Back can’t resume the games that have ended.');
   await instructor.next('Discuss this one').click();
-  await instructor.button('Another moment').waitFor();
-  // The bots may have played far enough for a film.
-  if (await instructor.button('Skip to the vote').isVisible()) await instructor.button('Skip to the vote').click();
   await vote(phone.locator('[data-option]').first());
   await expectTally();
   await instructor.jumpTo('Exit ticket');
   await expectStep('Exit ticket');
 
   const answer = async (option: Locator): Promise<void> => {
-    await option.click();
+    await confirmOption(option);
     await expect(phone.locator('[data-option].key')).toBeVisible();
   };
   const open = phone.locator('[data-option][aria-disabled="false"]');

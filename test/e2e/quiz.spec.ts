@@ -7,7 +7,7 @@ import { PAXOS_QUESTIONS } from '../support/class-state.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 import { laptopPicture } from './table/picture.ts';
 
@@ -15,7 +15,7 @@ const PHONE = { viewport: { width: 390, height: 844 } };
 const KINDS = ['arrive', 'warm-up', 'ticket', 'end'] as const;
 
 async function answer(phone: Page): Promise<void> {
-  await phone.locator('[data-option][aria-disabled="false"]').first().click();
+  await confirmOption(phone.locator('[data-option][aria-disabled="false"]').first());
   await expect(phone.locator('[data-option].key')).toBeVisible();
 }
 

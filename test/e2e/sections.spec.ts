@@ -1,6 +1,6 @@
 /** Two sections, from the roster to one column of the gradebook. */
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt, useClicker } from './table/class.ts';
+import { attend, besideDesk, instructorAt, useClicker, confirmOption } from './table/class.ts';
 import { change, LAPTOP, look, lookAround } from './table/look.ts';
 import { picture } from './table/picture.ts';
 
@@ -59,7 +59,7 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   await wall.getByRole('dialog').getByRole('button', { name: 'Monday' }).press('Space');
   await phone.getByRole('button', { name: 'Sit in' }).click();
   await expect(phone.getByRole('button', { name: 'Sit in' })).toBeHidden();
-  await phone.locator('[data-option]').first().click();
+  await confirmOption(phone.locator('[data-option]').first());
   await besideDesk(page, (desk) => desk.rule({ type: 'count-activity', activity: 'ticket', on: true }));
   await besideDesk(page, (desk) => desk.rule({ type: 'go', from: 1, to: 2 }));
 

@@ -109,7 +109,7 @@ test('a class: a place, a game, a question, a vote, the answer', async ({ page, 
   await instructor.next('Talk it over').click();
   await ear.hears(/^Find a neighbour/);
   await instructor.next('Vote again').click();
-  await instructor.next('Reveal the answer').click();
+  await instructor.next('Reveal to the class').click();
   await ear.hears(/^The answer is [A-D]/);
   ann.close();
 });

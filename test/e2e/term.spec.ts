@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { attend, besideDesk, instructorAt } from './table/class.ts';
+import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 import { picture } from './table/picture.ts';
 
@@ -12,7 +12,7 @@ const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minu
 
 /** Answers with the first option, and returns once the server has marked it. */
 async function answer(phone: Page): Promise<void> {
-  await phone.locator('[data-option][aria-disabled="false"]').first().click();
+  await confirmOption(phone.locator('[data-option][aria-disabled="false"]').first());
   await expect(phone.locator('[data-option].key')).toBeVisible();
 }
 
@@ -52,7 +52,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await expect(page.getByText(/^0 of 2 finished the exit ticket, and 2 are still answering/)).toBeVisible();
     for (let i = 2; i <= 5; i += 1) {
       await ada.getByRole('button', { name: 'Next question' }).click();
-      await ada.locator('[data-option][aria-disabled="false"]').first().click();
+      await confirmOption(ada.locator('[data-option][aria-disabled="false"]').first());
     }
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
     await instructor.button('Add homework').click();

@@ -6,7 +6,7 @@
   let { showsAnswers = $bindable() }: { showsAnswers: boolean } = $props();
 </script>
 
-<button class="button" title={m.answers_private()} onclick={() => (showsAnswers = !showsAnswers)}>
+<button class="button" onclick={() => (showsAnswers = !showsAnswers)}>
   {showsAnswers ? m.answers_hide() : m.answers_show()}
 </button>
 <NamesSwitch />

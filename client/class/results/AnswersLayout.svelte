@@ -14,7 +14,7 @@
     status: Snippet;
     /** Buttons that come before those for hiding answers and names. */
     actions?: Snippet;
-    aside: Snippet | undefined;
+    aside?: Snippet;
     children: Snippet;
     showsAnswers: boolean;
   }

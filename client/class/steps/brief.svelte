@@ -50,10 +50,6 @@
   let { model, view, protocol, step, onroom, notes }: DashboardProps<'brief'> = $props();
 
   const titles = $derived(SLIDES.map((name) => protocol.lecture?.slides[name].title() ?? ''));
-  /** Going back to an arrival after which nobody has done anything reopens the choice of plan. */
-  const mayChange = $derived(
-    view.agenda.at === 1 && view.agenda.finished.length <= 1 && view.rooms.length === 0 && model.may('co-instructor'),
-  );
   const next = $derived(placeBeside({ view, protocol }, 1));
 </script>
 
@@ -66,9 +62,6 @@
 
 <StepLayout {model} {view} heading={step.title ?? m.plan_brief()} {onroom}>
   {#snippet actions()}
-    {#if mayChange}<button class="button" onclick={() => void model.teach({ type: 'go', from: 1, to: 0 })}>
-        {m.plan_choose_again()}
-      </button>{/if}
     <SlideButtons {model} label={m.plan_wall_brief()} {titles} current={view.agenda.slide} />
   {/snippet}
   {#snippet aside()}

@@ -3,37 +3,37 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import NightFilm from './discuss/NightFilm.svelte';
   import Shortlist from './discuss/Shortlist.svelte';
+  import { firstShot } from './discuss/shots.ts';
   import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
   import type { AtStep, Press, StepInfo, DashboardProps } from './step-views.ts';
   import { voting } from './voting.ts';
 
-  /** Null for a picture outside the film, which stands for the question or its answer. */
-  function showing({ number, film }: DeskDiscussion, shot: number, name: string): Press {
-    const isInFilm = film !== null && shot in film.shots;
-    return { name, command: { type: 'show-shot', discussion: number, shot: isInFilm ? shot : null } };
+  /** Turns to a neighbouring picture of the film, or out of it at either end. Null unless the film is showing. */
+  function turning({ number, film, stage }: DeskDiscussion, by: 1 | -1): Press | null {
+    if (film === null || film.shot === null) return null;
+    const shot = film.shot + by;
+    const command = { type: 'show-shot', discussion: number, shot } as const;
+    if (shot >= firstShot(film) && shot in film.shots)
+      return { name: by === 1 ? m.discuss_shot_next() : m.discuss_shot_back(), command };
+    return {
+      name: stage === 'revealed' ? m.discuss_the_answer() : m.discuss_ask(),
+      command: { ...command, shot: null },
+    };
   }
 
-  /** The order is the shortlist, the film up to the move, the votes, the answer, and the rest of the film. */
+  /** The order is the shortlist, the votes and the answer. A film plays only on request, and leads back to where it began. */
   function next(at: AtStep<'discuss'>): Press | null {
     const { discussion } = at.view;
-    if (discussion === null) return { name: m.discuss_open(), command: { type: 'open-moment' } };
-    const { film, stage } = discussion;
-    if (film === null || (film.shot === null && stage !== 'revealed')) return voting.next(at);
-    const shot = (film.shot ?? -1) + 1;
-    if (shot in film.shots) return showing(discussion, shot, shot === 0 ? m.discuss_play_on() : m.discuss_shot_next());
-    return stage === 'revealed' ? null : showing(discussion, shot, m.discuss_ask());
+    if (discussion === null) return { name: m.discuss_open(), command: { type: 'open-moment', ask: true } };
+    return turning(discussion, 1) ?? voting.next(at);
   }
 
   function back(at: AtStep<'discuss'>): Press | null {
     const { discussion } = at.view;
     if (discussion === null) return null;
-    const { number, film, stage } = discussion;
-    const shot = film?.shot ?? (stage === 'first-vote' ? film?.shots.length : undefined) ?? -1;
-    if (shot > 0) return showing(discussion, shot - 1, m.discuss_shot_back());
-    if (stage === 'first-vote')
-      return { name: m.discuss_shortlist(), command: { type: 'show-shortlist', after: number } };
-    return shot === 0 ? showing(discussion, -1, m.discuss_the_answer()) : voting.back(at);
+    const command = { type: 'show-shortlist', after: discussion.number } as const;
+    return turning(discussion, -1) ?? voting.back(at) ?? { name: m.discuss_shortlist(), command };
   }
 
   export const info: StepInfo<'discuss'> = {

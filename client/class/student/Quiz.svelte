@@ -47,8 +47,9 @@
     void run({ type: 'pick', question, option });
   }
 
-  function next(): void {
-    if (!busy) void run({ type: 'pose' });
+  /** It takes the place of the button that confirms, so a double tap would skip the explanation. */
+  function next({ detail }: MouseEvent): void {
+    if (!busy && detail < 2) void run({ type: 'pose' });
   }
 
   $effect(() => {
@@ -68,8 +69,7 @@
   {#if current !== null}
     {#key id}
       <p class="muted small">
-        {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br
-          />{m.marks_graded_rule()}{/if}
+        {m.practice_position({ number, count: size })}{#if number === 1}<br />{m.marks_graded_rule()}{/if}
       </p>
       <AnswersInView isAnswered={current.answer !== null}>
         <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
@@ -79,6 +79,7 @@
           answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
           onanswer={(option: string) => pick(current.id, option)}
           fillsPage
+          confirms
         />
       </AnswersInView>
     {/key}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Setting } from '../../../shared/engine/game/header.ts';
-  import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -31,7 +31,7 @@
     board?: OwnBoard | undefined;
     /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
     held?: number;
-    /** The class is about to be asked for this seat's move. Its notebook is left out, and so are the referee's marks. */
+    /** The class is about to be asked for this seat's move. The referee's marks are left out, and so is an officer's count of replies. */
     secret?: Seat | null;
     onend?: () => void;
     /** A control at the end of the top bar. */
@@ -81,8 +81,14 @@
   const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
 
   function standingOf(seat: Seat): Standing | null {
-    const standing = seat === secret ? null : (standings?.(seat, seq) ?? null);
-    return standing === null || secret === null ? standing : { ...standing, look: undefined, note: undefined };
+    const standing = standings?.(seat, seq) ?? null;
+    if (standing === null || secret === null) return standing;
+    return {
+      ...standing,
+      look: undefined,
+      note: undefined,
+      ...(seat === secret && !isAcceptor(seat) && { detail: '' }),
+    };
   }
 </script>
 

@@ -49,6 +49,8 @@ export interface EndingProps<V = Verdict> {
 /** A protocol's own picture of a finished game, and a battle's whole dawn. Both need the record. */
 export interface DawnPart {
   readonly Board: Component<DawnBoardProps>;
+  /** What one seat had seen after the event `until`, and nothing else. */
+  readonly Seat: Component<{ index: SessionIndex; seat: Seat; until: number }>;
   readonly Battle: Component<BattleDawnProps>;
   readonly Set: Component<SetEndingProps>;
 }

@@ -45,7 +45,7 @@
 </script>
 
 <div class="question stack-2" onclickcapture={ignoreRepeat}>
-  {#if picture !== null}<PositionBoard {picture} />{/if}
+  {#if picture !== null}<PositionBoard {picture} {question} />{/if}
   <div role="status" bind:this={explanation}>
     {#if answer !== null && (answer !== question.key || asksWhy || !onanswer)}
       <Note>{feedbackWords(protocols, question, answer)}</Note>

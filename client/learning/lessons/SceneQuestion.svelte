@@ -43,6 +43,9 @@
   let refused = $state.raw<Refused | null>(null);
   let sending = false;
 
+  /** In homework, the answer is marked. */
+  const confirms = $derived((model.view?.attempt ?? null) !== null);
+
   /** The step whose question is due. */
   const due = $derived.by(() => {
     const { cue, ended } = play.view;
@@ -98,7 +101,7 @@
 </script>
 
 {#snippet card(question: Question, own: boolean)}
-  <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
+  <QuestionCard {question} {answer} {own} {confirms} onanswer={(option: string) => void choose(option)} />
   {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
   {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}
 {/snippet}

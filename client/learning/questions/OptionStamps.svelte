@@ -48,19 +48,25 @@
     {@const mark = isRight ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
     <li>
       <Stamp
-        title={text === undefined ? face.title : ''}
-        detail={face.detail}
+        title=""
         label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
-        class={{ key: isRight, picked: id === picked, lettered }}
+        class={{ key: isRight, picked: id === picked }}
         pressed={onpick && (isDiscussed || picked !== null) ? id === picked : undefined}
         aria-disabled={onpick === undefined}
         data-option={id}
         onpress={() => onpick?.(id)}
       >
-        {#if text !== undefined}<b><AnswerText of={question} {text} /></b>{/if}
+        <span class="head">
+          {#if lettered}<span class="letter">{letter}</span>{/if}
+          <span class="words">
+            <b>
+              {#if text === undefined}{face.title}{:else}<AnswerText of={question} {text} />{/if}
+            </b>
+            {#if face.detail}<small>{face.detail}</small>{/if}
+          </span>
+          {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
+        </span>
         {#if face.notebook}<div aria-hidden="true"><Notebook lines={face.notebook} /></div>{/if}
-        {#if lettered}<span class="letter heading-3">{letter}</span>{/if}
-        {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
       </Stamp>
       {#if text !== undefined && hasFormula(text)}
         <!-- A button hides its MathML from screen readers. -->
@@ -86,7 +92,7 @@
     gap: 0;
   }
   li > :global(button.stamp) {
-    position: relative;
+    gap: 2px;
     min-width: 0;
     padding: var(--s-1);
     color: var(--ink);
@@ -100,23 +106,51 @@
   }
   li > :global(.stamp.key[aria-disabled='true']) {
     border: 2px solid var(--army-3);
-    background: var(--army-3-soft);
+    background: var(--army-3);
+    color: var(--on-army);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    line-height: 1.15;
+  }
+  b {
+    font-size: var(--text-3);
+    font-weight: 600;
+    line-height: 1.1;
+  }
+  small {
+    font-size: var(--text-1);
+  }
+  .letter {
+    flex: none;
+    width: 1.5rem;
+    border-radius: 50%;
+    box-shadow: inset 0 0 0 1.5px;
+    font-weight: 700;
+    line-height: 1.5rem;
+    text-align: center;
   }
   .written {
     --picture-height: 8em;
     max-width: none;
   }
-  .written > li > :global(button.stamp) {
-    padding: var(--s-2) var(--s-3) var(--s-2) 2.5rem;
-    overflow-wrap: anywhere;
+  .written .head {
+    gap: var(--s-2);
+    padding: var(--s-1);
     text-align: start;
   }
-  .written :global(.stamp > b) {
-    font: 600 var(--text-2) / 1.25 var(--font-body);
+  .written b {
+    font-size: var(--text-2);
+    line-height: 1.25;
   }
-  /* The notebook is written before the letter is stamped. */
   div {
-    order: -1;
     color: var(--ink);
     text-align: start;
   }
@@ -129,40 +163,7 @@
   div :global(.eyebrow) {
     display: none;
   }
-  .letter,
-  li :global(.stamp > .icon) {
-    position: absolute;
-    top: -0.7rem;
-    width: 1.25rem;
-    border-radius: 50%;
-    background: var(--action);
-    color: var(--on-action);
-    line-height: 1.25rem;
-  }
-  .letter {
-    left: -0.4rem;
-  }
-  .written .letter {
-    top: calc(50% - 0.75rem);
-    left: var(--s-2);
-    width: 1.5rem;
-    line-height: 1.5rem;
-    text-align: center;
-  }
-  li :global(.stamp > .icon) {
-    right: -0.4rem;
-    padding: 2px;
-  }
   @media (forced-colors: active) {
-    /* The letter overhangs the stamp, so it needs colours of its own, even on a stamp that is filled. */
-    .letter {
-      outline: 1px solid;
-      background: Canvas !important;
-      color: CanvasText !important;
-    }
-    li :global(.stamp > .icon) {
-      outline: 1px solid;
-    }
     li > :global(.stamp.key[aria-disabled='true']) {
       border-width: 4px;
     }

@@ -7,14 +7,15 @@
   interface Props {
     question: PosedClassQuestion;
     own?: boolean;
+    onRoad?: boolean | undefined;
     fillsPage: boolean;
     /** The options. */
     children: Snippet;
   }
-  let { question, own = false, fillsPage, children }: Props = $props();
+  let { question, own = false, onRoad, fillsPage, children }: Props = $props();
 </script>
 
-<div class="stack-3" class:fills={fillsPage}><PositionView {question} {own} />{@render children()}</div>
+<div class="stack-3" class:fills={fillsPage}><PositionView {question} {own} {onRoad} />{@render children()}</div>
 
 <style>
   div {

@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import type { PosedQuestion } from '../../../shared/learning/questions/question.ts';
+  import { offeredProtocols } from '../../protocol.ts';
   import Card from '../../ui/board/Card.svelte';
   import FogBoard from '../../ui/board/FogBoard.svelte';
   import type { Pin } from '../../ui/board/pieces.ts';
@@ -10,16 +12,21 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import { listed, sentences } from '../../ui/words/text.ts';
   import type { Entry, Picture } from './presenter.ts';
-  import { faceWords } from './words.ts';
+  import { presenterOf } from './words.ts';
 
-  /** A position on the board. Received letters hang under their senders, and the seat's own lie on its desk. */
-  let { picture }: { picture: Picture } = $props();
+  /**
+   * What a seat has seen. The letters of a `question` are drawn on its protocol's table, if it has one. Otherwise the
+   * board shows each sender's latest, and a list has them all in order.
+   */
+  let { picture, question }: { picture: Picture; question?: PosedQuestion | undefined } = $props();
 
   const cast = castHere();
+  const protocols = offeredProtocols();
 
   const { seat, far, down = [], setting, story, partial = false, aside = [], open, notebook } = $derived(picture);
-
-  const isPinned = ({ from }: Entry): boolean => from !== undefined && far.includes(from);
+  const Table = $derived(question && presenterOf(protocols, question.concept)?.Table);
+  const isListed = $derived(!Table && (story.length > 1 || story.some(({ from }) => from === undefined)));
+  const loose = $derived(Table ? story.filter(({ isLoose }) => isLoose) : []);
 
   function wayOf({ from, to }: Entry): string {
     if (from !== undefined) return m.question_from({ who: cast.label(from) });
@@ -28,58 +35,41 @@
     return isToAll ? m.question_to_all() : m.question_to({ who: listed(to.map(cast.label)) });
   }
 
-  /** Cards are spread over the board, so each says where it comes in the story. */
-  function cardOf(entry: Entry): Pin {
-    const order = story.indexOf(entry) + 1;
-    const caption = [story.length > 1 ? m.question_order({ order }) : '', isPinned(entry) ? '' : wayOf(entry)];
-    const { title, detail, burnt = false } = entry;
-    return {
-      key: `${order}`,
-      title,
-      detail,
-      caption: caption.filter(Boolean).join(' · '),
-      look: burnt ? 'burnt' : 'letter',
-    };
+  function pins(sender: Seat): readonly Pin[] {
+    const latest = story.filter(({ from }) => from === sender).slice(-1);
+    return latest.map(({ title, detail, burnt }) => ({ key: '', title, detail, look: burnt ? 'burnt' : 'letter' }));
   }
-
-  const pins = (from: Seat): readonly Pin[] =>
-    story
-      .filter((entry) => entry.from === from)
-      .map(cardOf)
-      .toReversed();
 </script>
 
-<div class="position">
-  <!-- Screen readers get the story in order, instead of camp by camp. -->
-  <div class="hidden">
-    <p>{sentences(setting)}</p>
-    {#if story.length > 0}
-      <ol>
-        {#each story as entry, index (index)}<li>{wayOf(entry)} {faceWords(entry)}</li>{/each}
-      </ol>
-    {/if}
-    {#each aside as card, index (index)}<p>{card.caption} {faceWords(card)}</p>{/each}
-    {#if open !== null}<p>{open.words}</p>{/if}
-    {#if notebook !== null}<p>{faceWords({ title: '', notebook })}</p>{/if}
-  </div>
+<div class="position stack-1">
+  <p class="row-2 small">
+    <Badge {seat} /><span>{sentences(setting)}</span>
+  </p>
+  <!-- Screen readers get the list, which says the same in order. -->
   <div aria-hidden="true">
-    <div><FogBoard {seat} {far} {down} {pins} {partial} /></div>
-    <div class="near stack-1">
-      <p class="row-2 small">
-        <Badge {seat} />
-        <span>
-          {#each setting as sentence (sentence)}<span class="sentence">{sentence}</span>{/each}
-        </span>
-      </p>
-      <div class="cards">
-        {#each story.filter((entry) => !isPinned(entry)).map(cardOf) as { key, ...card } (key)}<Card {...card} />{/each}
-        {#each aside as card, index (index)}<Card {...card} />{/each}
-      </div>
-      <div class="papers">
-        {#if open !== null}<Slip {...open} />{/if}
-        {#if notebook !== null}<Notebook lines={notebook} />{/if}
-      </div>
-    </div>
+    {#if Table && question}<Table {question} />{:else}<FogBoard {seat} {far} {down} {pins} {partial} />{/if}
+  </div>
+  {#if story.length > 0}
+    <ol class:hidden={!isListed}>
+      {#each story as entry, index (index)}
+        <li>
+          <span class="muted">{wayOf(entry)}</span> <b class:struck={entry.burnt}>{entry.title}</b>
+          {entry.detail}
+        </li>
+      {/each}
+    </ol>
+  {/if}
+  <div class="cards">
+    {#each loose as entry, index (index)}<Card
+        title={entry.title}
+        detail={entry.detail}
+        caption={wayOf(entry)}
+      />{/each}
+    {#each aside as card, index (index)}<Card {...card} />{/each}
+  </div>
+  <div class="papers">
+    {#if open !== null}<Slip {...open} />{/if}
+    {#if notebook !== null}<Notebook lines={notebook} />{/if}
   </div>
 </div>
 
@@ -87,11 +77,9 @@
   .position {
     --valley-height: 3rem;
     position: relative;
+    grid-template-columns: minmax(0, 1fr);
     min-width: 0;
     max-width: 44rem;
-    border: 1px solid var(--edge);
-    border-radius: var(--r-paper);
-    background: var(--paper);
     font-size: var(--text-2);
     break-inside: avoid;
   }
@@ -101,18 +89,13 @@
       margin-inline: -0.5rem;
     }
   }
-  .near {
-    padding: var(--s-1);
-  }
-  .near > p {
-    padding-right: var(--s-1);
-  }
-  p,
-  .sentence {
+  p {
     line-height: 1.25;
   }
-  .sentence:not(:last-child, :lang(zh))::after {
-    content: ' ';
+  ol {
+    padding-left: 2em;
+    list-style: decimal;
+    line-height: 1.35;
   }
   .cards,
   .papers {
@@ -124,7 +107,7 @@
   .papers > :global(*) {
     flex: 1 1 0;
   }
-  .near > div:not(:has(*)) {
+  .position > div:not(:has(*)) {
     display: none;
   }
 </style>

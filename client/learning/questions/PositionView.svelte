@@ -10,9 +10,13 @@
 
   /**
    * What the seat of a question sees, or the rest of an instructor's text. `own`: the position is from the game on screen,
-   * and so keeps the players' names.
+   * and so keeps the players' names. `onRoad`: it was played on a board, although its protocol has a table.
    */
-  let { question, own = false }: { question: PosedClassQuestion; own?: boolean } = $props();
+  let {
+    question,
+    own = false,
+    onRoad = false,
+  }: { question: PosedClassQuestion; own?: boolean; onRoad?: boolean | undefined } = $props();
 
   const protocols = offeredProtocols();
   const named = $derived(isOwn(question) ? {} : { protocol: protocolOfTopic(protocols, question.concept).outline.id });
@@ -31,7 +35,10 @@
   <WithAnyProtocol of={named}>
     {#snippet children({ presenter }: BasePage)}
       {@const picture = presenter?.pictureOf?.(question)}
-      {#if picture}<PositionBoard {picture} />{:else if presenter?.Position}<presenter.Position {question} />{/if}
+      {#if picture}<PositionBoard
+          {picture}
+          question={onRoad ? undefined : question}
+        />{:else if presenter?.Position}<presenter.Position {question} />{/if}
     {/snippet}
   </WithAnyProtocol>
 {/if}

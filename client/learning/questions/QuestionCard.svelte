@@ -19,11 +19,14 @@
     own?: boolean;
     /** It has the page's whole width. */
     fillsPage?: boolean;
+    /** The answer is marked and final, so a tap only chooses it, and a button confirms it. */
+    confirms?: boolean;
     onanswer: (id: string) => void;
   }
-  let { question, answer: selected, own = false, fillsPage = false, onanswer }: Props = $props();
+  let { question, answer: selected, own = false, fillsPage = false, confirms = false, onanswer }: Props = $props();
 
   const protocols = offeredProtocols();
+  let chosen = $state<string | null>(null);
   let result = $state<HTMLElement>();
 
   const keyed = $derived('key' in question ? question : null);
@@ -35,6 +38,11 @@
   function pick(id: string): void {
     isPicked = true;
     onanswer(id);
+  }
+
+  /** The button may appear under the finger that chose, so the second half of a double tap is ignored. */
+  function confirm({ detail }: MouseEvent): void {
+    if (chosen !== null && detail < 2) pick(chosen);
   }
 
   /** A card that opens with its answer doesn't move the page. */
@@ -50,12 +58,17 @@
   <PositionAndOptions {question} {own} {fillsPage}>
     <OptionStamps
       {question}
-      picked={selected}
+      picked={selected ?? chosen}
       key={rights[0]}
       alsoRight={rights.slice(1)}
-      onpick={answer === null ? pick : undefined}
+      onpick={selected !== null ? undefined : confirms ? (id: string) => (chosen = id) : pick}
     />
   </PositionAndOptions>
+  {#if confirms && selected === null}
+    <button class="button" class:primary={chosen !== null} type="button" disabled={chosen === null} onclick={confirm}>
+      {m.question_confirm()}
+    </button>
+  {/if}
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
@@ -73,6 +86,15 @@
 <style>
   .question {
     grid-template-columns: minmax(0, 1fr);
+  }
+  .primary {
+    position: sticky;
+    bottom: var(--s-2);
+  }
+  @media (max-height: 500px) {
+    .primary {
+      position: static;
+    }
   }
   .result {
     position: relative;

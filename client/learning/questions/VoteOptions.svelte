@@ -30,9 +30,9 @@
     <div class="tallies small">
       {#each rounds as { name, tally, total } (name)}
         {@const count = tally[id] ?? 0}
-        <span>{name}</span>
-        <span class="bar" style:width="{(100 * count) / Math.max(1, total)}%"></span>
+        <span class="muted">{name}</span>
         <b>{count}</b>
+        <span class="bar" style:width="{(100 * count) / Math.max(1, total)}%"></span>
       {/each}
     </div>
   {/snippet}
@@ -41,9 +41,11 @@
 <style>
   .tallies {
     display: grid;
-    grid-template-columns: auto minmax(1em, 1fr) auto;
+    grid-template-columns: auto minmax(1.25em, auto) 1fr;
     align-items: center;
-    column-gap: var(--s-1);
+    column-gap: var(--s-2);
+    padding-inline: var(--s-1);
+    line-height: 1.3;
     white-space: nowrap;
   }
   .bar {

@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import type { WholeTable } from '../../../shared/class/model/discussion.ts';
 import type { Held, MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Misconception } from '../../../shared/learning/questions/concepts.ts';
@@ -10,6 +11,8 @@ import type { Face } from '../../ui/words/protocol-words.ts';
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
   readonly pictureOf?: (question: Posed) => Picture | null;
+  /** Draws the letters of a picture as the protocol's table, or else the `whole` table of the question's game. */
+  readonly Table?: Component<{ question: Posed; whole?: WholeTable }>;
   /** Draws a position that isn't one seat's view. */
   readonly Position?: Component<{ question: Posed }>;
   /** What a player held when they made a move in a game, with that move. */
@@ -49,6 +52,8 @@ export interface Entry extends Face {
   readonly from?: Seat;
   readonly to?: readonly Seat[];
   readonly burnt?: boolean;
+  /** A table has no cell for it. */
+  readonly isLoose?: boolean;
 }
 
 /** An option is a stamp, with the page of the notebook that goes with it, if any. */

@@ -10,6 +10,7 @@ import diagram from './diagram.ts';
 import Battle from './judge/BattleDawn.svelte';
 import SetEnding from './judge/SetEnding.svelte';
 import Board from './judge/DawnBoard.svelte';
+import Seat from './judge/SeatBoard.svelte';
 import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
@@ -28,6 +29,6 @@ export default definePage(paxos, table, {
   workshopScreen: () => import('./workshop/PaxosWorkshop.svelte'),
   state,
   ending,
-  dawn: { Board, Battle, Set: SetEnding },
+  dawn: { Board, Seat, Battle, Set: SetEnding },
   settingsFields,
 });

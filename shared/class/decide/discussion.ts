@@ -43,7 +43,8 @@ export function decideDiscussion(
     case 'discuss':
     case 'open-moment': {
       const opened = wantsSubject(state, command) ? opening(context) : [];
-      return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened);
+      const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];
+      return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
     }
     case 'show-shortlist': {
       const { after, moment = discussion && momentId(discussion) } = command;

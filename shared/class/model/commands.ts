@@ -248,8 +248,8 @@ export type DiscussionCommand =
     }
   /** Sets question `after` aside, or none for 0, and highlights an entry of the shortlist. Null stands for the default, and no `moment` for that question. */
   | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
-  /** Opens the shortlist's highlighted entry, unless a question is open. */
-  | { readonly type: 'open-moment' }
+  /** Opens the shortlist's highlighted entry, unless a question is open. It begins with its film, or with `ask` at the question. */
+  | { readonly type: 'open-moment'; readonly ask?: true }
   /** Shows a picture of the film. Null shows the question. */
   | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
 

@@ -44,7 +44,18 @@ export interface Film {
   readonly after: readonly Shot[];
 }
 
-export interface Discussion extends Subject {
+/** The protocol's table of a finished game, which only its own pages can read. */
+export type WholeTable = readonly unknown[];
+
+/** What a discussion can show of the game that its question comes from. */
+export interface Footage {
+  /** Missing without a game, and for a question that an older client opened. */
+  readonly film?: Film;
+  /** It is stored with the question, because students can't fetch another room's game. */
+  readonly table?: WholeTable;
+}
+
+export interface Discussion extends Subject, Footage {
   /** Counted from 1 over all meetings. */
   readonly number: number;
   readonly meeting: number;
@@ -55,8 +66,6 @@ export interface Discussion extends Subject {
   readonly stage: DiscussionStage;
   readonly first: Votes;
   readonly second: Votes;
-  /** Missing without a game, and for a question that an older client opened. */
-  readonly film?: Film;
   /** The index of the film's picture on the projector. The film is no stage, because older pages know only four. */
   readonly shot?: number | null;
   /** The instructor went back to the shortlist, or chose another question from it. */
@@ -74,4 +83,4 @@ export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
 }
 
 /** A new question, or the number of one that was set aside. */
-export type Opening = (Subject & { readonly film?: Film }) | { readonly resume: number };
+export type Opening = (Subject & Footage) | { readonly resume: number };

@@ -6,7 +6,7 @@ import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import type { DiscussionStage, Film, Subject } from './discussion.ts';
+import type { DiscussionStage, Footage, Subject } from './discussion.ts';
 import type { Activity, Evidence, Scope, Miss } from './evidence.ts';
 import type { Beginning, DraftEvent, Homework } from './homework.ts';
 import type { ColumnId, MarkKind, Meeting, LegacyGrades, Upload, Participation } from './marks.ts';
@@ -239,7 +239,7 @@ export type WarmUpEvent =
   | { readonly type: 'solution-shown'; readonly student: Student | null; readonly attempt?: ShownAttempt };
 
 export type DiscussionEvent =
-  | (Subject & { readonly type: 'discussion-opened'; readonly film?: Film; readonly since?: number })
+  | (Subject & Footage & { readonly type: 'discussion-opened'; readonly since?: number })
   | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
   | { readonly type: 'shortlist-shown'; readonly moment: string | null }
   /** The instructor's question has a new key or explanation, and keeps its votes. */

@@ -1,6 +1,15 @@
 /** What students, the projector and the instructor see of a discussion. */
 import type { Verdict } from '../../engine/game/verdict.ts';
-import type { Discussion, DiscussionStage, FilmView, Origin, Subject, VoteTally } from '../model/discussion.ts';
+import { splitId } from '../../engine/judge/instances.ts';
+import type {
+  Discussion,
+  DiscussionStage,
+  FilmView,
+  Origin,
+  Subject,
+  VoteTally,
+  WholeTable,
+} from '../model/discussion.ts';
 import type { Student } from '../model/people.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/state.ts';
@@ -21,12 +30,15 @@ export interface DiscussionView {
   readonly question: PosedClassQuestion;
   /** The position comes from one of the class's games. */
   readonly played: boolean;
+  /** The game was one instance of many, which are played on a board instead of a table. */
+  readonly onRoad?: true;
   /** Null until the instructor reveals the answer. */
   readonly outcome: {
     readonly question: ClassQuestion;
     readonly first: VoteTally;
     readonly second: VoteTally;
     readonly origin: Omit<Origin, 'students'> | null;
+    readonly table?: WholeTable;
   } | null;
 }
 
@@ -59,12 +71,27 @@ export interface DiscussionNotes extends Subject {
   }[];
 }
 
-function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
-  const view = { number, stage, question: withoutKey(question), played: origin?.similar === false };
+export const isOnRoad = (origin: Pick<Origin, 'session'> | null): boolean =>
+  splitId(origin?.session ?? '').instance !== null;
+
+function viewOf({ number, stage, question, origin, first, second, table }: Discussion): DiscussionView {
+  const view = {
+    number,
+    stage,
+    question: withoutKey(question),
+    played: origin?.similar === false,
+    ...(isOnRoad(origin) && { onRoad: true as const }),
+  };
   if (stage !== 'revealed') return { ...view, outcome: null };
   return {
     ...view,
-    outcome: { question, first: tallyOf(first), second: tallyOf(second), origin: origin && anonymous(origin) },
+    outcome: {
+      question,
+      first: tallyOf(first),
+      second: tallyOf(second),
+      origin: origin && anonymous(origin),
+      ...(table && { table }),
+    },
   };
 }
 

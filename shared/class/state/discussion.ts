@@ -101,7 +101,7 @@ export function evolveDiscussions(state: ClassState, event: DiscussionEvent): Cl
   const { discussions, meeting } = state;
   const step = stepId(state.plan);
   if (event.type === 'discussion-opened') {
-    const { question, origin, film, since } = event;
+    const { question, origin, film, table, since } = event;
     const number = discussions.length + 1;
     const opened: Discussion = {
       number,
@@ -109,6 +109,7 @@ export function evolveDiscussions(state: ClassState, event: DiscussionEvent): Cl
       step,
       question,
       origin,
+      ...(table && { table }),
       ...(since !== undefined && { since }),
       stage: 'first-vote',
       first: new Map(),

@@ -58,8 +58,8 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
   );
 }
 
-/** The shortlist's highlighted entry, with the film of its night. */
-export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
+/** The shortlist's highlighted entry, with its game's film and table. */
+export async function chosenSubject(deps: Deps, state: ClassState, isAsked: boolean): Promise<Opening> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   if (entry.asked !== null) return { resume: entry.asked.number };
@@ -67,8 +67,10 @@ export async function chosenSubject(deps: Deps, state: ClassState): Promise<Open
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
-  const points = game.protocol.teaching.discussing.pointsIn({ header, events }, verdict);
-  return { question, origin, film: filmAround(origin, points) };
+  const { pointsIn, tableIn } = game.protocol.teaching.discussing;
+  const table = tableIn?.({ header, events }, verdict);
+  const film = filmAround(origin, pointsIn({ header, events }, verdict), isAsked && table ? origin.seat : null);
+  return { question, origin, film, ...(table && !origin.similar && { table }) };
 }
 
 /** Every dashboard asks for the list, and Next needs it again. It changes only when a game does. */

@@ -77,7 +77,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('an exit ticket says what a wrong answer costs, and sends only the first answer', async () => {
+test('an exit ticket says what a wrong answer costs, and sends only the answer that is confirmed', async () => {
   const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
   const current = { id: 'ticket-1-s1-1', question: { concept, prompt, position, options }, answer: null };
   await come(
@@ -90,9 +90,14 @@ test('an exit ticket says what a wrong answer costs, and sends only the first an
   await flush();
   expect(screen.getByText(/a wrong or missing one costs a third/)).toBeTruthy();
   for (const option of document.querySelectorAll('[data-option]')) await press(option);
+  const confirm = button('Confirm my answer');
+  await fireEvent.click(confirm, { detail: 2 });
+  await flush();
+  expect(() => line().take('study')).toThrow('study');
+  await press(confirm);
   await flush();
   const sent = line().take('study');
-  expect(sent.request.command).toEqual({ type: 'pick', question: current.id, option: options[0]?.id });
+  expect(sent.request.command).toEqual({ type: 'pick', question: current.id, option: options.at(-1)?.id });
   sent.answer({ ok: true });
   await flush();
   expect(() => line().take('study')).toThrow('study');

@@ -195,11 +195,18 @@ export async function useClicker(wall: Page, key = 'PageDown'): Promise<void> {
   await wall.keyboard.press(key);
 }
 
-/** Opens the first moment of a discussion's shortlist, and skips its film if it has one. */
+/** Opens the first moment of a discussion's shortlist. */
 export async function startVote(page: Page): Promise<void> {
   const button = (name: RegExp) => page.getByRole('button', { name });
   await button(/Discuss this one|讨论这个时刻/).click();
-  await button(/^(Another moment|换一个时刻)$/).waitFor();
-  const skip = button(/^(Skip to the vote|直接投票)$/);
-  if (await skip.isVisible()) await skip.click();
+  await button(/^(Reveal to the class|向全班揭晓)$/).waitFor();
+}
+
+/** Answers a marked question. */
+export async function confirmOption(option: Locator): Promise<void> {
+  await option.click();
+  await option
+    .page()
+    .getByRole('button', { name: /^(Confirm my answer|确认答案)$/ })
+    .click();
 }

@@ -1,17 +1,19 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { FilmView, Origin } from '../../../../shared/class/model/discussion.ts';
+  import { isOnRoad } from '../../../../shared/class/questions/discussion-views.ts';
   import type { Verdict } from '../../../../shared/engine/game/verdict.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { fetchSession } from '../../model/replays.ts';
   import DawnFilm from '../../../game/dawn/DawnFilm.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { Battle } from '../../../ui/board/battle.ts';
   import { castHere } from '../../../ui/parts/cast.ts';
   import Later from '../../../ui/parts/Later.svelte';
-  import { playableProtocols } from '../../../protocol.ts';
+  import { pageProtocol, playableProtocols } from '../../../protocol.ts';
   import { openRecord, type FullSession } from '../../../replay/viewer/open-session.ts';
   import { replayOf } from '../../../replay/viewer/replay-part.ts';
-  import { partOfStory } from './shots.ts';
+  import { firstShot, partOfStory } from './shots.ts';
 
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
   interface Props {
@@ -29,7 +31,9 @@
   const cast = castHere();
   const size = $state({ width: 0, height: 0 });
   const scale = $derived(size.height / HEIGHT || 1);
-  const held = $derived((film.shot ?? 0) - Number(film.shots[0] === 'opening'));
+  const held = $derived((film.shot ?? 0) - firstShot(film));
+  const page = pageProtocol();
+  const dawn = $derived(isOnRoad(film) ? undefined : page.dawn);
 
   async function open() {
     const session = untrack(() => film.session);
@@ -45,12 +49,18 @@
   <Later part={open}>
     {#snippet children({ session: { protocol, index }, verdict }: { session: FullSession; verdict: Verdict })}
       {@const part = replayOf(protocol)}
-      {@const whole = part.story(part.account(verdict, index), { cast })}
+      {@const account = part.account(verdict, index)}
+      {@const whole = part.story(account, { cast })}
+      {#snippet board(until: number, battle: Battle | null, charging: boolean)}
+        {#if dawn && origin === null}<dawn.Seat {index} seat={film.seat} {until} />
+        {:else if dawn}<dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} {charging} />{/if}
+      {/snippet}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
         <DawnFilm
           setting={index.header}
           {index}
-          story={partOfStory(whole, index, film, origin, cast, protocol.words)}
+          story={partOfStory(whole, index, film, origin, cast, protocol.words, dawn !== undefined)}
+          board={dawn && board}
           {held}
           secret={origin === null ? film.seat : null}
         />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { highlightedIn, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
+  import { highlightedIn, isOnRoad, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
   import { isPlayable } from '../../../../shared/full-protocol.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -45,7 +45,6 @@
   const sending = $derived(model.pending.flatMap(({ command }) => (command.type === 'show-shortlist' ? command : [])));
   const chosen = $derived(highlightedIn(moments, sending.at(-1)?.moment ?? view.highlight));
   const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
-  const { at, steps } = $derived(view.agenda);
 
   async function load(): Promise<void> {
     const request = (requests += 1);
@@ -59,7 +58,7 @@
   });
 
   function placeWords({ game, origin }: ShortlistEntry): string {
-    if (game === null) return origin === null ? m.discuss_made_up() : m.discuss_game_deleted();
+    if (game === null) return m.discuss_game_deleted();
     const { game: session, instance: fort } = splitId(origin?.session ?? '');
     const { battle } = view.played.findLast((one) => one.session === session) ?? {};
     const number = view.rooms.indexOf(game.room) + 1;
@@ -69,6 +68,13 @@
     return fort === null
       ? m.discuss_night({ room, night: game.night })
       : m.discuss_fort({ room, night: game.night, fort });
+  }
+
+  /** Moments often share a reason or a concept, so the title also says where each one happened. */
+  function titleOf(entry: ShortlistEntry): string {
+    const { question, origin } = entry;
+    const where = origin === null ? [] : [placeWords(entry), protocol.cast.label(origin.seat)];
+    return [question.concept && conceptWords(question.concept), where.join(m.list_comma())].filter(Boolean).join(' · ');
   }
 
   function reasonWords({ upset, origin, erring }: ShortlistEntry): string {
@@ -85,7 +91,6 @@
   <div class="shortlist">
     <div class="stack-2">
       <h3 class="heading-3" id="shortlist">{m.discuss_choose()}</h3>
-      <p class="muted small">{m.discuss_choose_words()}</p>
       {#if reply === null}
         <p class="muted" role="status">{m.discuss_searching()}</p>
       {:else if !reply.ok}
@@ -103,10 +108,8 @@
               onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
             />
             <span>
-              {#if isPlayable(protocol)}<b>{reasonWords(entry)}</b>
-                <span class="muted small">
-                  {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
-                </span>{:else if question.concept}<b>{conceptWords(question.concept)}</b>{/if}
+              <b>{titleOf(entry)}</b>
+              {#if isPlayable(protocol)}<span class="muted small">{reasonWords(entry)}</span>{/if}
               {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
                 <span class="small">
                   {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
@@ -116,13 +119,6 @@
           </label>
         {/each}
       </div>
-      {#if at + 1 in steps}
-        <p>
-          <button class="button" type="button" onclick={() => void model.teach({ type: 'go', from: at, to: at + 1 })}>
-            {m.discuss_leave()}
-          </button>
-        </p>
-      {/if}
     </div>
     {#if chosen !== undefined}
       {@const { question, origin, game } = chosen}
@@ -130,7 +126,7 @@
         {#if game !== null}
           {@const part = replayOf(protocolIn(played, view.settings.room))}
           {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
-          <p class="small muted">{placeWords(chosen)} · {outcome}</p>
+          <p class="small muted">{outcome}</p>
         {/if}
         <h3 class="heading-3">{questionWords(protocols, question)}</h3>
         {#if showsAnswers}
@@ -139,7 +135,7 @@
             <p class="small muted">{sentences([originWords(origin), !hidden.names && moverWords(origin, view)])}</p>
           {/if}
         {/if}
-        {#key chosen.id}<PositionView {question} />{/key}
+        {#key chosen.id}<PositionView {question} onRoad={isOnRoad(origin)} />{/key}
         <OptionStamps {question} key={showsAnswers ? question.key : undefined} lettered />
       </section>
     {/if}

@@ -17,6 +17,7 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import WholeGame from './WholeGame.svelte';
 
   /** A student's page during a discussion. */
   let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();
@@ -64,7 +65,7 @@
         <p class="eyebrow">{sourceWords(discussion)}</p>
         <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
       </header>
-      <PositionAndOptions {question} fillsPage>
+      <PositionAndOptions {question} onRoad={discussion.onRoad} fillsPage>
         <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
       </PositionAndOptions>
     </AnswersInView>
@@ -76,6 +77,7 @@
       </p>{/if}
     <div><AnswerText of={outcome.question} text={explanationWords(protocols, outcome.question)} /></div>
     <WitnessGames question={outcome.question} />
+    {#if outcome.table}<WholeGame {question} whole={outcome.table} />{/if}
     {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
   {/if}
 </section>

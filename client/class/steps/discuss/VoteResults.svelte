@@ -12,7 +12,7 @@
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
   import PositionView from '../../../learning/questions/PositionView.svelte';
   import { answerWords, explanationWords, questionWords, splitText } from '../../../learning/questions/words.ts';
-  import { moverWords, originWords, sourceWords } from '../../../ui/words/discussion.ts';
+  import { moverWords, originWords } from '../../../ui/words/discussion.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import AnswersLayout from '../../results/AnswersLayout.svelte';
@@ -20,6 +20,8 @@
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
   import NightFilm from './NightFilm.svelte';
+  import { firstShot } from './shots.ts';
+  import WholeGame from './WholeGame.svelte';
 
   /**
    * The open question on the dashboard: how the class voted, who voted for what, and then the explanation. A different
@@ -85,72 +87,68 @@
   <button class="button" type="button" onclick={() => void model.teach(command)}>{name}</button>
 {/snippet}
 
-{#snippet explanation()}
-  <section class="card stack-2 pad-4 breaks">
-    <h3 class="eyebrow">{sourceWords(discussion)}</h3>
-    {#if keyed !== null}
-      <div>
-        <b><AnswerText of={keyed} text={answerWords(protocols, keyed)} /></b>
-        <AnswerText of={keyed} text={explanationWords(protocols, keyed)} />
-      </div>
-    {/if}
-    {#if origin}
-      <p class="small muted">
-        {sentences([originWords(origin), showsAnswers && !hidden.names && moverWords(origin, view)])}
-      </p>
-    {/if}
-    <div class:board={!isOwn(question)}><PositionView {question} /></div>
-  </section>
-{/snippet}
-
-<AnswersLayout
-  {model}
-  {view}
-  {onroom}
-  {heading}
-  bind:showsAnswers
-  aside={hasPosition || keyed !== null ? explanation : undefined}
->
+<AnswersLayout {model} {view} {onroom} {heading} bind:showsAnswers>
   {#snippet status()}
     <span class="chip" role="status">
       {shot === null ? STAGES[stage]() : m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}
     </span>
   {/snippet}
   {#snippet actions()}
-    {#if isFilming}
-      {@render press(m.discuss_skip_film(), { type: 'show-shot', discussion: number, shot: null })}
-    {:else if stage === 'first-vote'}
-      {@render press(m.discuss_reveal_now(), {
-        type: 'advance-discussion',
-        discussion: number,
-        stage: 'revealed',
-        skip: true,
-      })}
-    {/if}
-    {#if hasShortlist}
+    {#if hasShortlist && outcome !== null}
       {@render press(m.discuss_another(), { type: 'show-shortlist', after: number, moment: null })}
     {/if}
   {/snippet}
   {#if votes.refusal !== null}<p class="fault-text" role="alert">{refusalWords(votes.refusal)}</p>{/if}
   {#if film !== null && shot !== null}
-    {#if isFilming}<p class="bold">{m.discuss_not_open()}</p>{/if}
     <div class="film" inert>
       {#key film.session}<NightFilm {model} {film} origin={outcome?.origin ?? null} />{/key}
     </div>
+    <p>{@render press(m.discuss_stop_film(), { type: 'show-shot', discussion: number, shot: null })}</p>
+  {:else}
+    <section class="card stack-2 pad-4 breaks">
+      <h3 class="heading-4">{questionWords(protocols, question)}</h3>
+      <div class="halves">
+        {#if hasPosition}
+          <div class="stack-2">
+            {#if outcome?.table}<WholeGame {question} whole={outcome.table} />
+            {:else}<PositionView {question} onRoad={discussion.onRoad} />{/if}
+            {#if film !== null}
+              {@const name = outcome === null ? m.discuss_lead_up() : m.discuss_play_on()}
+              <p>{@render press(name, { type: 'show-shot', discussion: number, shot: firstShot(film) })}</p>
+            {/if}
+          </div>
+        {/if}
+        <div class="stack-2">
+          <VoteBars {question} {keyed} {rounds} all={present} />
+          {#if stage === 'first-vote'}
+            {@const skip = { type: 'advance-discussion', discussion: number, stage: 'revealed', skip: true } as const}
+            <p class="reveal">{@render press(m.discuss_next_reveal(), skip)}</p>
+          {/if}
+          {#if discussion.seen && outcome === null}<p class="bold" role="status">{m.discuss_seen()}</p>{/if}
+          {#if isSettled}<p class="bold" role="status">{m.discuss_settled({ count: right })}</p>{/if}
+          {#if keyed !== null}
+            <div>
+              <b><AnswerText of={keyed} text={answerWords(protocols, keyed)} /></b>
+              <AnswerText of={keyed} text={explanationWords(protocols, keyed)} />
+            </div>
+          {/if}
+          {#if origin}
+            <p class="small muted">
+              {sentences([originWords(origin), showsAnswers && !hidden.names && moverWords(origin, view)])}
+            </p>
+          {/if}
+        </div>
+      </div>
+    </section>
   {/if}
-  <section class="card stack-2 pad-4">
-    <h3 class="heading-4 breaks">{questionWords(protocols, question)}</h3>
-    {#if !isFilming}<VoteBars {question} {keyed} {rounds} all={present} />{/if}
-    {#if discussion.seen && stage !== 'revealed'}<p class="bold" role="status">{m.discuss_seen()}</p>{/if}
-    {#if isSettled}<p class="bold" role="status">{m.discuss_settled({ count: right })}</p>{/if}
-  </section>
   {#if notes !== null && !isFilming}
     <VoteGrid students={view.students} questions={votes.all} open={{ number, round }} bind:showsAnswers />
   {/if}
 </AnswersLayout>
 
 <style>
-  section {
+  section,
+  .halves > div {
     grid-template-columns: minmax(0, 1fr);
   }
   .film {
@@ -160,8 +158,13 @@
     overflow: hidden;
     border-radius: var(--r-control);
   }
-  /* Five generals need the side column's whole width. */
-  .board {
-    margin: 0 calc(-1 * var(--s-4)) calc(-1 * var(--s-4));
+  .halves {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 23rem), 1fr));
+    align-items: start;
+    gap: var(--s-4);
+  }
+  .reveal {
+    text-align: end;
   }
 </style>

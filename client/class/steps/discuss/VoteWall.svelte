@@ -9,6 +9,7 @@
   import { answerWords, explanationWords, questionWords, splitText } from '../../../learning/questions/words.ts';
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
+  import WholeGame from './WholeGame.svelte';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
   let { view }: { view: DeskView } = $props();
@@ -34,7 +35,8 @@
       <p class="muted">{sourceWords(discussion)}</p>
       <h1>{questionWords(protocols, question)}</h1>
     </header>
-    {#if hasPosition}<Fitted reflows={isOwn(question)}><PositionView {question} /></Fitted>{/if}
+    {#if outcome?.table}<Fitted reflows><WholeGame {question} whole={outcome.table} /></Fitted>
+    {:else if hasPosition}<Fitted reflows><PositionView {question} onRoad={discussion.onRoad} /></Fitted>{/if}
     <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
     <div class="below" role="status">
       {#if outcome === null}

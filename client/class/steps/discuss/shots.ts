@@ -10,9 +10,13 @@ import { originWords } from '../../../ui/words/discussion.ts';
 import type { Words } from '../../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 
+/** A film that is asked for skips its opening, in which nothing happens. */
+export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
+
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
+ * With `isFogged`, it says that only of the letters that the deciding seat has sent or read.
  */
 export function partOfStory(
   story: Story,
@@ -21,22 +25,30 @@ export function partOfStory(
   origin: Pick<Origin, 'what' | 'rule'> | null,
   cast: NamedCast,
   words: Words,
+  isFogged = false,
 ): Story {
   const trails = trailsOf(index);
   const sentIn = (from: number, to: number) =>
     trails.filter(({ sent }) => sent > from && sent <= to).map(({ letter }) => letter);
-  const earlier = new Set(sentIn(0, seq).map(({ id }) => id));
+  /** When each letter that may be shown came into sight. */
+  const earlier = new Map(
+    trails.flatMap(({ letter, sent, arrived = Infinity }) => {
+      const seen = !isFogged || letter.from === seat ? sent : letter.to === seat ? arrived : Infinity;
+      return seen <= seq ? [[letter.id, seen] as const] : [];
+    }),
+  );
 
   function plain(beat: Beat): Beat {
     const letters = beat.letters.filter(({ id }) => earlier.has(id));
-    if (beat.tone === 'captured') return { ...beat, letters };
+    if (beat.tone === 'captured' && !isFogged) return { ...beat, letters };
     const all = (end: 'from' | 'to') => [...new Set(letters.map((letter) => letter[end]))].sort();
     const sent = m.discuss_shot_sent({
       from: listed(all('from').map(cast.seat)),
       to: listed(all('to').map(cast.seat)),
       letters: listed([...new Set(letters.map((letter) => m.dawn_quoted({ letter: words.letter(letter) })))]),
     });
-    return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
+    const until = Math.max(beat.seq, ...letters.map(({ id }) => earlier.get(id) ?? 0));
+    return { seq: until, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
   function beatsOf(shot: Shot): readonly Beat[] {

@@ -81,7 +81,7 @@ function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly E
     // When the question asks for a report, earlier promises must not show it.
     const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
     const last = story.at(-1);
-    if (letter.from !== seat) story.push({ ...face, from: letter.from });
+    if (letter.from !== seat) story.push({ ...face, from: letter.from, isLoose: letter.kind === 'announce' });
     else if ('re' in letter || !last?.to || last.title !== title || last.detail !== detail) {
       story.push({ ...face, to: [letter.to] });
     } else story.splice(-1, 1, { ...face, to: [...new Set([...last.to, letter.to])] });
@@ -94,7 +94,7 @@ function slipOf(letter: Letter | undefined): Picture['open'] {
   return { from: letter.from, kind: kindWords(letter.kind), words: requestWords(letter) };
 }
 
-function notebookLines({ promised, accepted }: Notebook): readonly Line[] {
+export function notebookLines({ promised, accepted }: Notebook): readonly Line[] {
   return [
     { label: m.notebook_promised(), entry: promised === 0 ? '' : ballotLabel(promised) },
     { label: m.notebook_accepted(), entry: accepted === null ? '' : pairSign(accepted) },

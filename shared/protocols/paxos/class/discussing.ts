@@ -14,16 +14,29 @@ import type { Seat } from '../../../engine/game/seats.ts';
 import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { accountOf } from '../account/account.ts';
+import { gameOf } from '../account/ballots.ts';
+import { dawnOf } from '../account/dawn.ts';
+import type { Table } from '../table/table.ts';
 import type { Discussing, Turn, Upset } from '../../../class/part.ts';
 
 export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   turnsIn,
   upsetIn,
   pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
+  tableIn: (record, verdict) => tableIn(record as SessionRecord, verdict),
   isMistake: (rule) => isToDiscuss({ rule: rule as RuleId, severity: severityOf(rule as RuleId) }),
   questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
 };
+
+/** The table goes into the class's log and to every phone, and a player can start any number of rounds. */
+const MAX_ROUNDS = 30;
+
+function tableIn(record: SessionRecord, verdict: Verdict): Table | undefined {
+  const index = sessionIndexOf(record);
+  const { table } = dawnOf(gameOf(index, verdict), accountOf(verdict, index));
+  return table.length > MAX_ROUNDS ? undefined : table;
+}
 
 function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Turn<Move>[] {
   const state = newGame(header);

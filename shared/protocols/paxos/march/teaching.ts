@@ -42,6 +42,7 @@ const marking: typeof paxos.marking = {
 
 const discussing: typeof paxos.discussing = {
   ...paxos.discussing,
+  tableIn: undefined,
   turnsIn(header, events) {
     const vanguards = events.findIndex(({ type }) => type === 'seated');
     return paxos.discussing

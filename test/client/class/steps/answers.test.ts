@@ -111,7 +111,7 @@ test('the ticket shows only progress until the instructor asks for the answers',
   const help = screen.getByRole('region', { name: 'Go and see' });
   expect(help.textContent).not.toContain('Ada');
 
-  await press('Show answers');
+  await press('Show answers to me');
   expect(help.textContent).toContain('Ada');
   expect(cellsOf('Ada')).toEqual(['right', 'wrong', 'wrong']);
   expect(screen.getByRole('columnheader', { name: /^Promising/ }).textContent).toContain('75%');
@@ -122,7 +122,7 @@ test('the ticket shows only progress until the instructor asks for the answers',
 
 test('the heading of an instructor’s question shows its options, and lets them correct its key', async () => {
   const model = await showTicket();
-  await press('Show answers');
+  await press('Show answers to me');
   await press(/^Your question 1/);
   expect(screen.getByRole('region', { name: 'Selected question' }).textContent).toMatch(
     /A majority of five\?.*Two\s*1.*Three\s*\(right answer\)\s*0/s,
@@ -138,7 +138,7 @@ test('a cell opens the student’s question, and keeps their answer hidden like 
   expect(model.request).toHaveBeenCalledWith('ticketAnswers', { cell: { student: 's2', column: 1 } });
   const dialog = (await screen.findByText('Bo has answered.')).closest('dialog');
   expect(dialog.innerHTML).not.toMatch(/right answer|The answer is/);
-  await fireEvent.click(within(dialog).getByText('Show answers'));
+  await fireEvent.click(within(dialog).getByText('Show answers to me'));
   expect(dialog.textContent).toMatch(/Bo chose ., which is wrong\. This suggests.*The answer is/s);
 });
 
@@ -159,7 +159,7 @@ test('the total’s heading puts the fewest answers first, and the most mistakes
   const order = () => screen.getAllByRole('rowheader').map((name) => name.querySelector('bdi').textContent);
   await press('Done');
   expect(order()).toEqual(['Ed', 'Di', 'Bo', 'Cy', 'Ada']);
-  await press('Show answers');
+  await press('Show answers to me');
   expect(order()).toEqual(['Ada', 'Di', 'Bo', 'Cy', 'Ed']);
 });
 
@@ -205,7 +205,7 @@ test('an open vote shows only its progress, and one press shows both rounds and 
     ['answered', 'working on it'],
   ]);
   expect(document.body.textContent).not.toMatch(/Right answer|The answer is|May think/);
-  await press('Show answers');
+  await press('Show answers to me');
   expect(bars()).toMatchObject({ [wrong]: [2, 0], [question.key]: [1, 1] });
   expect(cellsOf('Ada').join()).toMatch(/^. wrong,. right$/);
   screen.getByText(/^The answer is/);
@@ -221,7 +221,7 @@ test('the grid has the meeting’s earlier votes too', async () => {
   const earlier = { number: 1, question, origin: null, votes: [{ student: 's1', first: wrong, second: null }] };
   await showVote('first-vote', [[question.key]], [earlier]);
   await screen.findByRole('columnheader', { name: /^Q1 · 1st vote/ });
-  await press('Show answers');
+  await press('Show answers to me');
   expect(cellsOf('Ada').join()).toMatch(/^. wrong,. right$/);
 });
 

@@ -52,6 +52,11 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
       /rule|chosen|know|proof|wait|warning/,
     );
 
+    const shots = filmAround(origin, points, origin.seat).before;
+    const fogged = partOfStory(story, index, { ...origin, shots, shot: 0 }, null, cast, protocol.words, true);
+    const shown = fogged.beats.flatMap(({ letters }) => letters);
+    expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
+
     const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
     expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
     expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));

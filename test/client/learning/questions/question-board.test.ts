@@ -21,17 +21,6 @@ const all = (selector: string, root: ParentNode = document): readonly Element[] 
 const textOf = (element: Element): string => element.textContent.replaceAll(/\s+/g, ' ').trim();
 const show = (question: Question) => render(QuestionCard, { question, answer: null, onanswer: () => undefined });
 
-/** The cards under each seat's name, newest first. */
-function pinned(): Readonly<Record<string, readonly Element[]>> {
-  const gates = all('.gates > div');
-  return Object.fromEntries(
-    all('.board [data-seat]').map((camp, index) => [
-      camp.getAttribute('data-seat'),
-      [camp, gates[index]].flatMap((place) => all('p.face:not(.blank)', place)),
-    ]),
-  );
-}
-
 function received({ position }: Question): readonly { from: string; kind: string; n?: number }[] {
   if ('history' in position) return position.history.filter(({ type }) => type === 'received');
   return position.letters.filter(({ to }) => to === position.seat);
@@ -41,17 +30,15 @@ test('the sample has every form that needs no game', () => {
   expect(FORMS.size).toBe(30);
 });
 
-test.each([...FORMS])('%s: each letter is pinned under its sender, in order, and read aloud', (_, questions) => {
+test.each([...FORMS])('%s: the letters are listed in order, and shown unless a table has them', (form, questions) => {
   for (const question of questions.slice(0, 3)) {
     show(question);
-    const cards = pinned();
-    const letters = received(question);
-    expect(Object.values(cards).flat()).toHaveLength(letters.length);
-    for (const [seat, under] of Object.entries(cards)) {
-      const expected = letters.filter(({ from }) => from === seat).map(({ kind, n }) => (n ? `#${n}` : kind));
-      expect(under.map(textOf).toReversed()).toEqual(expected.map((text) => expect.stringContaining(text)));
-    }
-    expect(all('.position ol li')).toHaveLength(letters.length + all('.cards .face').length);
+    const letters = received(question).map(({ kind, n }) => expect.stringContaining(n ? `#${n}` : kind));
+    const lines = all('.position ol li').map(textOf);
+    expect(lines.filter((line) => line.startsWith('from '))).toEqual(letters);
+    const isTabled = form.startsWith('Paxos');
+    expect(all('.position table')).toHaveLength(Number(isTabled));
+    if (lines.length > 1) expect(all('.position ol.hidden')).toHaveLength(Number(isTabled));
     expect(all('.papers section')).toHaveLength(question.position.notebook === null ? 0 : 1);
     expect(all('.stamp').map((stamp) => stamp.getAttribute('data-option'))).toEqual(
       question.options.map(({ id }) => id),
@@ -65,7 +52,7 @@ test('a general has the letter open beside the notebook, and each move is a stam
   show(question);
   const [{ n, value }] = question.position.letters;
   expect(all('.papers article').map(textOf)).toEqual([expect.stringContaining(`accept #${n}: attack at ${value}?`)]);
-  expect(all('.stamp > b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
+  expect(all('.stamp .words b').map(textOf).toSorted()).toEqual(['Accept', 'Accept', 'Refuse', 'Refuse']);
   expect(all('.stamp dl')).toHaveLength(4);
   expect(all('.stamp').map((stamp) => stamp.getAttribute('aria-label'))).toContainEqual(
     `Notebook: promised #${question.position.notebook.promised}, accepted #${n}\u00a0${value}. Accept`,
@@ -79,8 +66,7 @@ test('a raid has its place in the story, and the letters before it are burnt', (
   show(question);
   const raid = question.position.history.findIndex(({ type }) => type === 'raid');
   expect(textOf(all('.position ol li')[raid])).toBe('You are raided your letters burn');
-  expect(all('.cards .face').map(textOf)).toContainEqual(expect.stringMatching(`^${raid + 1}\\w\\w You are raided`));
-  expect(all('.face.burnt')).toHaveLength(raid - 1);
+  expect(all('.position ol .struck')).toHaveLength(raid - 1);
 });
 
 test.each([true, false])('the players are named only in a position from their own game: %s', (own) => {

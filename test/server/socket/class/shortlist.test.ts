@@ -66,7 +66,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('the step opens no question, and Next opens the first entry with its film', async () => {
+test('the step opens no question, and open-moment opens the first entry with its film', async () => {
   await playUntilDiscussion();
   const [first, ...rest] = await shortlist();
   expect(first).toMatchObject({ origin: { rule: 'O1', students: [expect.any(String)] }, game: { verdict: {} } });
@@ -85,6 +85,20 @@ test('the step opens no question, and Next opens the first entry with its film',
 
   await advance('revealed', true);
   expect(instructor.desk.discussion?.film).toMatchObject({ shot: null, shots: expect.arrayContaining(['charge']) });
+});
+
+test('a moment can open on its question, and its whole table is in no view until the reveal', async () => {
+  await playUntilDiscussion();
+  await instructor.rule({ type: 'open-moment', ask: true });
+  await student.until(() => student.desk.discussion !== null, 'the question');
+  expect(student.desk.discussion).toMatchObject({ stage: 'first-vote', watching: false });
+  expect(instructor.desk.discussion?.film).toMatchObject({ shot: null });
+  const notes = await instructor.request('discussion', {});
+  expect(JSON.stringify([student.desk, instructor.desk, notes])).not.toContain('cells');
+
+  await advance('revealed', true);
+  await student.until(() => student.desk.discussion?.stage === 'revealed', 'the answer');
+  expect(student.desk.discussion?.outcome?.table).toMatchObject([{ n: 1, value: '06:00', broke: 'O1' }]);
 });
 
 test('a question keeps its place and its votes while another is discussed', async () => {

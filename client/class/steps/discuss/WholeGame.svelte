@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { WholeTable } from '../../../../shared/class/model/discussion.ts';
+  import { isOwn, type PosedClassQuestion } from '../../../../shared/class/model/questions.ts';
+  import { presenterOf } from '../../../learning/questions/words.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { offeredProtocols } from '../../../protocol.ts';
+
+  /** The table of the game that a question came from, with the fog lifted. */
+  let { question, whole }: { question: PosedClassQuestion; whole: WholeTable } = $props();
+
+  const protocols = offeredProtocols();
+</script>
+
+{#if !isOwn(question)}
+  {@const Table = presenterOf(protocols, question.concept)?.Table}
+  <figure class="stack-1" style:grid-template-columns="minmax(0, 1fr)">
+    <figcaption class="small">{m.discuss_whole()}</figcaption>
+    {#if Table}<Table {question} {whole} />{/if}
+  </figure>
+{/if}
