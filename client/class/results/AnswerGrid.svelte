@@ -183,6 +183,13 @@
     border-spacing: 0;
     table-layout: fixed;
   }
+  /* Names take the width that the columns and the side panel leave. */
+  @media (min-width: 62rem) {
+    table {
+      --least: 4.75rem;
+      --name: clamp(8.5rem, 100vw - 29rem - var(--columns) * var(--least), 15rem);
+    }
+  }
   th,
   td {
     position: relative;

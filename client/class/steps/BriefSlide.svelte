@@ -58,15 +58,18 @@
     gap: 0.75em;
   }
   .card {
-    padding: 0.8em 0.93em;
+    padding: 0.6em 0.9em;
     font-size: 0.9375em;
   }
   dt {
     margin-bottom: 0.2em;
     font: 700 1.26em / 1.2 var(--font-display);
   }
+  b {
+    margin-right: 0.25em;
+  }
   i {
-    display: block;
+    display: inline-block;
     color: var(--ink-2);
     font-family: var(--font-body);
     font-weight: 400;

@@ -97,6 +97,10 @@
     list-style: decimal;
     line-height: 1.35;
   }
+  li > span {
+    display: inline-block;
+    min-width: 7.5em;
+  }
   .cards,
   .papers {
     display: flex;

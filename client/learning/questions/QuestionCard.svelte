@@ -27,6 +27,7 @@
 
   const protocols = offeredProtocols();
   let chosen = $state<string | null>(null);
+  let confirmer = $state<HTMLElement>();
   let result = $state<HTMLElement>();
 
   const keyed = $derived('key' in question ? question : null);
@@ -40,7 +41,12 @@
     onanswer(id);
   }
 
-  /** The button may appear under the finger that chose, so the second half of a double tap is ignored. */
+  function choose(id: string): void {
+    chosen = id;
+    confirmer?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The button may move under the finger that chose, so the second half of a double tap is ignored. */
   function confirm({ detail }: MouseEvent): void {
     if (chosen !== null && detail < 2) pick(chosen);
   }
@@ -61,11 +67,18 @@
       picked={selected ?? chosen}
       key={rights[0]}
       alsoRight={rights.slice(1)}
-      onpick={selected !== null ? undefined : confirms ? (id: string) => (chosen = id) : pick}
+      onpick={selected !== null ? undefined : confirms ? choose : pick}
     />
   </PositionAndOptions>
   {#if confirms && selected === null}
-    <button class="button" class:primary={chosen !== null} type="button" disabled={chosen === null} onclick={confirm}>
+    <button
+      class="button"
+      class:primary={chosen !== null}
+      type="button"
+      aria-disabled={chosen === null}
+      bind:this={confirmer}
+      onclick={confirm}
+    >
       {m.question_confirm()}
     </button>
   {/if}
@@ -87,14 +100,8 @@
   .question {
     grid-template-columns: minmax(0, 1fr);
   }
-  .primary {
-    position: sticky;
-    bottom: var(--s-2);
-  }
-  @media (max-height: 500px) {
-    .primary {
-      position: static;
-    }
+  button {
+    scroll-margin-bottom: var(--s-2);
   }
   .result {
     position: relative;

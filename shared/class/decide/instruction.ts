@@ -13,8 +13,8 @@ export interface Instruction {
   readonly type: string;
   /** The meeting or homework whose shelved answers the decision reads. */
   readonly recalls: CorrectKey | null;
-  /** If the command opens a question, where the host finds it. `asked` is the highlighted one, to be asked before any film. */
-  readonly subject: (state: ClassState) => 'best' | 'highlighted' | 'asked' | null;
+  /** If the command opens a question, where the host finds it. */
+  readonly subject: (state: ClassState) => 'best' | 'highlighted' | null;
   readonly endsSitting: (state: ClassState, context: DecisionContext) => boolean;
   /** Whether the running games end at once, without last orders. */
   readonly endsGames: (state: ClassState, context: DecisionContext) => boolean;
@@ -31,7 +31,7 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
     recalls: type === 'correct-key' ? command : null,
     subject(state) {
       if (!wantsSubject(state, command)) return null;
-      return type !== 'open-moment' ? 'best' : command.ask ? 'asked' : 'highlighted';
+      return type === 'open-moment' ? 'highlighted' : 'best';
     },
     endsSitting(state, context) {
       if (type !== 'next-meeting' && type !== 'hold-meeting') return false;

@@ -1,7 +1,6 @@
 /** Finds the moments of a class's games that are most worth discussing, and turns each into a question. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
-import type { Seat } from '../../engine/game/seats.ts';
 import type { Verdict } from '../../engine/game/verdict.ts';
 import { conceptsOf, conceptOfRule, type Concept } from '../../learning/questions/concepts.ts';
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
@@ -261,23 +260,15 @@ const GISTS = memo<string>();
 
 interface Point {
   readonly seq: number;
-  readonly letters: readonly { readonly from: Seat; readonly to: Seat }[];
+  readonly letters: readonly unknown[];
 }
 
-/**
- * Cuts the story's turning points at the move. Until the answer is out, only letters are shown, so the others are left
- * out. With `eyes`, so are those whose letters are between other seats.
- */
-export function filmAround(
-  { seq, what }: Pick<Origin, 'seq' | 'what'>,
-  points: readonly Point[],
-  eyes: Seat | null = null,
-): Film {
-  const isSeen = ({ letters }: Point) => letters.some(({ from, to }) => eyes === null || [from, to].includes(eyes));
+/** Cuts the story's turning points at the move. Until the answer is out, only letters are shown, so the others are left out. */
+export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): Film {
   const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
   const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);
   return {
-    before: ['opening', ...where((point) => point.seq <= seq && isSeen(point)), 'pause'],
+    before: ['opening', ...where((point) => point.seq <= seq && point.letters.length > 0), 'pause'],
     after: [...(isInStory ? [] : (['move'] as const)), ...where((point) => point.seq > seq), 'charge'],
   };
 }

@@ -59,7 +59,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
 }
 
 /** The shortlist's highlighted entry, with its game's film and table. */
-export async function chosenSubject(deps: Deps, state: ClassState, isAsked: boolean): Promise<Opening> {
+export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   if (entry.asked !== null) return { resume: entry.asked.number };
@@ -68,9 +68,9 @@ export async function chosenSubject(deps: Deps, state: ClassState, isAsked: bool
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
   const { pointsIn, tableIn } = game.protocol.teaching.discussing;
-  const table = tableIn?.({ header, events }, verdict);
-  const film = filmAround(origin, pointsIn({ header, events }, verdict), isAsked && table ? origin.seat : null);
-  return { question, origin, film, ...(table && !origin.similar && { table }) };
+  const table = origin.similar ? undefined : tableIn?.({ header, events }, verdict);
+  const film = filmAround(origin, pointsIn({ header, events }, verdict));
+  return { question, origin, film, ...(table && { table }) };
 }
 
 /** Every dashboard asks for the list, and Next needs it again. It changes only when a game does. */

@@ -167,12 +167,11 @@ export class Teaching {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  async #subject(source: 'best' | 'highlighted' | 'asked', rooms: readonly Room[]): Promise<Opening> {
+  async #subject(source: 'best' | 'highlighted', rooms: readonly Room[]): Promise<Opening> {
     // Without the shortlist before it, a question covers every phone at once, so nobody could give last orders.
     if (source === 'best' && !isPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
-    const state = this.#log.decided;
-    return source === 'best' ? bestSubject(this.#deps, state) : chosenSubject(this.#deps, state, source === 'asked');
+    return (source === 'best' ? bestSubject : chosenSubject)(this.#deps, this.#log.decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */

@@ -99,7 +99,7 @@
       {/if}
       <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
         {#each moments as entry (entry.id)}
-          {@const { id, question, asked } = entry}
+          {@const { id, asked } = entry}
           <label class="card">
             <input
               type="radio"

@@ -95,7 +95,7 @@
   }
   .round {
     position: relative;
-    width: calc(52% / var(--rounds));
+    width: calc(40% / var(--rounds));
     font-size: var(--text-1);
     font-weight: 600;
   }
@@ -129,7 +129,7 @@
   .bar {
     --thickness: 1.1rem;
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 2.25rem;
+    grid-template-columns: minmax(0, 1fr) 1.75rem;
     align-items: center;
     gap: var(--s-2);
   }
@@ -140,9 +140,6 @@
     .round,
     td {
       padding-left: var(--s-2);
-    }
-    .round {
-      width: calc(44% / var(--rounds));
     }
     .bar {
       grid-template-columns: minmax(0, 1fr);

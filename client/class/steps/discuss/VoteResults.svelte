@@ -159,10 +159,17 @@
     border-radius: var(--r-control);
   }
   .halves {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 23rem), 1fr));
+    display: flex;
+    flex-wrap: wrap;
     align-items: start;
     gap: var(--s-4);
+  }
+  .halves > div {
+    flex: 1 1 25rem;
+    min-width: 0;
+  }
+  .halves > :last-child {
+    flex-grow: 20;
   }
   .reveal {
     text-align: end;

@@ -23,7 +23,7 @@
   const LONG = 300;
 </script>
 
-<div class="paper breaks" style:--columns={hasPosition ? 2 : 1}>
+<div class="paper breaks" class:paired={hasPosition}>
   {#if discussion === null}
     <header class="waiting">
       <h1>{m.plan_discuss()}</h1>
@@ -56,13 +56,16 @@
 <style>
   .paper {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / repeat(var(--columns), minmax(0, 1fr));
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     align-items: start;
     gap: 2vh 3vw;
     min-height: 0;
     padding: 2.5vh 3vw;
     font-size: min(3.1vh, 1.95vw);
     line-height: 1.3;
+  }
+  .paired {
+    grid-template-columns: minmax(0, 4fr) minmax(0, 3fr);
   }
   header,
   .below {
@@ -84,6 +87,10 @@
   h1 {
     font: 700 1.65em / 1.15 var(--font-display);
     font-variant-numeric: lining-nums;
+  }
+  /* The projector's larger type needs wider columns than a phone's. */
+  .paper :global(.rounds) {
+    min-width: calc(14rem + var(--generals) * 4rem);
   }
   .long {
     font-size: 0.7em;

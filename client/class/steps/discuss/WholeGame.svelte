@@ -13,8 +13,14 @@
 
 {#if !isOwn(question)}
   {@const Table = presenterOf(protocols, question.concept)?.Table}
-  <figure class="stack-1" style:grid-template-columns="minmax(0, 1fr)">
+  <figure class="stack-1">
     <figcaption class="small">{m.discuss_whole()}</figcaption>
     {#if Table}<Table {question} {whole} />{/if}
   </figure>
 {/if}
+
+<style>
+  figure {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

@@ -1,5 +1,6 @@
 /** What each picture of a discussion's film shows and says. */
 import type { FilmView, Origin, Shot } from '../../../../shared/class/model/discussion.ts';
+import type { Letter } from '../../../../shared/engine/game/message-log.ts';
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
@@ -16,7 +17,7 @@ export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'o
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
- * With `isFogged`, it says that only of the letters that the deciding seat has sent or read.
+ * With `isFogged`, the pictures before the move follow the deciding seat's own letters instead of the story.
  */
 export function partOfStory(
   story: Story,
@@ -30,28 +31,36 @@ export function partOfStory(
   const trails = trailsOf(index);
   const sentIn = (from: number, to: number) =>
     trails.filter(({ sent }) => sent > from && sent <= to).map(({ letter }) => letter);
-  /** When each letter that may be shown came into sight. */
-  const earlier = new Map(
-    trails.flatMap(({ letter, sent, arrived = Infinity }) => {
-      const seen = !isFogged || letter.from === seat ? sent : letter.to === seat ? arrived : Infinity;
-      return seen <= seq ? [[letter.id, seen] as const] : [];
-    }),
-  );
+  const earlier = new Set(sentIn(0, seq).map(({ id }) => id));
 
   function plain(beat: Beat): Beat {
     const letters = beat.letters.filter(({ id }) => earlier.has(id));
-    if (beat.tone === 'captured' && !isFogged) return { ...beat, letters };
+    if (beat.tone === 'captured') return { ...beat, letters };
     const all = (end: 'from' | 'to') => [...new Set(letters.map((letter) => letter[end]))].sort();
     const sent = m.discuss_shot_sent({
       from: listed(all('from').map(cast.seat)),
       to: listed(all('to').map(cast.seat)),
       letters: listed([...new Set(letters.map((letter) => m.dawn_quoted({ letter: words.letter(letter) })))]),
     });
-    const until = Math.max(beat.seq, ...letters.map(({ id }) => earlier.get(id) ?? 0));
-    return { seq: until, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
+    return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
-  function beatsOf(shot: Shot): readonly Beat[] {
+  const isSameRequest = (a: Letter, b: Letter): boolean =>
+    !('re' in a) && a.from === b.from && words.letter(a) === words.letter(b);
+
+  /** Picture `i` of the film is that far through what the seat has sent and read. */
+  function ownBeat(i: number): Beat {
+    const own = trails
+      .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))
+      .filter(({ letter, at }) => [letter.from, letter.to].includes(seat) && at <= seq)
+      .sort((a, b) => a.at - b.at);
+    const last = own[Math.floor((own.length * i) / shots.length)];
+    // A request to several generals is one step.
+    const shown = own.filter((one) => one === last || (last && isSameRequest(one.letter, last.letter)));
+    return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
+  }
+
+  function beatsOf(shot: Shot, i: number): readonly Beat[] {
     if (shot === 'pause') {
       const arrivals = trails.filter(({ letter, arrived = Infinity }) => letter.to === seat && arrived <= seq);
       const latest = arrivals.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0)).map(({ letter }) => letter);
@@ -65,6 +74,7 @@ export function partOfStory(
       const tone = origin.rule === null ? {} : ({ tone: 'warning' } as const);
       return [{ seq: after, words, seats: [seat], letters: sentIn(seq, after), ...tone }];
     }
+    if (typeof shot === 'number' && origin === null && isFogged) return [ownBeat(i)];
     const beat = typeof shot === 'number' ? story.beats[shot] : undefined;
     return beat === undefined ? [] : [origin === null ? plain(beat) : beat];
   }

@@ -28,6 +28,15 @@
     --text-5: var(--text-4);
     --text-3: var(--text-2);
   }
+  div > :global(.rounds.headed) {
+    --gutter: 3.875rem;
+  }
+  div :global(td > .cell) {
+    padding-block: 3px;
+  }
+  div:not(.many) :global(td > .broke) {
+    padding-inline: var(--s-1);
+  }
   div :global(small),
   .many :global(td b) {
     font-size: var(--text-1);

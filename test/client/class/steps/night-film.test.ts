@@ -52,8 +52,7 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
       /rule|chosen|know|proof|wait|warning/,
     );
 
-    const shots = filmAround(origin, points, origin.seat).before;
-    const fogged = partOfStory(story, index, { ...origin, shots, shot: 0 }, null, cast, protocol.words, true);
+    const fogged = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words, true);
     const shown = fogged.beats.flatMap(({ letters }) => letters);
     expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
 
