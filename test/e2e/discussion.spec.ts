@@ -80,7 +80,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await wall.keyboard.press('PageDown');
   await expectSecret('Vote on your own');
   await desk.getByRole('button', { name: 'Show what led here' }).click();
-  for (const [i, caption] of [/^General 1 sent/, /^General 2 sent/, 'Now it’s up to officer 2'].entries()) {
+  for (const [i, caption] of ['Officer 2 sent', 'General 1 sent', 'Now it’s up to officer 2'].entries()) {
     if (i > 0) await press('Show the next scene');
     await expect(wall.getByText(caption)).toBeVisible();
     await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');

@@ -1,6 +1,5 @@
 /** What each picture of a discussion's film shows and says. */
 import type { FilmView, Origin, Shot } from '../../../../shared/class/model/discussion.ts';
-import type { Letter } from '../../../../shared/engine/game/message-log.ts';
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
@@ -45,18 +44,17 @@ export function partOfStory(
     return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
-  const isSameRequest = (a: Letter, b: Letter): boolean =>
-    !('re' in a) && a.from === b.from && words.letter(a) === words.letter(b);
-
   /** Picture `i` of the film is that far through what the seat has sent and read. */
   function ownBeat(i: number): Beat {
     const own = trails
       .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))
       .filter(({ letter, at }) => [letter.from, letter.to].includes(seat) && at <= seq)
       .sort((a, b) => a.at - b.at);
-    const last = own[Math.floor((own.length * i) / shots.length)];
-    // A request to several generals is one step.
-    const shown = own.filter((one) => one === last || (last && isSameRequest(one.letter, last.letter)));
+    // The same letter to several seats is one step.
+    const stepOf = ({ letter }: (typeof own)[number]): string => `${letter.from} ${words.letter(letter)}`;
+    const steps = [...new Set(own.map(stepOf))];
+    const step = steps[Math.floor((steps.length * (i - 0.5)) / (shots.length - 1))];
+    const shown = own.filter((one) => stepOf(one) === step);
     return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
   }
 

@@ -8,6 +8,7 @@ import VoteResults from '../../../../client/class/steps/discuss/VoteResults.svel
 import Ticket from '../../../../client/class/steps/ticket.svelte';
 import { withoutKey } from '../../../../shared/class/model/questions.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
+import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { deskView } from '../../support/classes.ts';
 
@@ -39,7 +40,7 @@ function show(Component, fields, replies, props = {}) {
     rooms: new Map(),
     seenAt: 0,
   };
-  render(Component, { model, view, protocol: paxos, step: {}, heading: 'Vote', onroom: vi.fn(), ...props });
+  render(Component, { model, view, protocol: { ...paxos, cast }, step: {}, heading: 'Vote', onroom: vi.fn(), ...props });
   return model;
 }
 
@@ -240,12 +241,12 @@ test.each([
   });
 });
 
-test('the shortlist names the room and the battle of a moment', async () => {
-  const origin = { session: 'game', what: 'correct', rule: null, students: [] };
+test('the shortlist names the room, the battle and the seat of a moment', async () => {
+  const origin = { session: 'game', seat: 'A2', what: 'correct', rule: null, students: [] };
   const generated = { id: 'first', question, origin: null, upset: null, erring: 0, game: null, asked: null };
   const moment = { ...generated, id: 'second', origin, game: { room: 'C', night: null } };
   const played = [{ session: 'game', room: 'C', battle: 2 }];
   show(Shortlist, { rooms: ['A', 'B', 'C'], played }, { shortlist: { moments: [generated, moment] } });
-  expect(await screen.findByRole('radio', { name: /Room 3, battle 2/ })).toBeTruthy();
+  expect(await screen.findByRole('radio', { name: /Room 3, battle 2, general 2/ })).toBeTruthy();
   expect(screen.queryByText(/^The answer is/)).toBeNull();
 });
