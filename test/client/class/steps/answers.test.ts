@@ -40,7 +40,15 @@ function show(Component, fields, replies, props = {}) {
     rooms: new Map(),
     seenAt: 0,
   };
-  render(Component, { model, view, protocol: { ...paxos, cast }, step: {}, heading: 'Vote', onroom: vi.fn(), ...props });
+  render(Component, {
+    model,
+    view,
+    protocol: { ...paxos, cast },
+    step: {},
+    heading: 'Vote',
+    onroom: vi.fn(),
+    ...props,
+  });
   return model;
 }
 
