@@ -19,11 +19,15 @@
     own?: boolean;
     /** It has the page's whole width. */
     fillsPage?: boolean;
+    /** The answer is marked and final, so a tap only chooses it, and a button confirms it. */
+    confirms?: boolean;
     onanswer: (id: string) => void;
   }
-  let { question, answer: selected, own = false, fillsPage = false, onanswer }: Props = $props();
+  let { question, answer: selected, own = false, fillsPage = false, confirms = false, onanswer }: Props = $props();
 
   const protocols = offeredProtocols();
+  let chosen = $state<string | null>(null);
+  let confirmer = $state<HTMLElement>();
   let result = $state<HTMLElement>();
 
   const keyed = $derived('key' in question ? question : null);
@@ -35,6 +39,16 @@
   function pick(id: string): void {
     isPicked = true;
     onanswer(id);
+  }
+
+  function choose(id: string): void {
+    chosen = id;
+    confirmer?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The button may move under the finger that chose, so the second half of a double tap is ignored. */
+  function confirm({ detail }: MouseEvent): void {
+    if (chosen !== null && detail < 2) pick(chosen);
   }
 
   /** A card that opens with its answer doesn't move the page. */
@@ -50,12 +64,24 @@
   <PositionAndOptions {question} {own} {fillsPage}>
     <OptionStamps
       {question}
-      picked={selected}
+      picked={selected ?? chosen}
       key={rights[0]}
       alsoRight={rights.slice(1)}
-      onpick={answer === null ? pick : undefined}
+      onpick={selected !== null ? undefined : confirms ? choose : pick}
     />
   </PositionAndOptions>
+  {#if confirms && selected === null}
+    <button
+      class="button"
+      class:primary={chosen !== null}
+      type="button"
+      aria-disabled={chosen === null}
+      bind:this={confirmer}
+      onclick={confirm}
+    >
+      {m.question_confirm()}
+    </button>
+  {/if}
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
@@ -73,6 +99,9 @@
 <style>
   .question {
     grid-template-columns: minmax(0, 1fr);
+  }
+  button {
+    scroll-margin-bottom: var(--s-2);
   }
   .result {
     position: relative;

@@ -58,7 +58,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
   );
 }
 
-/** The shortlist's highlighted entry, with the film of its night. */
+/** The shortlist's highlighted entry, with its game's film and table. */
 export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
@@ -67,8 +67,10 @@ export async function chosenSubject(deps: Deps, state: ClassState): Promise<Open
   const game = await readGame(deps, state, origin?.session);
   if (origin === null || game === null) return { question, origin };
   const { header, events, verdict } = game;
-  const points = game.protocol.teaching.discussing.pointsIn({ header, events }, verdict);
-  return { question, origin, film: filmAround(origin, points) };
+  const { pointsIn, tableIn } = game.protocol.teaching.discussing;
+  const table = origin.similar ? undefined : tableIn?.({ header, events }, verdict);
+  const film = filmAround(origin, pointsIn({ header, events }, verdict));
+  return { question, origin, film, ...(table && { table }) };
 }
 
 /** Every dashboard asks for the list, and Next needs it again. It changes only when a game does. */

@@ -10,9 +10,13 @@ import { originWords } from '../../../ui/words/discussion.ts';
 import type { Words } from '../../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 
+/** A film that is asked for skips its opening, in which nothing happens. */
+export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
+
 /**
  * The story, cut down to this part of the film. `origin` is null while the answer is hidden. The story's own captions
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
+ * With `isFogged`, the pictures before the move follow the deciding seat's own letters instead of the story.
  */
 export function partOfStory(
   story: Story,
@@ -21,6 +25,7 @@ export function partOfStory(
   origin: Pick<Origin, 'what' | 'rule'> | null,
   cast: NamedCast,
   words: Words,
+  isFogged = false,
 ): Story {
   const trails = trailsOf(index);
   const sentIn = (from: number, to: number) =>
@@ -39,7 +44,21 @@ export function partOfStory(
     return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
-  function beatsOf(shot: Shot): readonly Beat[] {
+  /** Picture `i` of the film is that far through what the seat has sent and read. */
+  function ownBeat(i: number): Beat {
+    const own = trails
+      .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))
+      .filter(({ letter, at }) => [letter.from, letter.to].includes(seat) && at <= seq)
+      .sort((a, b) => a.at - b.at);
+    // The same letter to several seats is one step.
+    const stepOf = ({ letter }: (typeof own)[number]): string => `${letter.from} ${words.letter(letter)}`;
+    const steps = [...new Set(own.map(stepOf))];
+    const step = steps[Math.floor((steps.length * (i - 0.5)) / (shots.length - 1))];
+    const shown = own.filter((one) => stepOf(one) === step);
+    return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
+  }
+
+  function beatsOf(shot: Shot, i: number): readonly Beat[] {
     if (shot === 'pause') {
       const arrivals = trails.filter(({ letter, arrived = Infinity }) => letter.to === seat && arrived <= seq);
       const latest = arrivals.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0)).map(({ letter }) => letter);
@@ -53,6 +72,7 @@ export function partOfStory(
       const tone = origin.rule === null ? {} : ({ tone: 'warning' } as const);
       return [{ seq: after, words, seats: [seat], letters: sentIn(seq, after), ...tone }];
     }
+    if (typeof shot === 'number' && origin === null && isFogged) return [ownBeat(i)];
     const beat = typeof shot === 'number' ? story.beats[shot] : undefined;
     return beat === undefined ? [] : [origin === null ? plain(beat) : beat];
   }
