@@ -114,6 +114,8 @@
     if (play.header.mission !== undefined) return null;
     const { seat, sent, received } = play.view;
     const taken = sent.length > 0 || [...received.values()].some(({ answered }) => answered);
+    // A battle's desk opens by saying the player's job.
+    if (play.header.battle && !taken) return null;
     const isNewHere = seatNotice === `taken ${seatIn}` || placeIn(view) !== firstPlace;
     const isNew = taken ? view.place?.role === 'player' && isNewHere : isNewHere || hasMoved;
     return isNew ? { seat, taken } : null;

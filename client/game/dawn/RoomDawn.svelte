@@ -64,7 +64,7 @@
     red: place === 'red' ? m.valley_you() : commanderOf(view),
     plain: cast.isPlain?.(header) === true,
     isScene: header.story !== undefined,
-    isStopped: winner === null || (header.battle === true && !index && account.outcome === 'undecided'),
+    isBattle: header.battle === true && header.story === undefined,
   });
   const told = $derived(part.story(account, reader));
   const story = $derived(

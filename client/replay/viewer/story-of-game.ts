@@ -30,7 +30,8 @@ export async function storyOfGame(protocols: readonly Playable[], card: Game): P
   const { players = [], place = card.seat } = card;
   const names = players.flatMap((one) => (one.place === 'red' || !one.name ? [] : [[one.place, one.name] as const]));
   const red = players.find((one) => one.place === 'red')?.name ?? null;
-  const reader = { cast: namedCast(cast, new Map(names)), seat: place === 'red' ? null : place, red, plain };
+  const isBattle = header?.battle === true && header.story === undefined;
+  const reader = { cast: namedCast(cast, new Map(names)), seat: place === 'red' ? null : place, red, plain, isBattle };
   // Before the protocol is taught, the referee's findings would mean nothing.
   return () => ({ ...part.story(account, reader), ...(plain && { charges: [] }) });
 }

@@ -101,8 +101,8 @@ export interface Reader {
   readonly plain?: boolean;
   /** The game was a scene of the story, which the verdict alone doesn't show. */
   readonly isScene?: boolean;
-  /** The game was a battle that was stopped, for a reader whose account lacks the record to show that. */
-  readonly isStopped?: boolean;
+  /** The same for a battle. */
+  readonly isBattle?: boolean;
   /** Names a moment, for a reader who sees numbered moves instead of events. */
   readonly moment?: (seq: number) => string;
 }

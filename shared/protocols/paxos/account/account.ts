@@ -17,6 +17,7 @@ import { deedsIn, type Deed } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
 import { faultsOf, type Mistake } from './mistakes.ts';
 import { momentsIn, sceneIn, type Point } from './points.ts';
+import type { GameHeader } from '../play/header.ts';
 import type { FortNote } from '../march/fort-game.ts';
 
 /**
@@ -66,8 +67,8 @@ export interface Account extends AnyAccount<RuleId> {
   readonly isParted: boolean;
   /** The game is a scene of the story, which ends before any battle. */
   readonly isScene: boolean;
-  /** The game is a battle or a scene that was ended by hand, with no call for last orders. False without the record. */
-  readonly isStopped: boolean;
+  /** The game is a battle or a scene that was cut short, which neither side wins. Null without the record. */
+  readonly isStopped: boolean | null;
   readonly mistakes: readonly Mistake[];
   readonly alsoBlamed: readonly Mistake[];
   /** The proposals that rest on an unsafe move, each with that move. */
@@ -100,7 +101,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const last = game?.trails.at(-1);
   return {
     ...{ outcome, ending, won, stars, chosen, blame, isParted, isScene },
-    isStopped: index !== null && isStopped(index, verdict),
+    isStopped: index && isStopped(index, verdict),
     fort: game?.fort ?? null,
     prelude: game?.vanguard ?? 0,
     known: inOrder(knows),
@@ -126,8 +127,10 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
 }
 
 function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): boolean {
-  if (header['battle'] !== true || events.some(({ type }) => type === 'dawn')) return false;
-  if (!events.some(({ type }) => type === 'ended')) return false;
+  const has = (what: string): boolean => events.some(({ type }) => type === what);
+  // Outside a set, last orders are a way of playing a battle out.
+  const isInSet = (header as Partial<GameHeader>).ambush?.trick !== undefined;
+  if (header['battle'] !== true || !has('ended') || (has('dawn') && !isInSet)) return false;
   if (header['scene'] !== undefined) return outcome === 'undecided';
   return new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size < header.armies;
 }
