@@ -84,6 +84,13 @@ export class BattleClass {
     person.page = null;
   }
 
+  /** Those who were connected come back at once. */
+  async restart() {
+    await this.server.restart();
+    await this.openDesk();
+    for (const one of this.people) if (one.page) this.connect(one);
+  }
+
   /** Stops early once `isDone`, and returns whether it did. */
   async pass(seconds, isDone = () => false) {
     for (let second = 0; second < seconds; second += 1) {

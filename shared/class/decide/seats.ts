@@ -165,9 +165,9 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
   return done(...promoted(state, student, place), { type: 'placed', student, place });
 }
 
-/** Whoever the instructor leaves without a seat is meant to have none, so they aren't given a bot's. */
+/** The place is meant: a student without a seat isn't given a bot's, and a player isn't regrouped into another room. */
 export function placedByHand(student: Student, place: SeatPlace | null): ClassEvent {
-  return { type: 'placed', student, place, ...((place === null || isOnlooker(place)) && { byHand: true }) };
+  return { type: 'placed', student, place, byHand: true };
 }
 
 /** Those whom the instructor has sent to the waiting room stay there only for the rest of the step. */
@@ -192,7 +192,7 @@ export function swap({ students }: ClassState, [one, other]: readonly [Student, 
   if (!a || !b) return refuse('unknown-student');
   // Somebody who was only left over hasn't been taken out of the game.
   const moved = (student: Student, from: Enrolled, { place }: Enrolled): ClassEvent =>
-    from.byHand || (from.place && !isOnlooker(from.place))
+    from.byHand || [from.place, place].some((one) => one && !isOnlooker(one))
       ? placedByHand(student, place)
       : { type: 'placed', student, place };
   return done(moved(one, a, b), moved(other, b, a));
@@ -230,7 +230,7 @@ export function nextRound(outline: Outline, state: ClassState, policy: Policy | 
   const wasMeant = (student: Student, place: SeatPlace): boolean =>
     isOnlooker(place) &&
     [student, ...holders(placesIn(state, place.room), place.seat, place.role)].some(
-      (one) => state.students.get(one)?.byHand,
+      (one) => state.students.get(one)?.byHand && isOnlooker(state.students.get(one)?.place ?? null),
     );
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);

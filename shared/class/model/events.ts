@@ -57,7 +57,7 @@ export type ClassEvent =
   | SectionEvent
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }
-  /** Null: back in the waiting room. `byHand`: the instructor means this student to wait, or to be a partner or a watcher. */
+  /** Null: back in the waiting room. `byHand`: the instructor chose this. */
   | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null; readonly byHand?: true }
   /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }

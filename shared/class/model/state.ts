@@ -20,7 +20,7 @@ export interface Enrolled {
   readonly token: string;
   /** Null while the student waits. */
   readonly place: SeatPlace | null;
-  /** The instructor means this student to wait, or to be a partner or a watcher. */
+  /** The instructor chose this place, or sent the student to wait. */
   readonly byHand?: true;
 }
 

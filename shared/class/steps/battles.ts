@@ -43,6 +43,8 @@ export function startsBattles({ plan }: ClassState): boolean {
   return gamesIn(plan) === 'battles' && !isPaused(plan) && plan.nightsHeld !== true;
 }
 
+export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (plan.steps[plan.at] ?? {});
+
 /** The story's scenes come first, if the step has them. */
 export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
   const step = plan.steps[plan.at] ?? {};
@@ -84,10 +86,48 @@ const seatsTaken = (places: RoomPlaces): Seat[] =>
 
 /** What the host knows about the students, and the class's log doesn't. */
 export interface Attendance {
+  readonly whereabouts: (student: Student) => 'here' | 'away' | 'gone';
   /** The student is connected, or was seen to leave a moment ago. */
   readonly isAround: (student: Student) => boolean;
+  /** No bot covers for the student in this room, and they haven't been away for long enough to need one. */
+  readonly isPlaying: (student: Student, room: string) => boolean;
   /** Nobody may see two seats of one game. */
   readonly mayTake: (student: Student, place: SeatPlace) => boolean;
+}
+
+interface RoomSeats {
+  readonly room: string;
+  readonly parts: readonly Seat[];
+  readonly taken: Seat[];
+}
+
+const seatsOf = (outline: Outline, state: ClassState, room: string): RoomSeats => ({
+  room,
+  parts: partsOf(outline, state, currentBattle(state, room)?.earlier ?? 0),
+  taken: seatsTaken(placesIn(state, room)),
+});
+
+const byFewest = (a: RoomSeats, b: RoomSeats): number => a.taken.length - b.taken.length;
+
+/** Gives each student a bot's seat in the first room that has one for them, and adds it to that room's `taken`. */
+function seatAmong(
+  students: readonly Student[],
+  rooms: readonly RoomSeats[],
+  mayTake: Attendance['mayTake'],
+  order = byFewest,
+): ReadonlyMap<Student, SeatPlace> {
+  const places = new Map<Student, SeatPlace>();
+  for (const student of students) {
+    for (const { room, parts, taken } of rooms.toSorted(order)) {
+      const free = parts.filter((seat) => !taken.includes(seat) && mayTake(student, { room, seat, role: 'player' }));
+      const seat = bestSeat(free, taken);
+      if (seat === undefined) continue;
+      taken.push(seat);
+      places.set(student, { room, seat, role: 'player' });
+      break;
+    }
+  }
+  return places;
 }
 
 /**
@@ -106,46 +146,72 @@ export function seatWaiting(
     (place === null || isOnlooker(place)) && !byHand && isAround(student) ? [student] : [],
   );
   if (waiting.length + fresh.length === 0) return { events: [], lacking: 0 };
-  const rooms = [...state.rooms, ...fresh].map((room, i) => ({
-    room,
-    isFresh: i >= state.rooms.length,
-    parts: partsOf(outline, state, currentBattle(state, room)?.earlier ?? 0),
-    taken: seatsTaken(placesIn(state, room)),
-  }));
+  const rooms = [...state.rooms, ...fresh].map((room) => seatsOf(outline, state, room));
   // A room that has been left empty is used only if the others are full, so that people play with people.
-  const isSpare = ({ isFresh, taken }: (typeof rooms)[number]): number => Number(taken.length === 0 && !isFresh);
-  const seated = waiting.flatMap((student) => {
-    for (const { room, parts, taken } of rooms.toSorted(
-      (a, b) => isSpare(a) - isSpare(b) || a.taken.length - b.taken.length,
-    )) {
-      const free = parts.filter((seat) => !taken.includes(seat) && mayTake(student, { room, seat, role: 'player' }));
-      const seat = bestSeat(free, taken);
-      if (seat === undefined) continue;
-      taken.push(seat);
-      return placed(student, { room, seat, role: 'player' });
-    }
-    return [];
-  });
+  const isSpare = ({ room, taken }: RoomSeats): number => Number(taken.length === 0 && !fresh.includes(room));
+  const seated = seatAmong(waiting, rooms, mayTake, (a, b) => isSpare(a) - isSpare(b) || byFewest(a, b));
   return {
-    events: [...fresh.map((room): ClassEvent => ({ type: 'roomed', room })), ...seated],
-    lacking: Math.ceil((waiting.length - seated.length) / partsOf(outline, state, 0).length),
+    events: [
+      ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
+      ...[...seated].map((one) => placed(...one)),
+    ],
+    lacking: Math.ceil((waiting.length - seated.size) / partsOf(outline, state, 0).length),
   };
 }
 
 /**
- * Seats a room for the battle that follows its game `after`. Those who have gone give their seats up, and the others swap
- * roles. A room in which nobody is connected waits, because its network may be down.
+ * Who leaves a room that is between two battles, so that people play with people. A room in which they have fewer than half of
+ * the seats joins the others. If it can't, a fuller room sends it some of its own. They take bots' seats as latecomers do, so
+ * no room waits for another.
+ */
+function regroup(
+  outline: Outline,
+  state: ClassState,
+  room: string,
+  { isPlaying, mayTake }: Attendance,
+): ReadonlyMap<Student, SeatPlace> {
+  const companies = state.rooms.flatMap((code) => {
+    const places = placesIn(state, code);
+    const people = [...places].filter(([student, { role }]) => role === 'player' && isPlaying(student, code));
+    const movable = people.flatMap(([student, { seat }]) =>
+      state.students.get(student)?.byHand || holders(places, seat, 'partner').length > 0 ? [] : student,
+    );
+    return people.length === 0 ? [] : { ...seatsOf(outline, state, code), size: people.length, movable };
+  });
+  type Company = (typeof companies)[number];
+  const own = companies.find((one) => one.room === room);
+  if (own === undefined) return new Map();
+  const others = companies.filter((one) => one !== own);
+  const freeIn = ({ parts, taken }: Company): number => parts.filter((seat) => !taken.includes(seat)).length;
+  const free = companies.reduce((sum, one) => sum + freeIn(one), 0);
+  const isSmall = ({ size, parts }: Company): boolean => 2 * size < parts.length;
+  const canJoin = (one: Company): boolean => one.movable.length === one.size && one.size <= free - freeIn(one);
+  if (isSmall(own) && canJoin(own)) return seatAmong(own.movable, others, mayTake);
+  const [smallest] = others
+    .filter((one) => isSmall(one) && !canJoin(one) && freeIn(one) > 0)
+    .toSorted((a, b) => a.size - b.size);
+  const spare = smallest ? Math.floor((own.size - smallest.size) / 2) : 0;
+  return smallest && spare > 0 ? seatAmong(own.movable.slice(-spare), [smallest], mayTake) : new Map();
+}
+
+/**
+ * Seats a room for the battle that follows its game `after`. Those who have gone give their seats up, a step with sets
+ * regroups, and the others swap roles. A room in which nobody is connected waits, because its network may be down.
  */
 export function decideNextBattle(
   outline: Outline,
   state: ClassState,
   { room, after }: Pick<BattleSet, 'room' | 'after'>,
-  whereabouts: (student: Student) => 'here' | 'away' | 'gone',
+  attendance: Attendance,
 ): readonly ClassEvent[] {
   const [last, before] = [currentBattle(state, room), placesIn(state, room)];
-  const players = [...before].filter(([student, { role }]) => role === 'player' && whereabouts(student) !== 'gone');
-  if (!startsBattles(state) || last?.after === after || !players.some(([student]) => whereabouts(student) === 'here'))
-    return [];
+  if (!startsBattles(state) || last?.after === after) return [];
+  const { whereabouts } = attendance;
+  const leavers = playsSets(state) ? regroup(outline, state, room, attendance) : new Map<Student, SeatPlace>();
+  const players = [...before].filter(
+    ([student, { role }]) => role === 'player' && whereabouts(student) !== 'gone' && !leavers.has(student),
+  );
+  if (!players.some(([student]) => whereabouts(student) === 'here')) return [...leavers].map((one) => placed(...one));
   const earlier = last === undefined ? 0 : last.earlier + 1;
   const number = (state.battles?.get(room)?.number ?? 0) + 1;
   const [ring, parts] = [ringOf(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
@@ -168,7 +234,7 @@ export function decideNextBattle(
     const [player] = place.role === 'partner' ? holders(before, place.seat, 'player') : [student];
     const seat = seats.get(player ?? '');
     if (place.seat === null || seat === place.seat) return [];
-    if (seat === undefined) return [placed(student, null)];
+    if (seat === undefined) return [placed(student, leavers.get(student) ?? null)];
     return [
       {
         type: 'placed',

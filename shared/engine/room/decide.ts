@@ -7,7 +7,7 @@ import type { Aid, Member, RoomEvent } from './events.ts';
 import { mayRepeat } from './finished-nights.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { tableOf, type RoomSettings } from './settings.ts';
-import { awaitsHost, heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
+import { awaitsHost, heldBy, isCovered, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 export type RoomDecision =
@@ -153,7 +153,10 @@ function afterDawn(
     if (!mayRepeat(room)) return refuse('no-record');
     return room.again ? done() : done({ type: 'readied', member, on, again: true });
   }
-  return room.ready.includes(member) === on ? done() : done({ type: 'readied', member, on });
+  if (room.ready.includes(member) === on) return done();
+  // Whoever is ready means to play the next battle themselves.
+  const seat = room.keepsBots && isCovered(room, member) ? seatOf(room, member) : null;
+  return done({ type: 'readied', member, on }, ...(seat ? [{ type: 'manned', seat, bot: false } as const] : []));
 }
 
 /** Only the first answer counts, because the player may have learned more since then. */

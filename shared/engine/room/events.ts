@@ -59,7 +59,7 @@ export type RoomEvent =
       readonly attempt?: number;
     }
   /** The room's class has set it up for this battle of a series, counted from 1. The next `settled` ends the series. */
-  | { readonly type: 'in-series'; readonly number: number; readonly newSet?: true }
+  | { readonly type: 'in-series'; readonly number: number; readonly newSet?: true; readonly keepsBots?: true }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
   /** In a room that plays sets: the members whose clients are too old to know them. */
@@ -76,8 +76,8 @@ export type RoomEvent =
   /** Commands the red army from now on. */
   | { readonly type: 'commanded'; readonly member: Member }
   | { readonly type: 'stood'; readonly member: Member }
-  /** A bot starts or stops acting for a seat. The seat's player keeps the seat. */
-  | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean }
+  /** A bot starts or stops acting for a seat. The seat's player keeps the seat. `idle`: they are connected. */
+  | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean; readonly idle?: true }
   /** `continues`: the campaign goes on with these settings, so the night that is over is not played again. */
   | { readonly type: 'settled'; readonly settings: RoomSettings; readonly continues?: true }
   /** A campaign or a battle makes room for more people. */

@@ -2,7 +2,7 @@
 import type { Seat } from '../game/seats.ts';
 import { mayTake } from './decide.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { evolveRoom, sightOf, seatOf, type RoomState, type Sight } from './state.ts';
+import { evolveRoom, isCovered, sightOf, seatOf, type RoomState, type Sight } from './state.ts';
 import type { Outlined } from '../game/outline.ts';
 
 /** Somebody who belongs in the room, by the hash of their token. */
@@ -41,7 +41,10 @@ export function reconcileMembers(
   for (const { member, one } of moves) {
     if (one.seat !== null && !state.chairs.has(one.seat)) continue;
     const move = moveTo(member, one);
-    if (move !== null && mayTake(state, member, sightIn(one) ?? 'red')) add(move);
+    if (move === null || !mayTake(state, member, sightIn(one) ?? 'red')) continue;
+    add(move);
+    if (move.type === 'sat' && room.keepsBots && isCovered(room, member))
+      add({ type: 'manned', seat: move.seat, bot: true, ...(room.idle?.includes(member) && { idle: true }) });
   }
   return events;
 }

@@ -68,6 +68,10 @@ export interface RoomState {
   readonly intermission: 'counting' | 'held' | null;
   /** In a class's series of battles, the number of the one that is on, was last, or is about to start. */
   readonly series?: number | undefined;
+  /** In this series, a bot that covers for a player follows them to their next seat. */
+  readonly keepsBots?: true | undefined;
+  /** The players who were connected when such a bot came. Reconnecting doesn't send it away. */
+  readonly idle?: readonly Member[];
   /** The host has removed a member, so new members need the host's approval. */
   readonly guarded: boolean;
   /** Everyone here may have the record of the last game. */
@@ -148,6 +152,11 @@ export const NO_ROOM: RoomState = {
 export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
   for (const [seat, chair] of chairs) if (chair.member === member) return seat;
   return null;
+}
+
+/** Whether a bot plays this member's seat for them. */
+export function isCovered({ chairs }: RoomState, member: Member | null): boolean {
+  return member !== null && [...chairs.values()].some((chair) => chair.member === member && chair.bot);
 }
 
 export function programSeats({ chairs }: RoomState): readonly Seat[] {
@@ -244,7 +253,10 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...withoutSeat(room, event.member), held: heldAfter(room, event.member) };
     case 'manned': {
       const chair = room.chairs.get(event.seat) ?? FREE;
-      return { ...room, chairs: new Map(room.chairs).set(event.seat, { ...chair, bot: event.bot }) };
+      const chairs = new Map(room.chairs).set(event.seat, { ...chair, bot: event.bot });
+      const others = room.idle?.filter((member) => member !== chair.member);
+      const idle = event.idle && chair.member !== null ? [...(others ?? []), chair.member] : others;
+      return { ...room, chairs, ...(idle && { idle }) };
     }
     case 'settled': {
       const chairs = chairsFor(protocols, event.settings, room.chairs);
@@ -254,6 +266,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...room,
         settings: event.settings,
         ...(room.series !== undefined && { series: undefined }),
+        ...(room.keepsBots && { keepsBots: undefined }),
         ...(!event.continues && { intermission: null, ready, again: undefined }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
@@ -263,6 +276,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return {
         ...room,
         series: event.number,
+        ...(event.keepsBots && { keepsBots: true }),
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':
@@ -346,9 +360,12 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
 
 type SeatsByMember = ReadonlyMap<Member, ReadonlySet<Seat>>;
 
-function withPresentSeats({ members, chairs }: RoomState, before: SeatsByMember = new Map()): SeatsByMember {
+function withPresentSeats({ members, chairs, keepsBots }: RoomState, before: SeatsByMember = new Map()): SeatsByMember {
   const seats = new Map([...before].filter(([member]) => members.has(member)));
-  for (const [seat, { member }] of chairs) if (member !== null) seats.set(member, new Set(seats.get(member)).add(seat));
+  for (const [seat, { member, bot }] of chairs) {
+    // A bot that stays may have played the whole game, and its player still needs the coach.
+    if (member !== null && !(keepsBots && bot)) seats.set(member, new Set(seats.get(member)).add(seat));
+  }
   return seats;
 }
 

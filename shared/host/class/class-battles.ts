@@ -1,16 +1,18 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
-import type { SeatPlace, Student } from '../../class/model/people.ts';
 import type { ClassState } from '../../class/model/state.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import {
   currentBattle,
   decideNextBattle,
+  playsSets,
   seatWaiting,
   settingsOfBattle,
   startsBattles,
+  type Attendance,
 } from '../../class/steps/battles.ts';
 import { gamesIn } from '../../class/steps/traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
+import { COVER_IN_SERIES } from '../../engine/room/battle.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
@@ -63,13 +65,8 @@ export class ClassBattles {
     // A new step doesn't wait for the countdown after an earlier step's game.
     if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
     if (set?.after === after)
-      return classControl.beginBattle(
-        settingsOfBattle(this.#outline, durable, set.earlier),
-        set.number,
-        set.earlier === 0,
-      );
-    const whereabouts = (student: Student) => this.#presence.whereabouts(student).is;
-    const events = decideNextBattle(this.#outline, decided, { room: code, after }, whereabouts);
+      return classControl.beginBattle(settingsOfBattle(this.#outline, durable, set.earlier), set, playsSets(durable));
+    const events = decideNextBattle(this.#outline, decided, { room: code, after }, this.#attendance);
     if (events.length > 0) this.#log.append(null, () => events);
   }
 
@@ -77,9 +74,15 @@ export class ClassBattles {
     return meetingProtocol(this.#deps.protocols, this.#log.decided).outline;
   }
 
-  readonly #attendance = {
-    isAround: (student: Student): boolean => this.#presence.wasJustHere(student),
-    mayTake: (student: Student, { room, seat }: SeatPlace): boolean => {
+  readonly #attendance: Attendance = {
+    whereabouts: (student) => this.#presence.whereabouts(student).is,
+    isAround: (student) => this.#presence.wasJustHere(student),
+    isPlaying: (student, room) => {
+      const token = this.#log.decided.students.get(student)?.token ?? '';
+      const isAway = this.#presence.whereabouts(student).awayFor * 1000 >= COVER_IN_SERIES.absent;
+      return !isAway && this.#deps.rooms.running(room)?.classControl.covers(token) !== true;
+    },
+    mayTake: (student, { room, seat }) => {
       const token = this.#log.decided.students.get(student)?.token ?? '';
       return seat === null || this.#deps.rooms.running(room)?.classControl.mayTake(token, seat) !== false;
     },

@@ -192,6 +192,7 @@ export class ClassRooms {
       : classControl.hasMission && !isOnMissions(decided) && decided.settings.room.mission === undefined;
     if (isOver) {
       classControl.end();
+      classControl.returnSeats();
       classControl.settle(settingsFor(meetingProtocol(this.#deps.protocols, decided).outline, decided, room.code));
     }
     await this.#battles.follow(room, state);

@@ -2,11 +2,11 @@
 import type { GameState } from '../../engine/game/state.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
-import type { MissionSet } from '../../class/model/events.ts';
+import type { BattleSet, MissionSet } from '../../class/model/events.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
-import { memberWith, type Sight } from '../../engine/room/state.ts';
+import { isCovered, memberWith, type Sight } from '../../engine/room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Answer } from '../base/stream-writer.ts';
@@ -95,14 +95,29 @@ export class ClassControl {
   }
 
   /** Starts a battle of the room's series, with bots on the empty seats. */
-  async beginBattle(settings: RoomSettings, number: number, isFirstOfStep: boolean): Promise<void> {
+  async beginBattle(settings: RoomSettings, { number, earlier }: BattleSet, keepsBots: boolean): Promise<void> {
     if (this.#pending.playing) return;
+    if (earlier === 0) this.returnSeats();
     this.settle(settings);
+    const newSet = earlier === 0 && this.#pending.state.sets !== undefined;
     this.#pending.add(
-      [{ type: 'in-series', number, ...(isFirstOfStep && this.#pending.state.sets && { newSet: true }) }],
+      [{ type: 'in-series', number, ...(newSet && { newSet }), ...(keepsBots && { keepsBots }) }],
       null,
     );
     await this.begin(this.#deps.ids.session());
+  }
+
+  /** The bots that stayed from battle to battle leave with their step, because the next one is marked by itself. */
+  returnSeats(): void {
+    const { keepsBots, chairs } = this.#pending.state;
+    for (const [seat, { member, bot }] of keepsBots ? chairs : [])
+      if (member !== null && bot) this.#pending.add([{ type: 'manned', seat, bot: false }], null);
+  }
+
+  /** Whether a bot plays for the holder of this token. */
+  covers(tokenHash: string): boolean {
+    const { state } = this.#pending;
+    return isCovered(state, memberWith(state, tokenHash));
   }
 
   get isInSeries(): boolean {

@@ -3,6 +3,7 @@
  * strikes, and the next game follows the result. They keep nothing durable, so after a restart they begin again, and a host
  * who had given notice starts the game again.
  */
+import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../engine/room/campaign.ts';
 import { COVER_IN_SERIES, NOTICE_MS } from '../../engine/room/battle.ts';
@@ -110,6 +111,7 @@ export class MissionTimers {
     if (this.#wasPlaying && !playing) {
       this.#dawnAt = this.#clock.now();
       this.#goneAtDawn = [...state.members.keys()].filter((member) => this.#presence.tabsOf(member) === 0);
+      if (isLive && state.keepsBots && game !== null) this.#coverOverdue(game);
     }
     this.#wasPlaying = playing;
     if (isLive && playing && game?.header.campaign !== undefined) this.#raidIfDue();
@@ -168,7 +170,7 @@ export class MissionTimers {
     return this.#goneAtDawn.includes(member) && this.#presence.tabsOf(member) === 0;
   }
 
-  /** The member has tried a move or reopened the room. That takes their seat back from a bot. */
+  /** The member has tried a move or reopened the room. That takes their seat back from a bot, but an idle one must move. */
   noteActivity(member: Member, what: 'move' | 'entry'): void {
     const { state } = this.#pending;
     const seat = (state.settings.mission ?? state.settings.battle) === undefined ? null : seatOf(state, member);
@@ -176,6 +178,7 @@ export class MissionTimers {
     // In a class's battle, a line that keeps dropping must not keep the others waiting.
     if (what === 'move' || state.series === undefined) this.#dueSince.delete(seat);
     if (state.chairs.get(seat)?.bot !== true || this.#room.isStalled()) return;
+    if (what === 'entry' && state.idle?.includes(member)) return;
     const { playing, game } = this.#pending;
     if (playing && game !== null) this.coveredUntil.set(member, game.now());
     this.#setBot(seat, false);
@@ -219,6 +222,12 @@ export class MissionTimers {
       this.#dueSince.set(seat, since);
       if (game.now() - since >= (this.#presence.tabsOf(member) > 0 ? idle : absent)) this.#setBot(seat, true);
     }
+  }
+
+  /** A battle can end without an idle general. The next one, in which they are an officer, must not wait for them afresh. */
+  #coverOverdue(game: Game): void {
+    for (const [seat, since] of this.#dueSince)
+      if (game.now() - since >= SHORTEST_ACTIVITY_MS) this.#setBot(seat, true);
   }
 
   /** Bots don't finish a battle that everyone has left, since the network may be at fault. */
@@ -266,7 +275,8 @@ export class MissionTimers {
 
   #setBot(seat: Seat, bot: boolean): void {
     const before = this.#pending.state;
-    this.#pending.add([{ type: 'manned', seat, bot }], null);
+    const idle = bot && before.keepsBots && this.#presence.tabsOf(before.chairs.get(seat)?.member ?? '') > 0;
+    this.#pending.add([{ type: 'manned', seat, bot, ...(idle && { idle }) }], null);
     this.#pending.seatInGame(before);
     this.#pending.changed();
   }

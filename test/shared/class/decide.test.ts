@@ -162,7 +162,7 @@ describe('move', () => {
   test('swap: both change places, whatever these are', () => {
     expect(ruled(given(...TWO), { type: 'swap', students: ['s1', 's3'] })).toEqual([
       { ...placed('s1', null), byHand: true },
-      placed('s3', at('R1', 'P1')),
+      { ...placed('s3', at('R1', 'P1')), byHand: true },
     ]);
     refused(
       decideAnyClass(PROTOCOLS, given(...TWO), { type: 'swap', students: ['s1', 's9'] }, around()),
@@ -363,7 +363,7 @@ test('move: one commands the red army of a room, and nobody beside', () => {
     decideAnyClass(PROTOCOLS, state, { type: 'move', student: 's1', place: red('red', 'P1') }, around()),
     'no-such-seat',
   );
-  expect(ruled(state, { type: 'move', student: 's3', place: red('red') })).toEqual([placed('s3', red('red'))]);
+  expect(ruled(state, { type: 'move', student: 's3', place: red('red') })).toMatchObject([placed('s3', red('red'))]);
 });
 
 test('settle: with fewer armies, who sat with one that is gone waits again', () => {

@@ -133,14 +133,19 @@ describe('seating', () => {
   });
 
   test.each(seedsFrom(1, 20))(
-    'with any arrivals and departures, nobody watches and no room stalls: seed %s',
+    'with any arrivals and departures, nobody watches or sees two seats, and no room stalls: seed %s',
     async (seed) => {
       const dice = new Dice(`${seed}`);
-      const live = await started(1 + dice.below(9), {}, `${seed}`);
-      const since = new Map();
+      const live = await started(1 + dice.below(9), seed % 2 ? { sets: true } : {}, `${seed}`);
+      const [since, seen] = [new Map(), new Map()];
       const check = () => {
         const now = live.server.clock.now();
         for (const { state, playing } of live.rooms) {
+          for (const [seat, { member }] of playing ? state.chairs : []) {
+            const who = `${state.session} ${state.members.get(member)}`;
+            if (member !== null) expect(seen.get(who) ?? seat).toBe(seat);
+            seen.set(who, seat);
+          }
           const isWatched = live.people.some((one) => one.page && live.placeOf(one)?.room === state.code);
           const key = `${state.session} ${playing}`;
           if (!isWatched || since.get(state.code)?.key !== key) since.set(state.code, { key, now });
@@ -157,9 +162,7 @@ describe('seating', () => {
         else {
           // A countdown begins again after a restart.
           since.clear();
-          await live.server.restart();
-          await live.openDesk();
-          for (const one of live.people) if (one.page) live.connect(one);
+          await live.restart();
         }
         await live.pass(3);
         for (const one of live.people.filter(({ page }) => page)) {
@@ -234,6 +237,132 @@ describe('nobody holds a room up', () => {
     await live.next();
     await live.pass(60);
     expect(live.rooms[0].state).toMatchObject({ phase: 'over', series: undefined });
+  });
+});
+
+describe('with sets, an idle student', () => {
+  const roomOf = (live, person) => live.server.host.rooms.running(live.placeOf(person).room);
+  const isCovered = (live, person) => roomOf(live, person).state.chairs.get(live.placeOf(person).seat).bot;
+  const reach = (live, series) => live.pass(600, () => live.rooms[0].state.series === series && live.rooms[0].playing);
+
+  /** The idle student begins as an officer, or after one classmate as a general. */
+  async function withIdle(step = { sets: true }, before = 0, after = 2) {
+    const live = await BattleClass.open('idle', step);
+    await live.arrive(before);
+    const [idle] = await live.arrive(1, 'idle');
+    await live.arrive(after);
+    await live.next();
+    expect(await reach(live, 2)).toBe(true);
+    return { live, idle };
+  }
+
+  test.each([
+    ['as an officer', { sets: true }, 0, 2],
+    ['as a general', { sets: true }, 1, 4],
+    ['alone', { sets: true }, 0, 0],
+    ['in the story', { sets: true, story: true }, 0, 2],
+  ])('keeps their bot, their flag and their miss, through a restart: %s', async (_, step, before, after) => {
+    const { live, idle } = await withIdle(step, before, after);
+    expect(isCovered(live, idle)).toBe(true);
+    await live.restart();
+    const hasLostBot = () => {
+      const seats = live.rooms[0].viewFor({ member: live.rooms[0].state.host }).seats;
+      return !seats.some(({ name, bot }) => name === idle.name && bot);
+    };
+    await live.pass(2);
+    await live.pass(1500, () => hasLostBot() || live.rooms[0].state.series === 6);
+    expect([hasLostBot(), live.rooms[0].state.series]).toEqual([false, 6]);
+    await live.next();
+    expect(isCovered(live, idle)).toBe(false);
+    expect(await live.activitiesOf(idle)).toEqual(['play false']);
+  });
+
+  test('starts each battle afresh without sets', async () => {
+    const { live, idle } = await withIdle({});
+    expect(isCovered(live, idle)).toBe(false);
+  });
+
+  test('takes the seat back with a move, is still coached, and has then taken part', async () => {
+    const { live, idle } = await withIdle();
+    await reach(live, 3);
+    const { seat } = live.placeOf(idle);
+    expect(live.rooms[0].game.header.uncoached).toHaveLength(2);
+    const command = { type: 'prepare', to: ['A1'], n: 10 + Number(seat[1]) - 1 };
+    expect(await idle.line.ask('act', { id: newToken(), command })).toMatchObject({ ok: true });
+    expect(isCovered(live, idle)).toBe(false);
+    await live.next();
+    expect(await live.activitiesOf(idle)).toEqual(['play true']);
+  });
+
+  test('takes the seat back by saying that they are ready', async () => {
+    const { live, idle } = await withIdle();
+    await live.play(2);
+    await idle.line.ask('arrange', { id: newToken(), command: { type: 'ready', on: true } });
+    await reach(live, 3);
+    expect(isCovered(live, idle)).toBe(false);
+  });
+
+  test('who was only offline gets the seat back by returning', async () => {
+    const live = await started(3, { sets: true });
+    const [away] = live.people;
+    live.disconnect(away);
+    await reach(live, 2);
+    expect(isCovered(live, away)).toBe(true);
+    live.connect(away);
+    await live.pass(2);
+    expect(isCovered(live, away)).toBe(false);
+  });
+});
+
+describe('regrouping', () => {
+  const companies = (live) => {
+    const rooms = live.people.filter(({ page }) => page).map((one) => live.placeOf(one).room);
+    return live.rooms.map(({ code }) => rooms.filter((room) => room === code).length);
+  };
+
+  test.each([
+    [{ sets: true }, false, [4, 3]],
+    [{ sets: true }, true, [4, 3]],
+    [{}, false, [6, 1]],
+  ])('a seventh student joins six: %j, restart %s, rooms of %j', async (step, restarts, sizes) => {
+    const live = await started(6, step);
+    await live.pass(10);
+    await live.arrive(1);
+    if (restarts) await live.restart();
+    await live.pass(5);
+    expect(companies(live)).toEqual([6, 1]);
+    await live.pass(400, () => live.rooms[0].state.series === 2);
+    expect(companies(live)).toEqual(sizes);
+    const rooms = () => live.people.map((one) => live.placeOf(one).room);
+    const settled = rooms();
+    expect(await live.play(4)).toBe(true);
+    expect(rooms()).toEqual(settled);
+    await live.next();
+    for (const one of live.people) expect(await live.activitiesOf(one)).toEqual(['play true']);
+  });
+
+  test('the last student of a room joins another, once their battle is over', async () => {
+    const live = await started(7, { sets: true });
+    const [last, ...leavers] = live.people.filter((one) => live.placeOf(one).room === live.rooms[1].code);
+    for (const one of leavers) live.disconnect(one);
+    await live.pass(400, () => live.placeOf(last).room !== live.rooms[1].code);
+    expect(companies(live)).toEqual([5, 0]);
+    expect(live.rooms[1].state).toMatchObject({ phase: 'over', series: 1 });
+  });
+
+  test('a student who was moved by hand stays, and is sent company', async () => {
+    const live = await started(7, { sets: true });
+    await live.teach({ type: 'hold-nights', on: true });
+    await live.play(1);
+    const [kept, ...others] = live.people.filter((one) => live.placeOf(one).room === live.rooms[1].code);
+    for (const { student } of others) await live.teach({ type: 'move', student, place: null });
+    await live.teach({ type: 'move', student: kept.student, place: { ...live.placeOf(kept), seat: 'A3' } });
+    await live.restart();
+    await live.pass(2);
+    await live.teach({ type: 'hold-nights', on: false });
+    await live.play(3);
+    expect(live.placeOf(kept).room).toBe(live.rooms[1].code);
+    expect(sizesOf(live)).not.toContain(1);
   });
 });
 
