@@ -74,7 +74,9 @@ test('a class’s replay names its students for the instructor, and a student in
 
   await page.addInitScript(([key, token]) => localStorage.setItem(key, token), [`desk/${code}`, instructor.token]);
   await page.goto(`/desk/${code}?tab=meetings`);
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await expect(page.getByRole('link', { name: 'Empty board' })).toHaveAttribute('target', '_blank');
+  await page.keyboard.press('Escape');
   await page.getByRole('heading', { name: 'Games played' }).click();
   await page.getByRole('button', { name: /^Replay: / }).click();
   await page.waitForURL(/\/replay\//);

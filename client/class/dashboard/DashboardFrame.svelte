@@ -33,7 +33,7 @@
   <a class="home tap-line" href={withBase('/')} aria-label={m.title()}>
     <Emblem army={1} /><Emblem army={2} /><Emblem army={3} />
   </a>
-  <p class="name heading-3" title={view?.name} data-cuts>
+  <p class="name heading-3" class:unnamed={view?.name === undefined} title={view?.name} data-cuts>
     {#if view?.name !== undefined}<bdi>{view.name}</bdi>
     {:else if view !== null && view.rehearsal === undefined && model.may('co-instructor')}
       <button class="bare-button muted" onclick={() => (address.tab = 'settings')}>{m.desk_name_class()}</button>
@@ -54,17 +54,6 @@
     {/if}
   {/if}
   <div class="code row-2"><CodeAndStatus {code} {model} terse /></div>
-  {#if view !== null}
-    <a
-      class="button plain new-tab empty-board"
-      title={m.empty_board_link()}
-      href={withBase('/board')}
-      target="_blank"
-      aria-label={m.empty_board_link()}
-    >
-      <Icon name="fork" /><span>{m.empty_board_link()}</span>
-    </a>
-  {/if}
   {#if view !== null && !view.otherSection}
     <a class="button new-tab" href={withBase(`/desk/${code}/wall`)} target="_blank" aria-label={m.plan_wall_open()}>
       <Icon name="screen" /><span>{m.desk_projector()}</span>
@@ -72,7 +61,13 @@
   {/if}
 {/snippet}
 
-<div class="frame"><Page {title} seat={top} footer={address.tab === 'settings'}>{@render children()}</Page></div>
+{#snippet menu()}
+  <a class="button" href={withBase('/board')} target="_blank"><Icon name="fork" />{m.empty_board_link()}</a>
+{/snippet}
+
+<div class="frame">
+  <Page {title} seat={top} bar={menu} footer={address.tab === 'settings'}>{@render children()}</Page>
+</div>
 
 <style>
   .frame,
@@ -110,6 +105,9 @@
   .name {
     max-width: 18rem;
   }
+  .name.unnamed {
+    min-width: max-content;
+  }
   .name button {
     min-height: var(--touch);
     padding: 0;
@@ -136,21 +134,6 @@
   .new-tab {
     flex: none;
     padding: 0 var(--s-3);
-  }
-  /* The class's name needs the room, so this link has either its words or its icon. */
-  .empty-board {
-    min-width: var(--touch);
-    padding: 0;
-  }
-  @media (min-width: 78rem) {
-    .empty-board :global(.icon) {
-      display: none;
-    }
-  }
-  @media not all and (min-width: 78rem) {
-    .empty-board span {
-      display: none;
-    }
   }
   @media (pointer: fine) {
     .new-tab {

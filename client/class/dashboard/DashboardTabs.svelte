@@ -64,7 +64,7 @@
     border-bottom-color: var(--action);
     color: var(--ink);
   }
-  @media (max-width: 32rem) {
+  @media (max-width: 36rem) {
     .tabs {
       width: 100%;
     }
