@@ -89,7 +89,7 @@
     padding: var(--s-1);
   }
   small {
-    font-size: 0.75rem;
+    font-size: var(--text-1);
     font-weight: 400;
   }
 </style>

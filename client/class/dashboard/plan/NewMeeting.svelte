@@ -11,7 +11,7 @@
   import { nextPress, type Meeting } from './next-press.ts';
   import PlanChoice from './PlanChoice.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
-  import { isShortPlan } from './just-play.ts';
+  import { isShortPlan, leadsWithPlan } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
@@ -26,7 +26,7 @@
   const { steps } = $derived(view.agenda);
   const mayEdit = $derived(model.may('co-instructor'));
   const summary = $derived(view.meetings[view.meeting - 1]);
-  const isPrepared = $derived(typeof summary?.topic === 'string');
+  const isPrepared = $derived(leadsWithPlan(view));
   const next = $derived(nextPress({ model, view, protocol }));
 
   function begin({ detail }: MouseEvent): void {
@@ -37,7 +37,7 @@
 <div class="meeting">
   <div class="join"><JoinPanel {view} /></div>
   <div class="offers stack-3">
-    {#if mayEdit}<JustPlay {model} {view} {protocol} isFirstChoice={!isPrepared} />{/if}
+    {#if mayEdit && !isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice />{/if}
     <section class="card pad-4 stack-2" aria-labelledby={uid}>
       <h2 class="heading-5" id={uid}>{m.teach_heading()}</h2>
       {#if summary && (view.meeting > 1 || summary.topic !== null)}
@@ -63,6 +63,7 @@
           {m.plan_edit_unsaved()}
         </p>{/if}
     </section>
+    {#if mayEdit && isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice={false} />{/if}
     {@render access()}
   </div>
   <div class="here stack-3">

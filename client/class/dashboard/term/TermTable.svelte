@@ -16,6 +16,7 @@
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
+  import { notePlanned } from '../plan/just-play.ts';
   import AssignmentDialog from './AssignmentDialog.svelte';
   import HomeworkCell from './HomeworkCell.svelte';
   import MeetingResult from './MeetingResult.svelte';
@@ -86,7 +87,9 @@
     const jumpsAhead = number === null && key !== first;
     if (jumpsAhead && (await model.teach({ type: 'move-meeting', meeting: String(key), before: first })) !== null)
       return;
-    if ((await model.teach({ type: 'hold-meeting', from, meeting, section })) === null) onteach();
+    if ((await model.teach({ type: 'hold-meeting', from, meeting, section })) !== null) return;
+    notePlanned(view);
+    onteach();
   }
 
   async function move(one: MeetingSummary, by: -1 | 1): Promise<void> {
