@@ -16,6 +16,7 @@
   import { classProtocols, meetingProtocol } from '../class/model/class-protocols.ts';
   import TeachTab from '../class/dashboard/plan/TeachTab.svelte';
   import RoomFull from '../class/rooms/RoomFull.svelte';
+  import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
   import MarksTab from '../class/dashboard/term/MarksTab.svelte';
   import { withBase } from '../platform/browser/base.ts';
@@ -251,7 +252,10 @@
             onteach={() => address.showStep()}
             onresults={(assignment: number) => (address.column = homeworkColumn(assignment))}
           />
-        {:else if tab === 'students'}<StudentsTab {model} {view} bind:filter />
+        {:else if tab === 'students'}
+          <StudentsTab {model} {view} bind:filter>
+            {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
+          </StudentsTab>
         {:else if tab === 'marks'}<MarksTab {model} {view} bind:column={address.column} />
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>

@@ -44,6 +44,7 @@ test('an assistant marks their own section until the link is revoked @picture', 
   await tam.getByRole('tab', { name: 'Marks' }).click();
   const cell = tam.getByRole('grid').locator('td button');
   await cell.click();
+  await tam.getByText('Change or excuse').click();
   await tam.getByRole('dialog').getByRole('textbox').first().fill('80');
   await tam.keyboard.press('Enter');
   await expect(cell).toContainText('80');

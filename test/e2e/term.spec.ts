@@ -85,18 +85,20 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   });
 
   await test.step('the gradebook keeps the three apart', async () => {
-    await instructor.tab('Marks');
+    await instructor.tab('Settings');
     await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
+    await instructor.tab('Marks');
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
     await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
-    await expect(cells('Ada')).toHaveText(['50 100 ÷ 2', '100', '0 Absent', 'In progress']);
-    await expect(cells('Bo')).toHaveText(['50 100 ÷ 2', '0', '100', 'Not due']);
+    await expect(cells('Ada')).toHaveText(['50', '100', '0 Absent', 'In progress']);
+    await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
     await picture('gradebook', page);
   });
 
   await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {
     await page.getByRole('button', { name: '0 Absent', exact: true }).press('Enter');
+    await page.locator('summary', { hasText: 'Change or excuse' }).press('Enter');
     await page.getByRole('checkbox', { name: /^Excuse/ }).check();
     await page.setViewportSize(PHONE.viewport);
     await look(page, 'term-cell', 'phone');

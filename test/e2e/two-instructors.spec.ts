@@ -19,6 +19,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
   });
   await instructor.tab('Marks');
   await page.getByRole('button', { name: 'Not due' }).click();
+  await page.getByText('Change or excuse').click();
   const override = page.getByLabel(/^Override.*Understanding/);
   await override.fill('70');
   await adjust('r1', { understanding: 85, note: 'Regraded' });
@@ -31,6 +32,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
 
   await adjust('rp1', { understanding: 90, participation: 40 });
   await page.getByRole('button', { name: /^Leo D not on/ }).click();
+  await page.getByRole('heading', { name: 'Student record' }).click();
   await page.getByLabel(/^Another record/).selectOption({ label: 'Leo Diaz' });
   await expect(page.getByText(/the override of 70 will count, and 90 won’t/)).toBeVisible();
   await look(page, 'merge-clash', 'phone');

@@ -1,32 +1,69 @@
 <script lang="ts">
+  import { digestOf } from '../../../shared/class/plan-edits.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { newId } from '../../platform/net/new-id.ts';
   import { sentences } from '../../ui/words/text.ts';
+  import { currentKey } from '../meetings/meeting-list.ts';
   import { periodForTerm } from '../meetings/term.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
-  import { hasUnit, unitMaterial } from './unit.ts';
+  import { fromWeek, hasUnit, nextWeek, unitMaterial } from './unit.ts';
 
-  /** Adds the prepared unit's meetings and draft homework, and stores games for long enough to replay week 1's in week 5. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  /** Adds the prepared unit's meetings and draft homework from a chosen week on, and stores games until its end. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** The current meeting is the last, and has only the plan that it came with. The first week that is added replaces it. */
+    isSpare: boolean;
+  }
+  let { model, view, isSpare }: Props = $props();
 
   const protocols = classProtocols();
-  const material = $derived(unitMaterial(protocols));
-  const days = $derived(periodForTerm(view.keeping, material.meetings));
+  const unit = $derived(unitMaterial(protocols));
+  const kept = $derived(isSpare ? view.meetings.slice(0, -1) : view.meetings);
+  let chosen = $state<number | null>(null);
+  const week = $derived(chosen ?? nextWeek(kept));
+  const days = $derived(periodForTerm(view.keeping, [...kept, ...fromWeek(unit, week).meetings]));
   let stage = $state<'idle' | 'sending' | 'added'>('idle');
+
+  /** `first` replaces only a class's first meeting, so a later one is edited. */
+  function commands(): readonly Parameters<ClassModel['teach']>[0][] {
+    const material = fromWeek(unit, week);
+    const [[first], [homework], meeting] = [material.meetings, material.homework, currentKey(view)];
+    if (!isSpare || view.meeting === 1 || !first || !homework) return [{ type: 'add-material', material, first: true }];
+    const steps = first.steps.map((step) => ({ ...step, id: newId() }));
+    return [
+      { type: 'set-steps', meeting, protocol: first.protocol, steps, replaces: digestOf(view.agenda.steps) },
+      { type: 'set-topic', meeting, topic: first.topic },
+      { type: 'save-draft', homework: { ...homework, meeting } },
+      { type: 'add-material', material: fromWeek(unit, week + 1) },
+    ];
+  }
 
   async function add(): Promise<void> {
     if (stage !== 'idle') return;
     stage = 'sending';
-    const refusal = await model.teach({ type: 'add-material', material, first: true });
-    if (refusal === null && days !== null) await model.teach({ type: 'keep', days });
-    stage = refusal === null ? 'added' : 'idle';
+    const period = days;
+    for (const command of commands()) if ((await model.teach(command)) !== null) return void (stage = 'idle');
+    if (period !== null) await model.teach({ type: 'keep', days: period });
+    stage = 'added';
   }
 </script>
 
-{#if !hasUnit(view.meetings, material) && stage !== 'added'}
-  <div class="line-3">
+{#if !hasUnit(view, unit) && stage !== 'added'}
+  <div class="line-2">
     <button class="button" aria-disabled={stage === 'sending'} onclick={() => void add()}>{m.unit_add()}</button>
+    <select
+      class="select"
+      aria-label={m.unit_begin()}
+      value={week}
+      onchange={({ currentTarget }) => (chosen = Number(currentTarget.value))}
+    >
+      {#each unit.meetings as { topic }, i (i)}
+        <option value={i + 1}>{m.unit_from({ week: i + 1, topic: topic ?? '' })}</option>
+      {/each}
+    </select>
     <p class="small muted" style:flex="1 1 16rem">
       {sentences([m.unit_words(), ...(days === null ? [] : [m.unit_keeps({ days })])])}
     </p>
@@ -35,3 +72,9 @@
 <p class="no-gap" role="status">
   {#if stage === 'added'}{m.unit_added()}{/if}
 </p>
+
+<style>
+  select {
+    max-width: 100%;
+  }
+</style>

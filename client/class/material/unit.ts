@@ -8,6 +8,7 @@ import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
 import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { nearestPlan } from '../meetings/meeting-list.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
@@ -98,9 +99,24 @@ export function unitMaterial(protocols: ClassProtocols): Material {
   };
 }
 
-/** Topics identify a unit that has been reordered, and the order of protocols one that was renamed or is in another language. */
-export function hasUnit(meetings: readonly MeetingSummary[], { meetings: weeks }: Material): boolean {
+/** The unit without the weeks before this one. */
+export function fromWeek({ meetings, homework }: Material, week: number): Material {
+  const later = homework.slice(week - 1).map((one, i) => ({ ...one, meeting: i + 1 }));
+  return { lessons: [], meetings: meetings.slice(week - 1), homework: later };
+}
+
+/** The class's own meetings on Paxos stand in for the unit's first two. */
+export const nextWeek = (meetings: readonly MeetingSummary[]): number =>
+  1 + Math.min(2, meetings.filter(({ protocol }) => protocol === 'paxos').length);
+
+/**
+ * Topics identify a unit that has been reordered, the order of protocols one that was renamed or is in another language, and its
+ * last homework one that began late.
+ */
+export function hasUnit({ meetings, assignments, drafts = [] }: DeskView, unit: Material): boolean {
+  const weeks = unit.meetings;
   const named = weeks.filter(({ topic }) => meetings.some((one) => one.topic === topic));
   const startsAt = (at: number): boolean => weeks.every(({ protocol }, i) => meetings[at + i]?.protocol === protocol);
-  return named.length > weeks.length / 2 || meetings.some((_, at) => startsAt(at));
+  const hasEnd = [...assignments, ...drafts].some(({ title }) => title === unit.homework.at(-1)?.title);
+  return named.length > weeks.length / 2 || meetings.some((_, at) => startsAt(at)) || hasEnd;
 }

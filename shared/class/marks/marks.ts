@@ -94,7 +94,7 @@ function countOf(evidence: readonly Evidence[], concept: Concept | null): Concep
  * Ranks by counts rather than shares, because three misses in four say more than one slip in one. A miss weighs nearly
  * twice as much as a right attempt, since a student who understands rarely slips while one who doesn't is often lucky.
  */
-function weakestOf(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
+export function weakestOf(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
   const doubts = counts
     .filter(([, { wrong, helped }]) => wrong + helped > 0)
     .map(([concept, { right, wrong, helped }]) => ({ concept, doubt: 9 * (wrong + helped) - 5 * right }));

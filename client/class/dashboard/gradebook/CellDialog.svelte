@@ -32,13 +32,14 @@
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../results/CorrectKey.svelte';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
-  import { columnWords } from '../../../ui/words/gradebook.ts';
+  import { cellWordsInFull, columnWords } from '../../../ui/words/gradebook.ts';
   import ItemResults from './ItemResults.svelte';
+  import MarkFigures from './MarkFigures.svelte';
   import MarkHistory from './MarkHistory.svelte';
-  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import { markWords } from '../../../ui/words/marks.ts';
 
-  /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
+  /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -54,7 +55,7 @@
   }
   let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
 
-  const { scope, part } = $derived(traitsOf(column));
+  const { scope, part, hasOneMark } = $derived(traitsOf(column));
   const work = new Fetched(
     () => model.request('evidence', { scope: scope ?? { meeting: 0 }, who: row.record }),
     () => scope && `${row.record} ${view.marking.changes} ${view.records.changes}`,
@@ -77,9 +78,27 @@
   const isUngraded = $derived(traitsOf(column).isUngraded || row.ungraded?.includes(column.id) === true);
   const isLegacy = $derived(part === 'legacy');
 
+  const adjustment = $derived(row.adjusted?.[column.id]?.adjustment);
+  const figures = $derived.by((): readonly (readonly [string, string])[] => {
+    const markOf = (kind: MarkKind) => cellWordsInFull(cellOf(book, row, book.columns.indexOf(column), kind), column);
+    if (hasOneMark) return [[m.upload_mark(), markOf(book.gradeBy)]];
+    const weakest = work.answer?.marks.weakest[0];
+    const marks = MARK_KINDS.map((kind) => [markWords(kind), markOf(kind)] as const);
+    return weakest === undefined ? marks : [...marks, [m.book_weakest(), conceptWords(weakest)]];
+  });
+
+  /** An uploaded mark has no evidence to look at. */
+  let isChanging = $state(untrack(() => scope === null));
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
   let excuseRefusal = $state.raw<Refusal | null>(null);
+
+  /** The form's warning must be in sight. */
+  function mayClose(): boolean {
+    if (form?.mayClose() !== false) return true;
+    isChanging = true;
+    return false;
+  }
 
   async function excuse(activity: Activity, on: boolean): Promise<void> {
     if (column.kind !== 'meeting') return;
@@ -153,26 +172,26 @@
 <Dialog
   title={m.assign_about({ what: hasNamesake ? withIdentifier(name, row) : name, title: columnWords(column) })}
   {onclose}
-  mayClose={() => form?.mayClose() ?? true}
+  {mayClose}
 >
   {#if row.record !== opened.record}
     <p role="status">{m.book_merged({ former: opened.name ?? m.room_nameless(), name })}</p>
   {/if}
+  <MarkFigures {figures} />
+  {#if adjustment?.note !== undefined}<p class="breaks">{adjustment.note}</p>{/if}
   {#if concept !== undefined}{@render evidence()}{/if}
-  {#if model.may('marker')}<AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />{:else}
-    {@const index = book.columns.findIndex(({ id }) => id === column.id)}
-    {@const note = row.adjusted?.[column.id]?.adjustment.note}
-    {#each MARK_KINDS as kind (kind)}<p>
-        <b>{markWords(kind)}</b>
-        {cellOf(book, row, index, kind).grade ?? '–'}
-      </p>{/each}
-    {#if note !== undefined}<p class="breaks">{note}</p>{/if}
-  {/if}
-  {#if !isGone}<MarkHistory {model} {view} record={row.record} {column} />{/if}
-  {#if column.kind === 'homework' && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
-    <Fold heading={m.restart_heading()}>
-      <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
+  {#if model.may('marker')}
+    <Fold heading={m.book_change()} kept bind:open={isChanging}>
+      <div class="stack-3">
+        <AdjustmentForm bind:this={form} {model} {book} {row} {column} {isGone} {refresh} />
+        {#if column.kind === 'homework' && !isGone && !row.unassigned?.includes(column.id) && model.may('co-instructor')}
+          <Fold heading={m.restart_heading()}>
+            <RestartHomework {model} record={row.record} {name} assignment={column.assignment} />
+          </Fold>
+        {/if}
+      </div>
     </Fold>
   {/if}
+  {#if !isGone}<MarkHistory {model} {view} record={row.record} {column} />{/if}
   {#if concept === undefined && scope !== null && !isGone}{@render evidence()}{/if}
 </Dialog>

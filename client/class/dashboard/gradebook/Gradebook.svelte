@@ -4,7 +4,6 @@
     averageOf,
     cellOf,
     isBehind,
-    totalOf,
     traitsOf,
     type Gradebook,
     type GradebookColumn,
@@ -26,7 +25,6 @@
   import CellDialog from './CellDialog.svelte';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
-  import MissedWork from './MissedWork.svelte';
   import { watchGradebook } from './watch-gradebook.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
@@ -36,6 +34,7 @@
   import { inSection } from '../../meetings/sections.ts';
   import { runningColumn, withoutEarlyZeros } from './running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
+  import StudentMarks from './StudentMarks.svelte';
 
   /** Every student's marks for the term. A column opens by concept. */
   interface Props {
@@ -57,6 +56,7 @@
   let section = $state<string | null>(null);
   let filter = $state('');
   let showsBehind = $state(false);
+  let lookedAt = $state<MarkKind | null>(null);
   /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
   let cell = $state.raw<{
     book: Gradebook;
@@ -72,6 +72,10 @@
   const stored = $derived(fetched.answer?.gradebook ?? null);
   /** Only a new gradebook redraws the table. It is fetched whenever a step or a mark changes. */
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
+  const gradeBy = $derived(stored?.gradeBy ?? view.marking.gradeBy);
+  const kind = $derived(lookedAt ?? gradeBy);
+  /** The average that counts stays in sight, and the other mark's mean appears beside it. */
+  const averaged = $derived([...new Set([gradeBy, kind])]);
   const running = $derived(stored?.columns[runningColumn(stored, view)]?.id);
   const opened = $derived(book?.columns.find(({ id }) => id === openedId));
   const upload = $derived(opened?.kind === 'upload' ? opened : undefined);
@@ -109,22 +113,20 @@
 
   function termColumns(shown: Gradebook): readonly GridColumn[] {
     return [
-      { id: 'average', name: m.term_average(), value: (row) => averageOf(shown, row, shown.gradeBy) },
+      ...averaged.map((mark): GridColumn => ({
+        id: mark,
+        name: mark === gradeBy ? m.term_average() : markWords(mark),
+        value: (row) => averageOf(shown, row, mark),
+      })),
       ...shown.columns.map((column, i): GridColumn => ({
         id: column.id,
         name: columnWords(column),
         detail: columnDetail(column),
         status: traitsOf(column).isLeftOut ? m.book_left_out() : column.id === running ? m.book_still_running() : '',
-        value: (row) => cellOf(shown, row, i, shown.gradeBy).grade,
+        value: (row) => cellOf(shown, row, i, kind).grade,
         open: () => (openedId = column.id),
       })),
     ];
-  }
-
-  /** The sum behind an average, so that it can be checked against the row. */
-  function workingOf(shown: Gradebook, row: GradebookRow): string {
-    const { sum, weights } = totalOf(shown, row, shown.gradeBy);
-    return weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ');
   }
 
   function openCell(row: GradebookRow, column: GradebookColumn, concept?: Concept): void {
@@ -170,9 +172,15 @@
       {#if showsBehind || (behind.length > 0 && !opened)}<label class="option">
           <input class="tick-box" type="checkbox" bind:checked={showsBehind} />{m.book_behind({ count: behind.length })}
         </label>{/if}
-      {#if !model.may('co-instructor')}
-        {#if !opened}<span class="small muted">{markWords(book.gradeBy)}</span>{/if}
-      {:else if opened}
+      {#if !opened}
+        <Choice
+          inline
+          legend={m.book_show()}
+          options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+          value={kind}
+          onchange={(mark: MarkKind) => (lookedAt = mark)}
+        />
+      {:else if model.may('co-instructor')}
         {@const { id, leftOut } = opened}
         <label class="option">
           <input
@@ -183,17 +191,6 @@
               void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
           />{m.book_counts()}
         </label>
-      {:else}
-        <div class="row-2">
-          <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
-          <Choice
-            inline
-            legend={m.marks_grade_by()}
-            options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
-            value={book.gradeBy}
-            onchange={(mark: MarkKind) => void teach({ type: 'grade-by', mark })}
-          />
-        </div>
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
     {/if}
@@ -217,7 +214,6 @@
     <p class="quiet">{everyone.length === 0 ? m.grades_nobody() : m.term_gradebook_empty()}</p>
   {:else}
     {@const shown = book}
-    {@const kind = shown.gradeBy}
     <p class="small no-gap" role="status">
       {showsBehind
         ? m.book_behind_words()
@@ -228,7 +224,7 @@
     {#if opened && opened.id === running}<RunningNotice {model} {view} />{/if}
     {#if opened?.kind === 'upload'}
       {@const column = opened}
-      {@const markOf = (row: GradebookRow) => cellOf(shown, row, shown.columns.indexOf(column), kind)}
+      {@const markOf = (row: GradebookRow) => cellOf(shown, row, shown.columns.indexOf(column), gradeBy)}
       {@const columns = [{ id: column.id, name: m.upload_mark(), value: (row: GradebookRow) => markOf(row).grade }]}
       <MarksGrid label={column.title} {rows} {cohort} {columns} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
@@ -246,16 +242,14 @@
       {/if}
       <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
-          <td class="average">
-            <b class="figure">{averageOf(shown, row, kind) ?? '–'}</b>
-            <span class="remark quiet">{workingOf(shown, row)}</span>
-          </td>
+          {#each averaged as mark (mark)}
+            <td class="average"><b class="figure">{averageOf(shown, row, mark) ?? '–'}</b></td>
+          {/each}
           {#each shown.columns as column, i (column.id)}
             <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />
           {/each}
         {/snippet}
       </MarksGrid>
-      {#if model.may('co-instructor')}<p class="small muted">{m.book_grade_by_help()}</p>{/if}
     {/if}
     {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}<Diagnosis
           {model}
@@ -302,10 +296,11 @@
       onclose={() => (cell = null)}
     />
   {/if}
-  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()}>
-      {@const row = book?.rows.find(({ record }) => record === student)}
-      {#if book && row}<MissedWork {model} {book} {row} refresh={fetched.refresh} />{/if}
-    </StudentDialog>{/if}
+  {#if student !== null}
+    <StudentDialog {model} record={student} onclose={() => void closeStudent()}>
+      <StudentMarks {model} {view} record={student} gradebook={fetched} />
+    </StudentDialog>
+  {/if}
 </section>
 
 <style>

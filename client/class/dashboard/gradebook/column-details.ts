@@ -1,6 +1,8 @@
-/** Fetches what the spreadsheet of one meeting or homework has besides the gradebook's cells. */
+/** Fetches what the gradebook's cells leave out: the results by concept, for a spreadsheet or for one student. */
 import { traitsOf, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
-import type { Marks } from '../../../../shared/class/model/marks.ts';
+import { weakestOf } from '../../../../shared/class/marks/marks.ts';
+import type { Scope } from '../../../../shared/class/model/evidence.ts';
+import type { ConceptCount, Marks } from '../../../../shared/class/model/marks.ts';
 import type { Outlined } from '../../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, type Concept } from '../../../../shared/learning/questions/concepts.ts';
@@ -17,6 +19,28 @@ type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments' | '
 /** The marks by concept of the work that counts for this student. */
 export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
   return marks[counted[record] ?? ''];
+}
+
+/** Each costs a request, and older work says little about what a student needs now. */
+const RECENT_SCOPES = 4;
+
+/** The student's weakest concepts in their latest meetings and their latest homework. */
+export async function fetchWeakest(
+  request: Request,
+  scopes: readonly Scope[],
+  who: string,
+): Promise<{ readonly ok: true; readonly concepts: readonly Concept[] } | Refusal> {
+  const recent = ['meeting', 'assignment'].flatMap((kind) => scopes.filter((one) => kind in one).slice(-RECENT_SCOPES));
+  const counts = new Map<Concept, ConceptCount>();
+  for (const scope of recent) {
+    const work = await request('evidence', { scope, who });
+    if (!work.ok) return work;
+    for (const [concept, count] of Object.entries(work.marks.byConcept) as [Concept, ConceptCount][]) {
+      const sum = (field: keyof ConceptCount): number => count[field] + (counts.get(concept)?.[field] ?? 0);
+      counts.set(concept, { asked: sum('asked'), right: sum('right'), wrong: sum('wrong'), helped: sum('helped') });
+    }
+  }
+  return { ok: true, concepts: weakestOf([...counts]) };
 }
 
 export async function fetchDetails(

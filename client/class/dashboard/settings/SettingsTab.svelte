@@ -1,9 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
+  import Choice from '../../../ui/parts/Choice.svelte';
+  import { markWords } from '../../../ui/words/marks.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { rehearsalOf } from '../rehearsal/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';
@@ -46,6 +49,14 @@
   />
   <p class="small muted">{m.settings_name_words()}</p>
 {/snippet}
+{#snippet grading()}
+  <Choice
+    legend={m.marks_grade_by()}
+    options={MARK_KINDS.map((mark) => [mark, markWords(mark), m.settings_grade_by_words()])}
+    value={view.marking.gradeBy}
+    onchange={(mark: MarkKind) => void model.teach({ type: 'grade-by', mark })}
+  />
+{/snippet}
 {#snippet link()}<OwnLink {place} {view} {model} {onplace} />{/snippet}
 {#snippet account()}<OwnAccount {model} {place} />{/snippet}
 {#snippet team()}<TeamCard {model} {view} />{/snippet}
@@ -54,7 +65,10 @@
 
 <div class="settings stack-3">
   {#if view.you}{@render part(m.settings_role(), role)}{/if}
-  {#if model.may('co-instructor')}{@render part(m.settings_name(), name)}{/if}
+  {#if model.may('co-instructor')}
+    {@render part(m.settings_name(), name)}
+    {@render part(m.desk_tab_marks(), grading)}
+  {/if}
   {#if HAS_SIGN_IN && rehearsalOf(view) === undefined}{@render part(m.sign_in_title(), account)}{/if}
   {#if owns}
     {@render part(m.desk_access(), link)}
@@ -75,7 +89,7 @@
     align-items: start;
     gap: var(--s-3) var(--s-6);
   }
-  @media (min-width: 50rem) {
+  @media (min-width: 62rem) {
     section {
       grid-template-columns: 14rem minmax(0, 1fr);
     }

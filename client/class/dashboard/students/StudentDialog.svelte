@@ -26,17 +26,19 @@
   import { withRosterNames } from '../../model/roster-names.ts';
   import StudentLink from './StudentLink.svelte';
 
-  /** Everything about one student: their seat in this meeting, and their record with its names, link and deletion. */
+  /** Everything about one student: their marks, their seat in this meeting, and their record with its names, link and deletion. */
   interface Props {
     model: ClassModel;
     record: RecordId;
-    /** Their pseudonym in this meeting. Without it, only the record is shown. */
+    /** Their pseudonym in this meeting. Without it, their seat is left out. */
     who?: string | undefined;
     onclose: () => void;
-    /** What the gradebook adds. */
+    /** The record needs the instructor's attention, so it starts unfolded. */
+    isReview?: boolean;
+    /** Their marks, which the gradebook provides. */
     children?: Snippet;
   }
-  let { model, record, who, onclose, children }: Props = $props();
+  let { model, record, who, onclose, isReview = false, children }: Props = $props();
 
   const uid = $props.id();
   const records = untrack(() => watchRecords(model));
@@ -44,7 +46,7 @@
   let done = $state.raw<(() => string) | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let outcome = $state<HTMLElement>();
-  let showsRecord = $state(untrack(() => who === undefined));
+  let showsRecord = $state(untrack(() => isReview));
   let restarting = $state<number | null>(null);
   let isBusy = false;
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { ClassSettings } from '../../../../shared/class/model/events.ts';
   import type { Leftovers } from '../../../../shared/class/model/people.ts';
   import { isSeatedByCompany } from '../../../../shared/class/state/seating.ts';
@@ -30,8 +30,9 @@
     model: ClassModel;
     view: DeskView;
     filter: Filter;
+    marks?: Snippet<[record: string]>;
   }
-  let { model, view, filter = $bindable() }: Props = $props();
+  let { model, view, filter = $bindable(), marks }: Props = $props();
 
   const FILTER_WORDS: Readonly<Record<Filter, () => string>> = {
     all: m.students_show_all,
@@ -187,7 +188,9 @@
 {#if opened !== null}
   <!-- A review is about the record, so it leaves out the seat. -->
   {@const who = filter === 'review' ? undefined : opened.present?.student}
-  <StudentDialog {model} record={opened.record} {who} onclose={() => (opened = null)} />
+  <StudentDialog {model} record={opened.record} {who} isReview={FILTERS.review(opened)} onclose={() => (opened = null)}>
+    {@render marks?.(opened.record)}
+  </StudentDialog>
 {/if}
 
 <style>

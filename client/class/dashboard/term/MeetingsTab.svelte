@@ -16,10 +16,11 @@
   import ClassLessons from '../../lessons/ClassLessons.svelte';
   import AddUnit from '../../material/AddUnit.svelte';
   import NextTerm from '../../material/NextTerm.svelte';
-  import { nearestPlan } from '../../meetings/meeting-list.ts';
+  import { isUnbegun, nearestPlan } from '../../meetings/meeting-list.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { classProtocols } from '../../model/class-protocols.ts';
+  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
   import SessionsBoard from '../games/SessionsBoard.svelte';
+  import { isUntouched } from '../plan/just-play.ts';
   import DatesDialog from './DatesDialog.svelte';
   import KeepGames from './KeepGames.svelte';
   import MeetingPage from './MeetingPage.svelte';
@@ -44,6 +45,12 @@
   const protocols = classProtocols();
   const mayEdit = $derived(model.may('co-instructor'));
   const mayCopy = $derived(mayEdit && view.rehearsal === undefined);
+  const isSpare = $derived(
+    view.meeting === view.meetings.length &&
+      view.meetings.at(-1)?.topic === null &&
+      isUnbegun(view) &&
+      isUntouched({ view, protocol: meetingProtocol(protocols, view.settings.room) }),
+  );
   let nextTerm = $state<NextTerm>();
   let editsDates = $state(false);
 
@@ -73,7 +80,7 @@
     {/if}
   </div>
   <TermTable {model} {view} id={uid} {onopen} {onteach} {onresults} ondates={() => (editsDates = true)} />
-  {#if mayEdit}<AddUnit {model} {view} /><KeepGames {model} {view} />{/if}
+  {#if mayEdit}<AddUnit {model} {view} {isSpare} /><KeepGames {model} {view} />{/if}
   <Fold
     level={2}
     heading={m.keep_heading()}

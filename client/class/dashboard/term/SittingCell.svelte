@@ -7,9 +7,9 @@
   import { dayWords } from '../../../ui/words/dates.ts';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
   import { heldTime, timeOf } from '../../meetings/dates.ts';
-  import { isUnbegun } from '../../meetings/meeting-list.ts';
   import { hasHeld } from '../../meetings/sections.ts';
   import { sittingsSoFar, standingOf } from '../../meetings/term.ts';
+  import { presentAt } from '../gradebook/attendance.ts';
   import { attendanceAt, sparesAbsentees } from './results.ts';
 
   /** One section at one meeting: who came, or else when it is planned and a way to start it. */
@@ -24,9 +24,7 @@
   let { view, book, meeting, sitting, onstart, onteach }: Props = $props();
 
   const standing = $derived(standingOf(view, sitting));
-  const here = $derived(
-    sitting.meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [],
-  );
+  const here = $derived(presentAt(view, sitting.meeting));
   const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
   const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
   /** The row's heading has the whole class's date. */

@@ -3,6 +3,7 @@ import { cellOf, homeworkColumn, type Cell, type Gradebook } from '../../../../s
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import type { AssignmentView } from '../../../../shared/wire/class-view.ts';
 import { inSection } from '../../meetings/sections.ts';
+import { cameTo, columnOf } from '../gradebook/attendance.ts';
 
 export interface Share {
   readonly count: number;
@@ -11,20 +12,10 @@ export interface Share {
 
 const enrolled = ({ rows }: Gradebook): Gradebook['rows'] => rows.filter(({ dropped }) => !dropped);
 
-const columnOf = ({ columns }: Gradebook, meeting: number): number =>
-  columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
-
 /** A student who sat in with another section counts for their own. `here`: the records of those in its current sitting. */
 export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, here: readonly string[] = []): Share {
-  const index = columnOf(book, meeting);
-  const id = book.columns[index]?.id;
   const rows = inSection(enrolled(book), section);
-  const came = rows.filter(({ record, attended = [], adjusted, marks }) => {
-    // An override gives an absent student marks, but doesn't make them present.
-    const earned = id === undefined ? null : adjusted?.[id] ? adjusted[id].computed : marks[index];
-    return earned !== null || attended.includes(meeting) || here.includes(record);
-  });
-  return { count: came.length, all: rows.length };
+  return { count: rows.filter(cameTo(book, meeting, here)).length, all: rows.length };
 }
 
 /** Whether this section's absentees escape a 0 that another's get, as when its exit ticket was cut short. */

@@ -79,10 +79,10 @@ test('what counts is a number and what doesn’t is a word, below the class’s 
   await open();
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
-    ['Ann', '85 170 ÷ 2', '90 was 33 · note', 'Excused', 'Ungraded', '80'],
-    ['Bob not on the roster', '0 0 ÷ 2', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Cy not on the roster', '0 0 ÷ 2', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Zoe', '0 0 ÷ 2', '0 Absent', '0 Absent', 'Ungraded', 'Not due'],
+    ['Ann', '85', '90 was 33 · note', 'Excused', 'Ungraded', '80'],
+    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
+    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
+    ['Zoe', '0', '0 Absent', '0 Absent', 'Ungraded', 'Not due'],
   ]);
   await type('Find a student', 'ann');
   expect(means()).toEqual(['Class mean', '21', '23', '0', '', '80']);
@@ -97,9 +97,41 @@ test('a row shows its weights, and which columns are left out, so that its avera
   await open(bookOf(rows, [meeting(1, { leftOut: true }), meeting(2), lab]), { sections: ['A', 'B'] });
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1 not counted', 'Meeting 2', 'Lab counts × 2.5'],
-    ['Ann A', '82 286.25 ÷ 3.5', '(10)', '60', '90.5'],
-    ['Bo B', '20 70 ÷ 3.5', 'Absent', '70', '0 Missing'],
+    ['Ann A', '82', '(10)', '60', '90.5'],
+    ['Bo B', '20', 'Absent', '70', '0 Missing'],
   ]);
+  await press(/^Ann/);
+  await screen.findByText('286.25 ÷ 3.5');
+});
+
+test('looking at participation changes no average', async () => {
+  const { taught } = await open(bookOf([row('Ann', { marks: [{ understanding: 40, participation: 90 }] })]));
+  await tick('Participation');
+  expect(table()).toEqual([
+    [NAMES, 'Average', 'Participation', 'Meeting 1'],
+    ['Ann', '40', '90', '90'],
+  ]);
+  expect(taught).toEqual([]);
+});
+
+test('a student and a mark open on the marks, the attendance and the weakest concept', async () => {
+  const sittings = [
+    [1, 'A'],
+    [1, 'B'],
+    [2, 'A'],
+    [3, 'B'],
+    [4, 'A'],
+  ].map(([number, section]) => ({ meeting: number, section, began: 1, held: number < 4 }));
+  const rows = [row('Ann', { section: 'A', marks: [{ understanding: 40, participation: 90 }, null] })];
+  await open(bookOf(rows, [meeting(1), meeting(2)]), { sittings, meeting: 4 });
+  const figures = () => [...screen.getByRole('dialog').querySelectorAll('dt, dt + dd')].map((one) => one.textContent);
+  const weakest = ['Weakest concept', conceptWords('choosing')];
+  await fireEvent.click(at(1, 0));
+  await waitFor(() => expect(figures()).toEqual(['Average', '20', 'Attendance', '1 of 2', ...weakest]));
+  await press('Close');
+  await fireEvent.click(at(1, 2));
+  await waitFor(() => expect(figures()).toEqual(['Understanding', '40', 'Participation', '90', ...weakest]));
+  expect(screen.getByRole('dialog').querySelector('details[open]')).toBeNull();
 });
 
 test('a late student’s missed work is excused together, and a dropped one is neither behind nor in the mean', async () => {
@@ -258,11 +290,7 @@ test('a heading opens its column by concept, with the evidence and the choice to
   expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
   await tick('Counts towards the average');
   await press('Back to the gradebook');
-  await tick('Participation');
-  expect(taught).toMatchObject([
-    { type: 'count-column', column: 'meeting_1', on: false },
-    { type: 'grade-by', mark: 'participation' },
-  ]);
+  expect(taught).toEqual([{ type: 'count-column', column: 'meeting_1', on: false }]);
 });
 
 test('a meeting’s column shows the instructor’s own questions, whose keys can be corrected', async () => {

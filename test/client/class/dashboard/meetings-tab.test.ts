@@ -11,7 +11,7 @@ import {
 } from '../../../../client/class/model/unsaved-plan.ts';
 import paxos from '../../../../client/protocols/paxos/index.ts';
 import { decideClass } from '../../../../shared/class/decide/class.ts';
-import { minutesOf, newPlan, PLANS, withIds } from '../../../../shared/class/model/plan.ts';
+import { BATTLE_PLANS, minutesOf, newPlan, PLANS, withIds } from '../../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../../shared/class/model/state.ts';
 import { evolveClass } from '../../../../shared/class/state/evolve.ts';
 import { findMeeting, meetingsIn, meetingSummaries } from '../../../../shared/class/state/meeting-list.ts';
@@ -189,6 +189,19 @@ test('the unit is offered until the class has it', async () => {
     state().upcoming.map((one) => ({ ...one, type: 'add-meeting' })),
   );
   expect(screen.queryByText('Add the five-week unit')).toBeNull();
+});
+
+test('after two meetings, the unit begins at week 3, in place of the meeting that the last one left', async () => {
+  const { state } = await open(null, [{ type: 'set-steps', steps: withIds(BATTLE_PLANS[50]) }, next(1), next(2)]);
+  await press('Add the five-week unit');
+  await soon(() => expect(state().drafts).toHaveLength(3));
+  expect(meetingsIn(state()).map(({ topic }) => topic)).toEqual([
+    null,
+    null,
+    'Multi-Paxos',
+    'Raft',
+    'Two-phase commit',
+  ]);
 });
 
 test('the list adds and moves meetings', async () => {

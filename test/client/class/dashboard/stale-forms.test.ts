@@ -142,7 +142,7 @@ test('a student’s record says before a merge what will stop counting, and can 
     }),
   ];
   request.mockResolvedValue({ ok: true, records, links: [] });
-  render(StudentDialog, { model, record: 'r-Leo D', onclose: vi.fn() });
+  render(StudentDialog, { model, isReview: true, record: 'r-Leo D', onclose: vi.fn() });
   const { value } = await screen.findByRole<HTMLOptionElement>('option', { name: 'Leo Diaz' });
   await fireEvent.change(field(/^Another record/), { target: { value } });
   expect(screen.getAllByRole('listitem').map((one) => one.textContent)).toEqual([

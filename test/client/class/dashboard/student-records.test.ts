@@ -42,7 +42,7 @@ const press = async (name: RegExp | string) => fireEvent.click(await screen.find
 
 async function dialogOf({ record: id, name }: RecordView) {
   const { model, request } = desk();
-  render(StudentDialog, { model, record: id, onclose: () => undefined });
+  render(StudentDialog, { model, isReview: true, record: id, onclose: () => undefined });
   await screen.findByRole('heading', { name: name ?? '' });
   return request;
 }

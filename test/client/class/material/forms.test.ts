@@ -75,13 +75,24 @@ test('after a colleague’s edit, saving again keeps both versions', async () =>
 
 test('one press adds the unit, whose third meeting begins at the long letter’s night', async () => {
   const { model, taught } = fakeModel(deskView());
-  render(AddUnit, { model, view: deskView() });
+  render(AddUnit, { model, view: deskView(), isSpare: true });
   await press('Add the five-week unit');
   const { meetings, homework } = v.parse(materialSchema(ALL_PROTOCOLS, v.number()), taught[0].material);
   expect(meetings.map(({ protocol }) => protocol)).toEqual(['paxos', 'paxos', 'paxos', 'raft', 'two-phase-commit']);
   expect(meetings[2].steps).toContainEqual(expect.objectContaining({ firstNight: LONG_LETTER }));
   expect(homework.map(({ meeting }) => meeting)).toEqual([1, 2, 3, 4, 5]);
   await waitFor(() => expect(taught[1]).toEqual({ type: 'keep', days: 90 }));
+});
+
+test('the unit can begin at a later week, whose homework follows it', async () => {
+  const { model, taught } = fakeModel(deskView());
+  render(AddUnit, { model, view: deskView(), isSpare: true });
+  await fireEvent.change(screen.getByLabelText('Week to begin at'), { target: { value: '4' } });
+  await press('Add the five-week unit');
+  expect(taught[0].material).toMatchObject({
+    meetings: [{ protocol: 'raft' }, { protocol: 'two-phase-commit' }],
+    homework: [{ title: 'Raft’s puzzles', meeting: 1 }, { meeting: 2 }],
+  });
 });
 
 function load(kind) {

@@ -1,0 +1,148 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { averageOf, cellOf, isCounted, totalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
+  import { conceptWords } from '../../../ui/words/by-id.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { attendanceOver } from './attendance.ts';
+  import { fetchWeakest } from './column-details.ts';
+  import MarkFigures from './MarkFigures.svelte';
+  import { withoutEarlyZeros } from './running-meeting.ts';
+  import { watchGradebook } from './watch-gradebook.svelte.ts';
+
+  /** One student's term. What they have missed can be excused together, as for a late enrolment or an illness. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    record: string;
+    /** Without it, the component fetches its own. */
+    gradebook?: ReturnType<typeof watchGradebook>;
+  }
+  let { model, view, record, gradebook }: Props = $props();
+
+  const fetched =
+    untrack(() => gradebook) ??
+    watchGradebook(
+      () => model,
+      () => view,
+    );
+  const book = $derived(fetched.answer && withoutEarlyZeros(fetched.answer.gradebook, view));
+  /** A merge moves the student to another row. */
+  const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
+
+  const scopes = $derived(book?.columns.flatMap((column, i) => (row?.marks[i] && traitsOf(column).scope) ?? []) ?? []);
+  const weakest = new Fetched(
+    () => fetchWeakest(model.request, scopes, row?.record ?? record),
+    () => JSON.stringify(row?.marks),
+  );
+  const concept = $derived(weakest.answer?.concepts[0]);
+
+  const missed = $derived.by(() => {
+    if (!book || !row || !model.may('marker')) return [];
+    return book.columns.flatMap((column, i) => {
+      const { state, adjustment } = cellOf(book, row, i, book.gradeBy);
+      const isMissed = isCounted(column) && (state === 'missing' || state === 'incomplete');
+      return isMissed ? { column: column.id, seen: adjustment } : [];
+    });
+  });
+  let kept = $state<readonly string[]>([]);
+  let refusal = $state.raw<Refusal | null>(null);
+  let excused = $state(0);
+  const chosen = $derived(missed.filter(({ column }) => !kept.includes(column)));
+
+  async function excuse(): Promise<void> {
+    if (!row || chosen.length === 0) return;
+    const cells = chosen.map((one) => ({ ...one, changes: { excused: true } as const }));
+    const reply = await withRetry(() =>
+      model.request('records', { command: { type: 'edit', record: row.record, cells } }),
+    );
+    [refusal, excused] = reply.ok ? [null, cells.length] : [reply, 0];
+    await fetched.refresh();
+  }
+</script>
+
+{#if book && row && book.columns.length > 0}
+  {@const { sum, weights } = totalOf(book, row, book.gradeBy)}
+  {@const working = weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ')}
+  <MarkFigures
+    figures={[
+      [m.term_average(), String(averageOf(book, row, book.gradeBy) ?? '–'), working],
+      [m.meetings_attendance(), m.book_attended(attendanceOver(view, book, row))],
+      [m.book_weakest(), concept === undefined ? '–' : conceptWords(concept)],
+    ]}
+  />
+  <table class="breaks">
+    <thead class="small muted">
+      <tr>
+        <td></td>
+        {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each book.columns as column, i (column.id)}
+        {@const { id } = column}
+        {@const detail = [columnDetail(column), traitsOf(column).isLeftOut && m.book_left_out()].filter(Boolean)}
+        <tr>
+          <th scope="row">
+            {columnWords(column)}
+            <p class="small muted">{detail.join(' · ')}</p>
+          </th>
+          {#each MARK_KINDS as kind (kind)}
+            {@const words = cellWords(cellOf(book, row, i, kind), column)}
+            <td class:bold={kind === book.gradeBy}>
+              {#if kind === book.gradeBy && missed.some((one) => one.column === id)}
+                <label class="option">
+                  <input
+                    class="tick-box"
+                    type="checkbox"
+                    aria-label={m.assign_about({ what: columnWords(column), title: words })}
+                    bind:checked={
+                      () => !kept.includes(id),
+                      (on: boolean) => (kept = on ? kept.filter((one) => one !== id) : [...kept, id])
+                    }
+                  />{words}
+                </label>
+              {:else}{words}{/if}
+            </td>
+          {/each}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+{/if}
+{#if missed.length > 0}<p>
+    <button class="button" aria-disabled={chosen.length === 0} onclick={() => void excuse()}>
+      {m.book_excuse_these({ count: chosen.length })}
+    </button>
+  </p>{/if}
+<p class="no-gap bold" role="status">{excused > 0 ? m.book_excused_these({ count: excused }) : ''}</p>
+{#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    padding: var(--s-1) 0;
+    border-bottom: 1px solid var(--edge);
+    text-align: start;
+  }
+  th {
+    font-weight: 400;
+  }
+  td,
+  thead th {
+    padding-inline: var(--s-2) 0;
+    overflow-wrap: normal;
+    word-break: keep-all;
+  }
+</style>

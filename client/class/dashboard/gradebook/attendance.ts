@@ -1,0 +1,33 @@
+/** Who came to which meetings, according to the gradebook. */
+import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
+import type { Sitting } from '../../../../shared/class/model/sections.ts';
+import { isGuest } from '../../../../shared/class/state/sittings.ts';
+import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import { isUnbegun } from '../../meetings/meeting-list.ts';
+import { sittingsSoFar } from '../../meetings/term.ts';
+
+export const columnOf = ({ columns }: Gradebook, meeting: number): number =>
+  columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
+
+export function cameTo(book: Gradebook, meeting: number, here: readonly string[]): (row: GradebookRow) => boolean {
+  const index = columnOf(book, meeting);
+  const id = book.columns[index]?.id;
+  return ({ record, attended = [], adjusted, marks }) => {
+    // An override gives an absent student marks, but doesn't make them present.
+    const earned = id === undefined ? null : adjusted?.[id] ? adjusted[id].computed : marks[index];
+    return earned !== null || attended.includes(meeting) || here.includes(record);
+  };
+}
+
+/** The records of those who are in this meeting now. */
+export const presentAt = (view: DeskView, meeting: number): readonly string[] =>
+  meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [];
+
+/** The meetings that a student came to, out of those and the others that their section has held. */
+export function attendanceOver(view: DeskView, book: Gradebook, row: GradebookRow): { count: number; all: number } {
+  const held = sittingsSoFar(view).filter((one) => one.held);
+  const came = held.filter(({ meeting }) => cameTo(book, meeting, presentAt(view, meeting))(row));
+  const own = held.filter((one) => !isGuest(one, row.section ?? null));
+  const count = (some: readonly Sitting[]): number => new Set(some.map(({ meeting }) => meeting)).size;
+  return { count: count(came), all: count([...came, ...own]) };
+}
