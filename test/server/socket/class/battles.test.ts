@@ -297,6 +297,7 @@ describe('with sets, an idle student', () => {
   test('takes the seat back by saying that they are ready', async () => {
     const { live, idle } = await withIdle();
     await live.play(2);
+    expect(isCovered(live, idle)).toBe(true);
     await idle.line.ask('arrange', { id: newToken(), command: { type: 'ready', on: true } });
     await reach(live, 3);
     expect(isCovered(live, idle)).toBe(false);
