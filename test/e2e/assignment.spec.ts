@@ -90,7 +90,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @ci
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
   await card.getByRole('button', { name: 'Delete' }).click();
   await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
-  await expect(page.getByText('Week 3')).toHaveCount(0);
+  await expect(page.getByText(/Week 3/)).toHaveCount(0);
   await phone.reload();
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
