@@ -46,7 +46,7 @@
       <button class="live bare-button" onclick={() => address.showStep()}>
         <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>
       </button>
-    {:else}
+    {:else if !view.recess}
       <p class="online muted" data-cuts>
         {#if view.meeting > 1 || view.sittings}<span>{currentSittingWords(view)}</span> ·{/if}
         <span>{here === all ? m.desk_online_all({ here }) : m.desk_online({ here, all })}</span>

@@ -28,7 +28,13 @@
   const seats = $derived(card.model.view?.seats ?? []);
   const armies = $derived(card.model.view?.armies ?? 0);
   const zoom = $derived(height / (dawn === null ? HEIGHT.title : HEIGHT.charge));
-  const layout = $derived({ far: [], near: proposersOf(armies), width: width / zoom, height: height / zoom, gutter: 0 });
+  const layout = $derived({
+    far: [],
+    near: proposersOf(armies),
+    width: width / zoom,
+    height: height / zoom,
+    gutter: 0,
+  });
   /** The armies set out from their officers' camps. */
   const charge = $derived(
     dawn && {

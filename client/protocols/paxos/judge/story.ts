@@ -21,7 +21,8 @@ export function storyOf(account: Account, reader: Reader): Story {
   const { ending, attacked, stars } = account;
   const isScene = account.isScene || reader.isScene === true;
   // A battle ends by itself only once every army has its order.
-  const isStopped = account.isStopped ?? (reader.isBattle === true && account.armies.every(({ value }) => value === null));
+  const isStopped =
+    account.isStopped ?? (reader.isBattle === true && account.armies.every(({ value }) => value === null));
   const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;

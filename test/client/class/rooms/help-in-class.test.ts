@@ -28,7 +28,9 @@ async function battlesOf(seed) {
     }
     await live.pass(1);
   }
-  const texts = await Promise.all(live.desk.view.played.map(({ session }) => live.server.host.verdicts.record(session)));
+  const texts = await Promise.all(
+    live.desk.view.played.map(({ session }) => live.server.host.verdicts.record(session)),
+  );
   return texts.map((text) => readRecord(text).record);
 }
 
@@ -44,8 +46,15 @@ function* secondsOf({ header, events }) {
     follow(paxos.dashboard.rooms, trace, watched);
     const people = views.filter(({ seat }) => !trace.bots.has(seat));
     const room = hostedRoom('R', { people: Object.fromEntries(people.map(({ seat }) => [seat, {}])) });
-    const walking = [...watched.walkers.values()].flatMap(({ letter, messenger }) => (messenger.due === null ? [] : letter));
-    yield { now, people, summary: summaryOf(room, watched, trace, now), alive: [...walking, ...views.flatMap(unanswered)] };
+    const walking = [...watched.walkers.values()].flatMap(({ letter, messenger }) =>
+      messenger.due === null ? [] : letter,
+    );
+    yield {
+      now,
+      people,
+      summary: summaryOf(room, watched, trace, now),
+      alive: [...walking, ...views.flatMap(unanswered)],
+    };
   }
 }
 
@@ -69,7 +78,11 @@ test('whoever has had a move for 40 seconds is listed, and nobody who waits corr
           const key = `${view.seat} ${move?.type} ${view.sent.length}`;
           const where = `seed ${seed}, ${record.header.id} at ${now}, ${key}`;
           if (move === null) expect(task, where).toBeUndefined();
-          else due.set(key, before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? OFFICERS_ORDER_MS : 0));
+          else
+            due.set(
+              key,
+              before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? OFFICERS_ORDER_MS : 0),
+            );
           if (now - (due.get(key) ?? now) < 40_000) continue;
           expect(task, where).toBeDefined();
           listed.add(isRefused(view) && task.todo === 'again' ? 'refused' : task.todo);

@@ -39,7 +39,14 @@ const listedNames = () =>
     .queryAllByRole('listitem')
     .map((row) => row.querySelector('bdi')?.textContent);
 const visit = (name: string) => fireEvent.click(within(entry(name)).getByRole('button'));
-const seatOf = (name: string) => vi.waitFor(() => within(screen.getByRole('group', { name: `What ${name} sees` })).getByRole('heading').closest('.seat'), { timeout: PATIENCE_MS });
+const seatOf = (name: string) =>
+  vi.waitFor(
+    () =>
+      within(screen.getByRole('group', { name: `What ${name} sees` }))
+        .getByRole('heading')
+        .closest('.seat'),
+    { timeout: PATIENCE_MS },
+  );
 const BATTLE = { battle: true, series: { number: 1, nextIn: null, ready: [] } };
 
 /** A letter that lies before general 2. */
@@ -78,7 +85,11 @@ test('an entry opens on its student’s own seat, and a hint sends only the word
   await visit('Ada');
   const seat = await seatOf('Ada');
   expect(seat.textContent).toMatch(/NP1.*refuse anything below #1.*Write #1 and promise/s);
-  expect(within(seat).getByRole('button', { name: /^Refuse/ }).closest('fieldset').disabled).toBe(true);
+  expect(
+    within(seat)
+      .getByRole('button', { name: /^Refuse/ })
+      .closest('fieldset').disabled,
+  ).toBe(true);
   const note = screen.getByRole<HTMLTextAreaElement>('textbox', { name: /^Ask/ }).value;
   expect(note).toContain('What does this letter ask for?');
   request.mockClear();
@@ -122,7 +133,10 @@ test('an officer’s seat offers their own time, which only the record has', asy
     { seq: 3, at: 0, type: 'answered', by: 'A2', re: 'L1', reply, notebook: { promised: 1, accepted: null } },
     { seq: 4, at: 0, type: 'delivered', letter: 'L2', copy: 1 },
   ];
-  await board([await deskRoom('ROOM01', { events, people: { P1: {} }, rest: BATTLE })], [student('Bo', 'ROOM01', 'P1')]);
+  await board(
+    [await deskRoom('ROOM01', { events, people: { P1: {} }, rest: BATTLE })],
+    [student('Bo', 'ROOM01', 'P1')],
+  );
   await fireEvent.click(button(/^officer 1: NP1/));
   expect((await seatOf('Bo')).textContent).toMatch(/Propose 11:30.*Not yet/s);
 });
@@ -221,7 +235,11 @@ const weak = (weakness: number) => ({
 test('whoever holds up a room comes first, and then the weakest who are here, with their reasons', async () => {
   await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
-    [student('Ada', 'ROOM01', 'A2'), ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n))), student('Gone', '', 'A1', { ...weak(90), place: null, is: 'gone' })],
+    [
+      student('Ada', 'ROOM01', 'A2'),
+      ...[40, 70, 30, 50].map((n) => student(`W${n}`, 'ROOM01', 'A1', weak(n))),
+      student('Gone', '', 'A1', { ...weak(90), place: null, is: 'gone' }),
+    ],
   );
   await vi.advanceTimersByTimeAsync(61_000);
   expect(listedNames()).toEqual(['Ada', 'W70', 'W50', 'W40', 'W30']);

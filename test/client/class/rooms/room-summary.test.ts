@@ -179,7 +179,10 @@ describe('players', () => {
     expect(idle([prepare(5000, 1), departs(5000, 1, 10 * STILL_MS)])).toEqual(others);
     expect(idle([prepare(5000, 1), arrives(5000, 1)])).toEqual([...others, ['A2', 'letter']]);
     const walking = [prepare(0, 1), prepare(0, 2, 'P2'), departs(0, 1, 10 * STILL_MS), departs(0, 2, null)];
-    expect(idle(walking, 5 * STILL_MS)).toEqual([['P2', 'again'], ['P3', 'first']]);
+    expect(idle(walking, 5 * STILL_MS)).toEqual([
+      ['P2', 'again'],
+      ['P3', 'first'],
+    ]);
   });
 
   test('bots, and whoever is away, are not idle; an idle player stays so through a pause', () => {

@@ -79,5 +79,9 @@ test('a student who is stuck in the puzzle is listed with their board, and can b
   await fireEvent.click(list.getByRole('button', { name: /^Bo/ }));
   expect(screen.getByRole('group', { name: 'What Bo sees' }).textContent).toMatch(/1 of 1/);
   await fireEvent.click(screen.getByRole('button', { name: 'Send a hint' }));
-  expect(request).toHaveBeenCalledWith('hint', { student: 'Bo', note: expect.stringContaining('winning position'), noteOnly: true });
+  expect(request).toHaveBeenCalledWith('hint', {
+    student: 'Bo',
+    note: expect.stringContaining('winning position'),
+    noteOnly: true,
+  });
 });

@@ -26,7 +26,11 @@ const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo',
 const CROSSING = example('story-crossing');
 
 /** As BattleDawn.svelte puts it together. */
-function tell({ header, events }, seat, { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false } = {}) {
+function tell(
+  { header, events },
+  seat,
+  { slips = [], shown = [], names = NAMES, people = undefined, isStopped = false } = {},
+) {
   const { game, account } = judged({
     header: { wishes: { P1: '06:00', P2: '07:00' }, ...header, battle: true },
     events: isStopped ? events : events.filter(({ type }) => type !== 'ended'),
@@ -220,7 +224,9 @@ describe('a battle that goes wrong', () => {
   });
 
   test('is no defeat if it is stopped', () => {
-    const { story, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', { isStopped: true });
+    const { story, rest } = tell(withEvents(scene(BEGUN), scene(BEGUN).events.length, { type: 'ended' }), 'A1', {
+      isStopped: true,
+    });
     expect(story).toMatchObject({ headline: { words: 'The battle was stopped', won: null }, battle: null });
     expect(rest).toBe('No time was chosen.');
   });
