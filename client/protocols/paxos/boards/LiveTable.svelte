@@ -4,6 +4,7 @@
   import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
   import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
+  import type { Header } from '../../../../shared/protocols/paxos/play/header.ts';
   import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
   import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -19,7 +20,7 @@
   const generals = $derived(acceptorsOf(armies));
   const rows = $derived.by(() => {
     const { seen, setting, walkers, referee } = watch.game;
-    const record = { header: setting, events: seen.map(({ event }) => event) } as SessionRecord;
+    const record = { header: setting as Header, events: seen.map(({ event }) => event) } as SessionRecord;
     const index = sessionIndexOf(record);
     // A fort and a game of announcements keep their boards.
     if (isInstance(index) || index.header.letters === 'announcements') return null;
