@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 
 const FOLDERS = [
   ...['styles', 'parts', 'board'].map((folder) => `client/ui/${folder}`),
+  'client/class/rooms',
   ...['seat', 'dawn'].map((folder) => `client/game/${folder}`),
   ...['boards', 'desk', 'judge'].map((folder) => `client/protocols/paxos/${folder}`),
 ];

@@ -50,7 +50,7 @@
   .actions {
     margin-left: auto;
   }
-  @media (max-width: 40rem) {
+  @media (max-width: 36rem) {
     .status {
       flex-basis: 100%;
       order: 1;
@@ -63,7 +63,7 @@
   .aside {
     order: 1;
   }
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .step {
       grid-template: 'header side' auto 'main side' 1fr / minmax(0, 1fr) 20rem;
     }
@@ -80,14 +80,16 @@
     }
   }
   /* The list stays beside a long page of rooms. */
-  @media (min-width: 60rem) and (min-height: 501px) {
-    .sticks {
-      position: sticky;
-      top: calc(var(--pinned, 0px) + var(--s-2));
-      max-height: calc(100vh - 10rem);
-      margin: -4px;
-      padding: 4px;
-      overflow-y: auto;
+  @media (min-width: 62rem) {
+    @media not all and (max-height: 500px) {
+      .sticks {
+        position: sticky;
+        top: calc(var(--pinned, 0px) + var(--s-2));
+        max-height: calc(100vh - 10rem);
+        margin: -4px;
+        padding: 4px;
+        overflow-y: auto;
+      }
     }
   }
 </style>

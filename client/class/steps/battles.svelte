@@ -1,11 +1,11 @@
 <script lang="ts" module>
   import { m } from '../../platform/i18n/generated/messages.js';
-  import WallBattles from '../projector/WallBattles.svelte';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import JoinPanel from './arrive/JoinPanel.svelte';
   import FlagBox from './FlagBox.svelte';
   import { backWarning, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import WallBattles from './WallBattles.svelte';
 
   export const info: StepInfo<'battles'> = {
     about: m.plan_about_battles,

@@ -45,13 +45,15 @@ async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = 
   await line.flush();
   model.seated = seated;
   render(VerdictPage, { model, view: room, onresult });
-  if (room.set !== null) await giveRecord(line);
+  // No army has an order in this game, so as a battle it has been stopped.
+  if (room.set !== null)
+    await giveRecord(line, room.set.battles.at(-1)?.winner === null ? text.replace('{', '{"battle":true,') : text);
   await waitFor(() => expect(document.querySelector('.ending, .dawn')).not.toBeNull());
   return line;
 }
 
-async function giveRecord(line: FakeLine): Promise<void> {
-  while (line.asked.includes('record')) line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+async function giveRecord(line: FakeLine, record = text): Promise<void> {
+  while (line.asked.includes('record')) line.take('record').answer({ ok: true, name: 'g1.jsonl', text: record });
   await line.flush();
 }
 

@@ -211,6 +211,7 @@ describe('open questions', () => {
     await answer('beginWorksheet', { ok: true, code, token: ANN });
     await answer('worksheet', sheetWith(null));
     await fireEvent.click(await screen.findByRole('button', { name: /two/ }));
+    await press(m.question_confirm());
   }
 
   test.each([

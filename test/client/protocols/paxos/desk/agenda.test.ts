@@ -156,6 +156,15 @@ describe('an officer', () => {
     });
   });
 
+  test('who was raided is asked to go on, and not to wait for a silent general', () => {
+    const game = proposing(battle('P1', UNCOACHED)).wait().reply('A1');
+    game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }).wait();
+    expect(desk(game, TIMED_OUT)).toMatchObject({
+      line: m.desk_raided(),
+      stamps: ['Attack at 06:00', 'Ask again with #4'],
+    });
+  });
+
   test('is not told to back off for long, however many rounds they have begun', () => {
     const game = battle('P3').by('P1', prepare(100)).wait();
     for (let n = 3; n < 100; n += 3) game.by('P3', prepare(n));

@@ -116,6 +116,13 @@ describe('the tempting move', () => {
     expect(moveOf(CROSSING, 'A1')).toMatchObject({ kind: 'reported', sideLine: null });
   });
 
+  test('is no refusal of the time that won anyway', () => {
+    const verdict = judgeRecord(CROSSING);
+    const { kind, value } = ownMoveIn(CROSSING, verdict, 'A2', () => true);
+    const won = { ...verdict, chosen: verdict.chosen.map((one) => ({ ...one, value })) };
+    expect([kind, ownMoveIn(CROSSING, won, 'A2', () => true).kind]).toEqual(['refused', 'reported']);
+  });
+
   test('is never a stand-in’s', () => {
     const { seq: refusal } = moveOf(CROSSING, 'A2');
     expect(moveOf(CROSSING, 'A2', (seq) => seq > refusal).kind).toBe('reported');

@@ -3,9 +3,9 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { playedProtocols } from '../model/class-protocols.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
-  import type { ProjectorProps } from '../steps/step-views.ts';
-  import { tilesFor } from './name-size.ts';
-  import WallRoom from './WallRoom.svelte';
+  import type { ProjectorProps } from './step-views.ts';
+  import { tilesFor } from '../projector/name-size.ts';
+  import WallRoom from '../projector/WallRoom.svelte';
 
   /** The class against the red army. Players can see it, so it never says how a running battle stands. */
   let { model, view, protocol, step, left }: ProjectorProps<'battles'> = $props();
