@@ -31,7 +31,7 @@
   const dawn = untrack(() => dawnOf(game, account, seat));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
-  let at = $state(untrack(() => (isFresh && !account.isStopped ? 0 : Infinity)));
+  let at = $state(untrack(() => (isFresh ? 0 : Infinity)));
   let charging = $state(false);
   let isAsked = $state(false);
 
