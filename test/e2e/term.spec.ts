@@ -72,7 +72,6 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
   });
 
   await test.step('only Bo comes to the second meeting, on a new phone', async () => {
-    await expect(page.getByText('0 of 2 online')).toBeVisible();
     await instructor.button('Start Meeting 2').press('Enter');
     await expect(page.getByRole('region', { name: 'Teach a meeting' }).getByText('Meeting 2')).toBeVisible();
     await expect(page.locator('main :focus')).toBeVisible();

@@ -41,7 +41,7 @@
               {puzzle}
               {name}
               attempt={{ status: 'solved', moves }}
-              onopen={moves && (() => (opened = { name, attempt: { moves } }))}
+              onopen={() => (opened = { name, attempt: { moves } })}
             />
           {/each}
         </ul>

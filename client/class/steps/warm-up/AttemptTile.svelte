@@ -12,7 +12,7 @@
     puzzle: string;
     name: string;
     attempt: Omit<PuzzleAttempt, 'student'>;
-    onopen: (() => void) | undefined;
+    onopen: () => void;
   }
   let { kit, puzzle, name, attempt, onopen }: Props = $props();
 
@@ -37,7 +37,7 @@
 
 <li class={['framed', status]} {@attach watch}>
   <div class="spread">
-    <button class="bare-button bold breaks" aria-haspopup="dialog" disabled={onopen === undefined} onclick={onopen}>
+    <button class="bare-button bold breaks" aria-haspopup="dialog" onclick={onopen}>
       {name}
     </button>
     <span class="chip">{STANDINGS[status]()}</span>
