@@ -56,6 +56,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     }
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
     await instructor.button('Change').click();
+    await expect(page.getByRole('dialog')).toBeVisible();
     await picture('homework', page.getByRole('dialog'));
     await page.keyboard.press('Escape');
     await instructor.button(/^Assign homework/).click();

@@ -50,7 +50,7 @@ function meaningOf(control) {
   if (control.dataset.fort || control.closest('.queues')) return name;
   const fort = document.querySelector('[data-fort][aria-pressed=true]')?.dataset.fort;
   // A token names what it writes, and no stamp answers an announcement.
-  const slip = document.querySelector(`article:not([aria-label^="${m.letter_kind_announce()}"])`);
+  const slip = document.querySelector(`article:not([aria-label^="${m.face_announce()}"])`);
   const letter = /^Write (?!.*and )/.test(name) ? '' : slip?.textContent;
   return [name.replace(/^Resend/, 'Send'), fort, letter].join(' | ');
 }
