@@ -132,7 +132,9 @@ function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): bool
   const isInSet = (header as Partial<GameHeader>).ambush?.trick !== undefined;
   if (header['battle'] !== true || !has('ended') || (has('dawn') && !isInSet)) return false;
   if (header['scene'] !== undefined) return outcome === 'undecided';
-  return new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size < header.armies;
+  const ordered = new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size;
+  // Friends who act out the story by hand stop at the choice, and that is its result.
+  return ordered < header.armies && (isInSet || ordered > 0 || outcome !== 'consensus');
 }
 
 /** Each one takes a replay of the game. */
