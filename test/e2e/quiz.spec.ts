@@ -52,10 +52,7 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await expect(wall.getByText('A model solution')).toBeVisible();
   await page.getByRole('button', { name: 'Stop projecting', exact: true }).click();
   const tile = page.getByRole('list', { name: 'Students’ boards' }).getByRole('button', { name: 'Ada' });
-  const openAttempt = async () => {
-    await tile.click();
-    await instructor.button('Replay or project').click();
-  };
+  const openAttempt = () => tile.click();
   await solve(phone, openAttempt);
   await expect(page.getByRole('dialog').getByText('Move 6 of 6')).toBeVisible();
   await page.keyboard.press('Escape');
