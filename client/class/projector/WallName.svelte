@@ -28,6 +28,7 @@
     line-height: 1.15;
   }
   span {
+    line-height: inherit;
     white-space: nowrap;
   }
 </style>

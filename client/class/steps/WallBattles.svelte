@@ -58,7 +58,7 @@
       >
         {#if kind === 'score'}
           {@const { blue = 0, red = 0 } = series?.score ?? {}}
-          <p class="score spread">
+          <p class="score">
             <span>
               <span class="hidden">{m.board_room({ number })}</span><small aria-hidden="true">{number}</small>
             </span>
@@ -113,12 +113,19 @@
     padding: 0.15em;
   }
   .score {
-    padding: 0 0.3em;
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.5em;
+    border: 1px solid var(--valley-line);
     border-radius: 0.2em;
     background: var(--valley);
-    gap: 0;
     line-height: 1;
     white-space: nowrap;
+  }
+  .score *,
+  .red {
+    line-height: inherit;
   }
   small {
     color: var(--on-valley-2);
