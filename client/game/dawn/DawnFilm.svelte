@@ -70,11 +70,7 @@
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
   const battle = $derived(step === story.beats.length ? story.battle : null);
   const letters = $derived(
-    (beat?.letters ?? []).map((letter) => {
-      const captured = beat?.tone === 'captured';
-      const { from, to, id } = letter;
-      return { key: `${step} ${id}`, from, to, letter, captured, progress: captured ? 0.5 : 0.72 };
-    }),
+    (beat?.letters ?? []).map((letter) => ({ letter, fate: beat?.tone === 'captured' ? 'captured' : 'walking' }) as const),
   );
   const isLoss = $derived(scene === 'clash' && battle?.orders.some(({ fate }) => fate === 'repelled') === true);
   const tone = $derived(isLoss ? 'warning' : beat?.tone);

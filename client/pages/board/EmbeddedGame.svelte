@@ -10,10 +10,9 @@
   import Player from '../../replay/viewer/Player.svelte';
   import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
   import { Position } from '../../replay/viewer/position.svelte.ts';
-  import PositionBoard from '../../replay/viewer/PositionBoard.svelte';
+  import Picture, { type Shown } from '../../replay/viewer/Picture.svelte';
+  import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
-  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
-  import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
 
   interface Props {
@@ -38,13 +37,13 @@
   }
   const { analysis, as } = start();
   const { game, head, isEmptyBoard, hidesFuture } = $derived(analysis);
-  const { session } = $derived(game);
   const line = $derived(lines.indexOf(game) + 1);
 
   provideCast(() => game.setting);
   const cast = castHere();
   const position = new Position(() => ({ game, head, as, cast }));
-  const wide = new MediaQuery('(min-width: 720px) and (min-height: 501px)');
+  const wide = new MediaQuery('(min-width: 62rem)');
+  let shown = $state<Shown>('board');
 
   function press(event: KeyboardEvent): void {
     const shortcut = shortcutOf(event, true);
@@ -64,25 +63,8 @@
 </div>
 <div class="game">
   <Player {game} {head} {as} led={hidesFuture}>
-    {#snippet picture()}
-      <div class="pictures">
-        <div class="board"><PositionBoard {position} /></div>
-        {#if wide.current && as === 'all' && session.kind === 'record'}
-          <div class="diagram" class:moment={hidesFuture}>
-            {#if hidesFuture}<MomentDiagram
-                index={session.index}
-                seq={head.seq}
-                moment={head.moment}
-              />{:else}{#key session}<ScrollingDiagram
-                  index={session.index}
-                  seq={head.seq}
-                  moment={head.moment}
-                  onpick={(seq: number) => head.go(seq)}
-                />{/key}{/if}
-          </div>
-        {/if}
-      </div>
-    {/snippet}
+    {#snippet picture()}<Picture {position} {shown} veiled={hidesFuture} />{/snippet}
+    {#if as === 'all'}<PicturePicker bind:shown roomy={wide.current} />{/if}
   </Player>
 </div>
 
@@ -103,21 +85,5 @@
   .game {
     flex: 1;
     min-height: 0;
-  }
-  .pictures {
-    display: flex;
-    height: 100%;
-  }
-  .board {
-    position: relative;
-    flex: 1;
-    min-width: 0;
-  }
-  .moment {
-    display: flex;
-  }
-  .diagram {
-    flex: 1;
-    min-width: 0;
   }
 </style>

@@ -2,14 +2,13 @@
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { lineIndexAt } from './moves.ts';
   import type { Position } from './position.svelte.ts';
+  import Timeline from './Timeline.svelte';
 
-  /** Back, play and next, and a slider over the game's moves. `led`: the slider doesn't mark the turning points. */
-  let { position, led, children }: { position: Position; led: boolean; children?: Snippet } = $props();
+  /** Back, play and next, and the timeline. `veiled`: nothing after the playhead is shown. */
+  let { position, veiled, children }: { position: Position; veiled: boolean; children?: Snippet | undefined } = $props();
 
-  const { head, lines, move, moves, halts, caption } = $derived(position);
-  const marks = $derived(led || moves === 0 ? [] : position.stops);
+  const { head, move, moves, halts } = $derived(position);
 
   $effect(() => () => head.pause());
 </script>
@@ -38,32 +37,17 @@
   >
     <Icon name="forward" />
   </button>
-  <div class="slider">
-    <input
-      type="range"
-      max={moves}
-      value={move}
-      aria-label={m.replay_scrubber()}
-      aria-valuetext={m.replay_value({ at: move, of: moves, words: caption })}
-      oninput={({ currentTarget }) => head.slide(position.seqOf(currentTarget.valueAsNumber))}
-      onpointerdown={() => (head.dragged = true)}
-    />
-    <div aria-hidden="true">
-      {#each marks as { seq, icon }, i (i)}
-        <i class={icon} style:left="{(100 * lineIndexAt(lines, seq)) / moves}%"></i>
-      {/each}
-    </div>
-  </div>
+  <div class="line"><Timeline {position} {veiled} /></div>
   {@render children?.()}
 </div>
-
-<svelte:window onpointerup={() => (head.dragged = false)} onpointercancel={() => (head.dragged = false)} />
 
 <style>
   .controls {
     display: flex;
-    gap: var(--s-1);
-    padding: var(--s-1) var(--s-2);
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s-1);
+    padding: var(--s-1) var(--s-3);
   }
   button {
     flex: none;
@@ -71,47 +55,19 @@
   [aria-disabled='true'] {
     opacity: 0.4;
   }
-  .slider {
-    position: relative;
+  .line {
     flex: 1;
     min-width: 0;
-    margin-left: var(--s-1);
+    margin-inline: var(--s-2);
   }
-  input {
-    display: block;
-    width: 100%;
-    height: var(--touch);
-    margin: 0;
-    accent-color: var(--action);
-  }
-  /* The thumb's centre stops short of the slider's ends. */
-  .slider div {
-    position: absolute;
-    inset: calc(50% - 17px) 8px auto;
-    pointer-events: none;
-  }
-  i {
-    position: absolute;
-    width: 2px;
-    height: 8px;
-    background: var(--line);
-    translate: -50%;
-  }
-  .diamond {
-    z-index: 1;
-    width: 8px;
-    outline: 1px solid var(--ink);
-    background: var(--chosen);
-    rotate: 45deg;
-  }
-  .eye {
-    width: 8px;
-    border-radius: 50%;
-    background: var(--known);
-  }
-  .warn {
-    width: 10px;
-    background: var(--violation);
-    clip-path: polygon(50% 0, 100% 100%, 0 100%);
+  @media (max-width: 36rem), (max-height: 500px) {
+    .controls {
+      padding-top: 0;
+    }
+    .line {
+      flex-basis: 100%;
+      order: -1;
+      margin: 0;
+    }
   }
 </style>

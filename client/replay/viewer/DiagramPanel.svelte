@@ -5,6 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import DiagramExport from '../../ui/diagram/DiagramExport.svelte';
   import DiagramFilter from '../../ui/diagram/DiagramFilter.svelte';
+  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -16,10 +17,12 @@
   interface Props {
     session: FullSession;
     head: Playhead;
-    /** The name of an exported picture. */
-    name: string;
+    /** Nothing after the playhead is drawn. */
+    veiled: boolean;
+    /** The name of an exported picture. Without it, there is no filter or export. */
+    name: string | undefined;
   }
-  let { session, head, name }: Props = $props();
+  let { session, head, veiled, name }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -29,6 +32,7 @@
   let filter = $state.raw<Filter>(EVERYTHING);
 </script>
 
+{#if veiled}<div class="panel moment"><MomentDiagram {index} seq={head.seq} moment={head.moment} /></div>{:else}
 {#if printed.current}<div class="pad-4"><RecordDiagram {index} names={cast.names} {filter} across /></div>{/if}
 <div class="panel screen-only">
   <ScrollingDiagram
@@ -40,7 +44,7 @@
     {filter}
     onpick={(seq: number) => head.go(seq)}
   />
-  {#if index.drawing.posted.size > 0}
+  {#if name !== undefined && index.drawing.posted.size > 0}
     <button
       class="button square"
       class:primary={filter.n !== null || filter.seat !== null}
@@ -55,9 +59,12 @@
       <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
     </div>
   {/if}
-</div>
+</div>{/if}
 
 <style>
+  .moment {
+    display: flex;
+  }
   .panel {
     position: relative;
     height: 100%;

@@ -1,21 +1,20 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Setting } from '../../../shared/engine/game/header.ts';
+  import type { Letter } from '../../../shared/engine/game/message-log.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { Battle, Order } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
   import { sidesOf } from '../../ui/board/layout.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
-  import Icon from '../../ui/parts/Icon.svelte';
-  import { viewerProtocol } from '../../protocol.ts';
-  import { partiesTo } from '../../ui/words/vanguard.ts';
-  import type { RoadLetter } from './letters-on-roads.ts';
+  import { keyOf, type RoadLetter } from './letters-on-roads.ts';
+  import LetterSlip from './LetterSlip.svelte';
   import type { Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
 
-  /** The board without fog: every letter on its road, every notebook under its name, and at dawn the battle. */
+  /** The board without fog: every notebook under its name, every letter in its lane, and at dawn the battle. */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
     standing?: (seat: Seat) => Standing | null;
@@ -28,14 +27,10 @@
     lit?: readonly Seat[];
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
-    /** Lets a pointer pick a seat or a letter. The keyboard has the same moves in a list beside the board. */
-    hand?:
-      | {
-          fates: Snippet<[RoadLetter]> | undefined;
-          onseat: (seat: Seat) => void;
-          onletter: (letter: RoadLetter) => void;
-        }
-      | undefined;
+    /** Hangs above the letters. It is given the height that it may take. */
+    table?: Snippet<[room: number]> | undefined;
+    /** Lets the reader pick a letter or a seat. The keyboard has the seats in a list beside the board. */
+    hand?: { picked: string | undefined; onseat(seat: Seat): void; onletter(letter: RoadLetter): void } | undefined;
   }
   let {
     setting,
@@ -46,82 +41,79 @@
     charging = false,
     lit = [],
     filmed = false,
+    table,
     hand,
   }: Props = $props();
 
-  /** The room that a letter takes, in pixels. */
-  const LETTER = { width: 108, height: 38 };
+  /** In pixels: a letter's height, and how much of the valley's floor the table leaves free anyway. */
+  const [SLIP, FLOOR] = [40, 76];
 
   const cast = castHere();
-  const { words } = viewerProtocol();
+  const laptop = new MediaQuery('(min-width: 62rem)');
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
   const offstage = $derived(
-    cast.offstage(setting).filter((seat) => !lit.includes(seat) && !letters.some(({ from }) => from === seat)),
+    cast.offstage(setting).filter((seat) => !lit.includes(seat) && !letters.some(({ letter }) => letter.from === seat)),
   );
-  const onstage = $derived(letters.filter(({ to }) => !offstage.includes(to)));
   const sides = $derived(sidesOf(cast.outline, setting.armies, offstage));
+  const onstage = $derived(letters.filter(({ letter }) => !offstage.includes(letter.to)));
+  /** A letter takes the lane of the far camp at either end of its way, or else that of its addressee's army. */
+  const laneOf = ({ from, to }: Letter): Seat | undefined =>
+    [to, from].find((seat) => sides.far.includes(seat)) ??
+    sides.far.find((seat) => cast.army(seat) === cast.army(to)) ??
+    sides.far[0];
+  const lanes = $derived(sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)));
+  const depth = $derived(SLIP * Math.min(3, Math.max(...lanes.map(({ length }) => length))));
+
   /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
   /** A film is read at a glance, so there it stands under both, or one of them would seem to stay behind. */
   const placesOf = ({ seat, by }: Order): readonly Seat[] =>
-    filmed ? [seat, commanderOf(seat)] : [by ?? commanderOf(seat)];
+    filmed ? [seat, commanderOf(seat)] : [(table ? undefined : by) ?? commanderOf(seat)];
   const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
-
-  /** The key of the letter whose fates are on offer. */
-  let picked = $derived.by((): string | null => (void letters, null));
+  /** A table would hide armies that set out from the far edge. */
+  const charge = $derived(
+    battle && table
+      ? { ...battle, orders: battle.orders.map((one) => ({ ...one, seat: commanderOf(one.seat) })) }
+      : battle,
+  );
 
   function pick({ target }: MouseEvent): void {
-    if (hand === undefined || !(target instanceof Element)) return;
-    const { letter = null, seat } = target.closest<HTMLElement>('[data-letter], [data-seat]')?.dataset ?? {};
-    if (seat !== undefined) hand.onseat(seat as Seat);
-    const flight = letters.find(({ key }) => key === letter);
-    if (flight !== undefined) hand.onletter(flight);
-    picked = letter === picked ? null : letter;
-  }
-
-  /** Lifts a letter above the others, and keeps its menu inside the valley. */
-  function place(menu: HTMLElement): () => void {
-    const [box, { style }] = [menu.getBoundingClientRect(), menu.parentElement ?? menu];
-    const { left, right, top, bottom } = menu.closest('.valley')?.getBoundingClientRect() ?? box;
-    const above = Math.max(top - box.top, -box.height - LETTER.height);
-    const x = Math.max(0, left - box.left) + Math.min(0, right - box.right);
-    menu.style.translate = `${x}px ${box.bottom > bottom ? above : 0}px`;
-    style.zIndex = '1';
-    return () => style.removeProperty('z-index');
+    const seat = target instanceof Element ? target.closest<HTMLElement>('[data-seat]')?.dataset['seat'] : undefined;
+    if (seat !== undefined) hand?.onseat(seat as Seat);
   }
 </script>
 
-<div class={['game', { filmed, movable: hand }]} role="presentation" onclick={pick}>
-  <Board {...sides} {down} letters={onstage} apart={LETTER} {sky}>
+{#snippet above(room: number)}
+  {@const left = battle === null ? room + FLOOR - Math.max(SLIP, depth) : room}
+  {@render table?.(left)}
+{/snippet}
+
+<div class={['game', { filmed, movable: hand, tabled: table }]} role="presentation" onclick={pick}>
+  <Board {...sides} {down} {sky} table={table && above} grand={table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
-      <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} />
-    {/snippet}
-    {#snippet letter(flight: RoadLetter)}
-      {@const { key, letter: one, captured } = flight}
-      {@const { title, detail = '' } = words.face(one)}
-      <p class={['slip', `a${cast.army(one.from)}`, { captured, picked: key === picked }]} data-letter={key}>
-        <span class="hidden">
-          {(captured ? m.diagram_letter_captured : m.diagram_letter)({
-            ...partiesTo(one, words, cast),
-            letter: words.letter(one),
-          })}
-        </span>
-        <b aria-hidden="true">{title}</b><span aria-hidden="true">{detail}</span>
-        {#if captured}<Icon name="close" />{/if}
-      </p>
-      {#if hand?.fates && key === picked}
-        <div class="fates floating" {@attach place}>
-          <p class="capital" data-cuts>{m.letter_way(partiesTo(one, words, cast))}</p>
-          <div>{@render hand.fates(flight)}</div>
-        </div>
-      {/if}
+      <!-- The table has an officer's round already. -->
+      <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} brief={!!table && sides.near.includes(seat)} />
     {/snippet}
     {#snippet ground(layout)}
-      {#if battle !== null}<Charge {battle} {layout} {charging} />{/if}
+      {#if charge !== null}<Charge battle={charge} {layout} {charging} />{/if}
     {/snippet}
+    <div class="lanes">
+      {#each lanes as lane, i (i)}
+        <div>
+          {#each lane as one (keyOf(one))}
+            <LetterSlip
+              {...one}
+              isUp={sides.far.includes(one.letter.to)}
+              picked={hand?.picked === keyOf(one)}
+              onpress={hand && (() => hand.onletter(one))}
+            />
+          {/each}
+        </div>
+      {/each}
+    </div>
   </Board>
 </div>
 
@@ -129,93 +121,51 @@
   .game {
     height: 100%;
   }
-  .slip {
+  .lanes {
     display: grid;
-    font-size: var(--text-1);
-    line-height: 1.2;
-    text-align: center;
-    padding: 1px 3px;
-    border-left: 4px solid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: 3px;
+    align-self: stretch;
+    margin: auto calc(-1 * var(--s-2));
+    padding: 3px 3px 3px var(--gutter);
+    overflow: hidden auto;
+    pointer-events: auto;
   }
-  .slip > * {
-    color: var(--ink);
+  .tabled .lanes {
+    margin-block: 0 auto;
   }
-  :global(.narrow) .slip span {
-    font-size: 0.75rem;
-    letter-spacing: -0.05em;
+  .tabled :global(.notes) {
+    padding-bottom: 0;
   }
-  .captured {
-    background: var(--violation-soft);
-    rotate: -6deg;
+  .lanes > div {
+    display: grid;
+    grid-template-columns: minmax(0, 15rem);
+    place-content: start center;
+    gap: 3px;
   }
-  .captured b {
-    text-decoration: line-through;
-  }
-  .captured :global(.icon) {
-    position: absolute;
-    top: -0.5rem;
-    right: -0.5rem;
-    width: 1rem;
-    height: 1rem;
-    border-radius: 50%;
-    background: var(--violation);
-    color: var(--raised);
-  }
-  .movable :global(:is([data-letter], [data-seat])) {
+  .movable :global([data-seat]) {
     cursor: pointer;
   }
   .movable :global([data-seat]:hover) {
     background: var(--sunk);
-  }
-  .movable .slip:hover,
-  .picked {
-    outline: 2px solid var(--on-valley);
-    outline-offset: 1px;
-  }
-  .fates {
-    --focus: var(--action);
-    position: absolute;
-    top: calc(100% + 4px);
-    left: 50%;
-    width: max-content;
-    max-width: 15rem;
-    padding: 2px var(--s-1) var(--s-1);
-    font-size: var(--text-1);
-    text-align: center;
-    transform: translateX(-50%);
-  }
-  .fates div {
-    display: grid;
-    grid-auto-flow: column;
-    gap: var(--s-1);
   }
   .spot {
     position: absolute;
     inset: 1px;
     border: 3px solid;
     border-radius: var(--r-control);
-    animation: appear var(--t-seal);
   }
   .filmed {
     --t-charge: 1800ms;
+    --t-walk: 1400ms;
   }
-  .filmed .slip {
-    animation: walk 1.4s ease-in-out;
+  .filmed .lanes {
+    overflow: visible;
   }
-  .filmed .captured :global(.icon) {
-    width: 1.6rem;
-    height: 1.6rem;
-    margin: -0.4rem;
-    animation: appear var(--t-move) 1.3s backwards;
-  }
-  @keyframes walk {
-    from {
-      transform: translate(var(--from-x), var(--from-y)) scale(0.6);
-    }
-  }
-  @keyframes appear {
-    from {
-      opacity: 0;
+  @media (max-width: 36rem) {
+    .lanes {
+      padding-left: 3px;
     }
   }
 </style>

@@ -17,7 +17,7 @@
     bind:value={() => analysis.game, (game: Analysis['game']) => analysis.switchTo(game)}
   >
     {#each games as game (game)}<option value={game}>
-        {analysis.nameOf(game)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}
+        {analysis.nameOf(game, cast)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}
       </option>{/each}
   </select>
 {/if}

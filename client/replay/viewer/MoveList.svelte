@@ -8,7 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import { isHold, lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
 
@@ -70,15 +70,9 @@
     head.go(seqOfLine(line));
   }
 
-  /** What is written under a move: the rule that it broke, and what it decided. */
-  function notesOn({ fault, events, stops }: MoveLine): readonly Stop[] {
-    const notes = stops.filter(({ icon }) => icon !== undefined || events.length === 0);
-    if (fault !== undefined && fault.world !== true) {
-      const words = () => m.rule_broken({ name: ruleWords(fault.rule) });
-      notes[notes.findIndex(({ icon }) => icon === 'warn')] = { seq: fault.seq, icon: 'warn', words };
-    }
-    return led ? notes.filter(({ seq }) => seq <= head.seq) : notes;
-  }
+  /** Signs for what a move decided, or that it broke a rule. The caption has the words. */
+  const signsOf = ({ stops }: MoveLine): readonly Stop[] =>
+    stops.filter(({ icon, seq }) => icon !== undefined && (!led || seq <= head.seq));
 </script>
 
 <div class="box" bind:this={box} bind:clientHeight={height}>
@@ -96,53 +90,44 @@
       } = line}
       {@const seat = moverIn(line)}
       {@const isCurrent = from + i === current}
-      {@const turns = !led && stops.length > 0 && position.track.log === null}
       <li class:side={first > shared}>
         <button
-          class={['bare-button', { turns, captured: event?.type === 'captured' }]}
+          class={['bare-button', { wrong: line.fault, red: event && (event.type === 'captured' || isHold(event)) }]}
           aria-current={isCurrent ? 'step' : undefined}
           tabindex={isCurrent ? 0 : -1}
           onclick={() => head.go(seqOfLine(line))}
           onkeydown={press}
         >
           <span class="seq" aria-hidden="true">{from + i || ''}</span>
-          <span class="who">
-            {#if seat !== null}<Badge {seat} />
-            {:else if event !== undefined}<Icon name={event.type === 'captured' ? 'close' : 'slip'} />{/if}
+          <span class="who">{#if seat !== null}<Badge {seat} />{/if}</span>
+          <span class="move breaks">
+            {#if first === 0}{m.move_start()}
+            {:else if event !== undefined}{game.words(line, as, cast)}
+            {:else}{cast.sentence(stops[0]?.words(cast) ?? '')}{/if}
+            {#if replaces}<i>{m.move_changed()}</i>{/if}
           </span>
-          <span class="told breaks">
-            {#if first === 0}<span class="move">{m.move_start()}</span>
-            {:else}
-              {#if event !== undefined}<span class="move">{game.words(line, as, cast)}</span>{/if}
-              {#each notesOn(line) as { icon, words }, n (n)}
-                <span class={icon ? ['mark', icon] : 'remark'}>
-                  {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
-                  {:else if icon}<Icon name={icon} />{/if}
-                  {cast.sentence(words(cast))}
-                </span>
-              {/each}
-            {/if}
+          <span class="signs">
+            {#each signsOf(line) as { icon = 'warn', words }, n (n)}
+              <span class={icon}>
+                {#if icon === 'diamond'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+                {:else}<Icon name={icon} />{/if}
+                {#if event !== undefined}<span class="hidden">{cast.sentence(words(cast))}</span>{/if}
+              </span>
+            {/each}
           </span>
-          {#if replaces}<i>{m.move_changed()}</i>
-          {:else if turns}<span class="dot" title={m.move_turning()}>
-              <span class="hidden">{m.move_turning()}</span>
-            </span>{/if}
         </button>
         {#each dropped as one (one)}
           <p class="breaks"><s>{analysis.played.words(one, as, cast)}</s> <i>{m.move_dropped()}</i></p>
         {/each}
         {#each attempts.filter(({ seq }) => lineIndexAt(lines, seq) === from + i) as { seat: by, rule }, n (n)}
-          <p class="mark warn breaks">
-            <Icon name="warn" />{m.move_blocked({ who: cast.label(by), name: ruleWords(rule) })}
+          <p class="warn breaks">
+            {m.move_blocked({ who: cast.label(by), name: ruleWords(rule) })}
           </p>
         {/each}
         {#each branches.filter(({ after }) => lineIndexAt(lines, after) === from + i) as branch (branch.game)}
           <button class="bare-button branch" onclick={() => analysis.show(branch.game, seqOfLine(branch.move))}>
             <span class="who"><Icon name="fork" /></span>
-            <span class="told breaks">
-              <span><b>{analysis.nameOf(branch.game)}</b> · {branch.game.words(branch.move, as, cast)}</span>
-              <i>{branch.game.result(cast)}</i>
-            </span>
+            <span class="breaks"><b>{analysis.nameOf(branch.game, cast)}</b> {branch.game.result(cast)}</span>
           </button>
         {/each}
       </li>
@@ -165,11 +150,11 @@
     grid-template-columns: minmax(1.5rem, auto) 1.25rem minmax(0, 1fr) auto;
     gap: 0.4rem;
     align-content: center;
-    padding: 3px var(--s-2) 3px 0;
+    padding: var(--s-1) var(--s-2) var(--s-1) 0;
     border-left: 4px solid transparent;
     outline-offset: -2px;
-    color: var(--ink-2);
-    font: var(--text-1) / 1.25rem var(--font-body);
+    color: var(--ink);
+    font: var(--text-2) / 1.25rem var(--font-body);
     text-align: left;
   }
   li button:hover {
@@ -194,59 +179,32 @@
   li button[aria-current] {
     border-left-color: var(--action);
     background: var(--sunk);
-    color: var(--ink);
+    font-weight: 600;
   }
   .seq {
     color: var(--ink-3);
     font-variant-numeric: tabular-nums;
     text-align: right;
   }
-  .who :global(:is(.badge, .icon)),
-  .mark :global(.icon) {
+  .signs {
+    display: flex;
+  }
+  li :global(:is(.badge, .icon)) {
     display: block;
-    flex: none;
     width: 1.25rem;
     height: 1.25rem;
   }
-  .told {
-    display: grid;
-    justify-items: start;
-    gap: 2px;
-  }
-  .turns .move {
-    color: var(--ink);
-    font-weight: 600;
-  }
-  .captured .who,
-  .captured .move {
+  .red .move {
     color: var(--captured);
   }
-  .remark {
-    font: var(--text-2) / 1.2 var(--font-body);
-  }
-  .mark {
-    display: flex;
-    gap: var(--s-1);
-    padding: 2px 0.4rem 2px 3px;
-    border-radius: var(--r-paper);
-    color: var(--ink);
+  .wrong {
+    background: var(--violation-soft);
   }
   .warn {
-    background: var(--violation-soft);
     color: var(--violation);
   }
-  .diamond {
-    background: var(--chosen-soft);
-  }
   .eye {
-    background: var(--known-soft);
     color: var(--known);
-  }
-  .dot {
-    height: 0;
-    margin-top: 7px;
-    border: 3px solid var(--line);
-    border-radius: 50%;
   }
   i {
     color: var(--ink-2);

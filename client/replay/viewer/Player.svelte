@@ -22,8 +22,10 @@
 
     /** Shown in place of the board. */
     picture?: Snippet | undefined;
+    /** More controls. */
+    children?: Snippet;
   }
-  let { game, head, as = 'all', led = false, controls = true, picture }: Props = $props();
+  let { game, head, as = 'all', led = false, controls = true, picture, children }: Props = $props();
 
   const cast = castHere();
 
@@ -33,11 +35,11 @@
 <div class="player" role="group" aria-label={m.replay_stage()}>
   <div class="picture">
     {#if picture}{@render picture()}
-    {:else}<PositionBoard {position} />{/if}
+    {:else}<PositionBoard {position} still={!controls} />{/if}
   </div>
   <div class="helm">
-    <div class="told"><Caption {position} {led} /></div>
-    {#if controls}<Controls {position} {led} />{/if}
+    <div class="told"><Caption {position} quiet={led} /></div>
+    {#if controls}<Controls {position} veiled={led} {children} />{/if}
   </div>
 </div>
 
@@ -66,9 +68,9 @@
   }
   /* Most captions fit this height, so the board seldom changes its size. */
   .told {
-    min-height: 8.2em;
+    min-height: 5em;
     padding: 0.3em 0.8em 0;
-    font-size: var(--caption, var(--text-2));
+    font-size: var(--caption, var(--text-3));
   }
   /* On a phone held sideways, the caption goes beside the board. */
   @media (max-height: 500px) and (min-width: 38rem) {

@@ -1,13 +1,14 @@
 <script lang="ts">
   import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-  import { countUpTo, valueAt } from '../../../shared/engine/replay/value-timeline.ts';
+  import { endOfMove } from '../../../shared/engine/replay/steps.ts';
+  import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { viewerProtocol } from '../../protocol.ts';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import type { Analysis } from './analysis.svelte.ts';
   import GameBoard from './GameBoard.svelte';
-  import LetterButtons from './LetterButtons.svelte';
-  import { lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
+  import { keyOf, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
   import type { Position } from './position.svelte.ts';
   import SeatTable from './SeatTable.svelte';
 
@@ -17,17 +18,19 @@
     analysis?: Analysis | undefined;
     /** A tap delivers a letter, as in a puzzle, instead of offering its fates. */
     tapDelivers?: boolean;
+    /** Nothing on it can be pressed. */
+    still?: boolean;
   }
-  let { position, analysis, tapDelivers = false }: Props = $props();
+  let { position, analysis, tapDelivers = false, still = false }: Props = $props();
 
-  const { game, head, track, halts, seq, last, story } = $derived(position);
+  const { game, head, track, lines, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
   const standings = $derived(index && game.part.standings(index));
   const battle = $derived(seq === last && !game.isOpen ? (story?.battle ?? null) : null);
-  const since = $derived(game.side && seq > game.side.line.from ? seq : (halts[countUpTo(halts, seq - 1) - 1] ?? 0));
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
   /** A player sends the letters of one move together, and never sees only the first of them gone. */
   const shown = $derived(Math.max(seq, position.line?.last ?? 0));
+  const moment = $derived(index === null ? seq : endOfMove(index, shown));
 
   /** On a player's table, a seat is the vanguard's for as long as the letter in hand from it is. */
   function isVanguards(seat: Seat): boolean {
@@ -40,6 +43,7 @@
     return !!letter && game.session.protocol.words.vanguard?.wrote(letter) === true;
   }
   const players = castHere();
+  const { Table } = viewerProtocol().replay ?? {};
   const names = $derived.by(() => {
     if (!('fort' in game.setting)) return players.names;
     const yesterdays = seatsOf(game.setting.armies).filter(isVanguards);
@@ -50,9 +54,11 @@
     () => names,
   );
 
-  function onletter({ letter, captured }: RoadLetter): void {
+  function onletter(one: RoadLetter): void {
+    if (analysis === undefined) return;
     head.pause();
-    if (tapDelivers && !captured) void analysis?.play({ type: 'deliver', letter: letter.id });
+    if (!tapDelivers) analysis.letter = analysis.letter && keyOf(analysis.letter) === keyOf(one) ? null : one;
+    else if (one.fate !== 'captured') void analysis.play({ type: 'deliver', letter: one.letter.id });
   }
 
   function ask(seat: Seat): void {
@@ -62,8 +68,18 @@
   }
 </script>
 
-{#snippet fates({ letter, captured }: RoadLetter)}
-  {#if analysis}<LetterButtons {analysis} letter={letter.id} except={captured ? 'capture' : undefined} />{/if}
+{#snippet table(room: number)}
+  {#if Table && index && game.verdict && game.account}
+    <Table
+      {index}
+      verdict={game.verdict}
+      account={game.account}
+      seq={moment}
+      events={position.line?.events ?? []}
+      {room}
+      onpick={still || tapDelivers ? undefined : (to: number) => head.go(position.seqOfMoveAt(to))}
+    />
+  {/if}
 {/snippet}
 
 {#if track.log !== null}
@@ -72,10 +88,11 @@
   <GameBoard
     setting={game.setting}
     standing={(seat) => standings?.(seat, seq) ?? null}
-    letters={battle === null ? lettersOnRoads(index, seq, head.moment, since) : []}
+    letters={battle === null ? lettersOnRoads(index, moment, lines[position.move]?.first ?? seq) : []}
     {down}
     {battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
-    hand={analysis && { fates: tapDelivers ? undefined : fates, onseat: ask, onletter }}
+    table={Table && !game.isPlain(players) ? table : undefined}
+    hand={analysis && { picked: analysis.letter ? keyOf(analysis.letter) : undefined, onseat: ask, onletter }}
   />
 {/if}

@@ -2,11 +2,12 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
-  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
+  import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
+  import { recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
   import { nameMoments, offerGoTo } from '../../ui/parts/event-target.ts';
-  import Icon from '../../ui/parts/Icon.svelte';
+  import Dialog from '../../ui/parts/Dialog.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import Soon from '../../ui/parts/Soon.svelte';
   import { viewerProtocol } from '../../protocol.ts';
@@ -15,24 +16,23 @@
   import { Analysis } from './analysis.svelte.ts';
   import Commentary from './Commentary.svelte';
   import Controls from './Controls.svelte';
-  import DiagramPanel from './DiagramPanel.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import KeyList from './KeyList.svelte';
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import { keepOwnLines, sideLinesOf } from './own-lines.ts';
-  import PaneTabs, { type Pane } from './PaneTabs.svelte';
+  import Picture, { PICTURES, type Shown } from './Picture.svelte';
+  import PicturePicker from './PicturePicker.svelte';
   import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
-  import PositionBoard from './PositionBoard.svelte';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
   import { keepAddress } from './sync-address.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import VerdictPanel from './VerdictPanel.svelte';
 
-  /** One screen for studying a game and its side lines: the result, the board, the diagram and the moves. */
+  /** One screen for studying a game and its side lines: the result, one picture, its caption and the moves. */
   interface Props {
     /** The game as played, and its playhead. Another game makes another component. */
     game: ReplayedGame;
@@ -54,7 +54,8 @@
     presents?: boolean;
     /** Buttons that leave the replay. A phone shows only their icons. */
     exits?: Snippet;
-    /** Things to do with the game on screen. A debrief has none, because its class may not have released the game. */
+    /** Share, and the menu's things to do with the game. A debrief has neither, because its class may not have released it. */
+    share?: Snippet;
     actions?: Snippet;
   }
   let {
@@ -69,6 +70,7 @@
     presenter,
     presents = false,
     exits,
+    share,
     actions,
   }: Props = $props();
 
@@ -105,17 +107,14 @@
       hidesFuture: analysis.hidesFuture,
     };
   });
-  const id = $props.id();
-  const Facts = replay?.Facts;
   const cast = castHere();
-  const wide = new MediaQuery('print, (min-width: 1000px) and (min-height: 501px)');
+  const wide = new MediaQuery('(min-width: 62rem)');
   const printed = new MediaQuery('print');
 
   const led = $derived(presenter?.follows === true);
   const veiled = $derived(led || analysis.hidesFuture);
   const position = new Position(() => ({ game, head, as, cast }));
   const withheld = $derived(veiled && position.move < position.moves);
-  offerGoTo((seq) => head.go(seq));
   nameMoments((seq) => game.momentWords(seq));
   const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
   const analyser = $derived(led || whole === null ? undefined : analysis.analyser);
@@ -125,37 +124,34 @@
     if (led) untrack(() => analysis.leave());
   });
 
-  const panes = $derived.by(() => {
-    const offered: Record<Pane, boolean> = {
-      moves: true,
-      diagram: !wide.current && whole !== null,
-      verdict: whole !== null && !withheld,
-      facts: whole !== null && Facts !== undefined && !game.followsPlan && !game.isPlain(cast),
-    };
-    return (Object.keys(offered) as Pane[]).filter((one) => offered[one]);
-  });
-  let asked = $state<Pane>('moves');
-  const pane = $derived(panes.includes(asked) && !printed.current ? asked : 'moves');
-  let listing = $state(false);
-  let comment = $state<HTMLElement>();
-  let paneBox = $state<HTMLElement>();
+  let wanted = $state<Shown>(PICTURES.find((one) => one === recall('replay-picture')) ?? 'board');
+  const shown = $derived(printed.current ? 'both' : wanted === 'both' && !wide.current ? 'board' : wanted);
+  const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
+  const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
+  let dialog = $state<'keys' | 'verdict' | null>(null);
+  let panel = $state<HTMLElement>();
 
-  /** On a phone, the pane lies below the board. */
-  function pick(one: Pane): void {
-    asked = one;
-    if (!wide.current) void tick().then(() => paneBox?.scrollIntoView({ block: 'end' }));
+  offerGoTo((seq) => {
+    dialog = null;
+    head.go(seq);
+  });
+
+  function show(one: Shown): void {
+    wanted = one;
+    remember('replay-picture', one);
   }
 
+  /** On a phone, the list lies below the board. */
   function ask(): void {
     analysis.isAsking = !asking;
-    if (asking && !wide.current) comment?.scrollIntoView({ block: 'start' });
+    if (asking && !wide.current) void tick().then(() => panel?.scrollIntoView({ block: 'end' }));
   }
 
   function press(event: KeyboardEvent): void {
-    const shortcut = shortcutOf(event, wide.current && pane === 'moves');
+    const shortcut = shortcutOf(event, wide.current);
     if (shortcut === null) return;
     event.preventDefault();
-    if (shortcut.type === 'keys') listing = true;
+    if (shortcut.type === 'keys') dialog = 'keys';
     else if (shortcut.type === 'rejoin') presenter?.onrejoin();
     else if (shortcut.type === 'ask') ask();
     else if (shortcut.type !== 'undo') runShortcut(shortcut, position);
@@ -170,97 +166,67 @@
   {#if replay?.PlayLive && !played.followsPlan}<replay.PlayLive session={played.session} id={stored} />{/if}
 {/snippet}
 
-{#snippet diagram()}
-  {#if whole !== null && veiled}
-    <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
-  {:else if whole !== null}
-    {#key whole}<DiagramPanel session={whole} {head} {name} />{/key}
-  {/if}
-{/snippet}
-
 {#if address?.isReading}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
   <div
-    class={[
-      'desk',
-      {
-        asking,
-        moving: pane === 'moves' && whole !== null,
-        one: whole === null,
-        sideline: game.side !== null && !analysis.isEmptyBoard,
-      },
-    ]}
+    class={['desk', { one: whole === null, sideline: game.side !== null && !analysis.isEmptyBoard }]}
     role="group"
     aria-label={m.replay_stage()}
     {@attach measureTop}
   >
     <div class="result row-2">
-      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} invitation={m.line_empty_words()} />
+      <ResultLine {position} {withheld} isEmptyBoard={analysis.isEmptyBoard} />
       {#if presents && game.side !== null}<p class="private">{m.why_only_you()}</p>{/if}
       {@render exits?.()}
+      {@render share?.()}
       <ReplayMenu
         {analysis}
         bind:as
         actions={actions && items}
         wide={wide.current}
         {led}
-        onkeys={() => (listing = true)}
+        hasPseudocode={facts !== undefined}
+        onverdict={isJudged ? () => (dialog = 'verdict') : undefined}
+        onkeys={() => (dialog = 'keys')}
       />
     </div>
-    {#if wide.current && whole !== null}<div class="side">{@render diagram()}</div>{/if}
-    <div class="picture"><PositionBoard {position} analysis={analyser && analysis} /></div>
+    <div class="picture"><Picture {position} {shown} {veiled} {name} analysis={analyser && analysis} /></div>
+    <div class="comment"><Commentary {position} {analysis} {led} onmoves={analyser && ask} /></div>
+    <div class="side">
+      {#if analyser !== undefined && asking}
+        <section class="panel screen-only" aria-label={m.line_other()} bind:this={panel}>
+          <Later part={async () => (await analyser.load()).moves()}>
+            {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
+          </Later>
+        </section>
+      {:else if facts !== undefined && whole !== null && pseudocode.shown}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+        <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
+          <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
+        </section>
+      {/if}
+      <div class="moves"><Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon></div>
+    </div>
     <div class="helm">
-      <Controls {position} led={veiled}>
-        {#if analyser !== undefined}
-          <button class="button ask" aria-expanded={asking} onclick={ask}>
-            <Icon name="fork" />{m.line_ask()}
-          </button>
-        {/if}
+      <Controls {position} {veiled}>
+        {#if whole !== null}<PicturePicker bind:shown={() => shown, show} roomy={wide.current} />{/if}
       </Controls>
     </div>
-    <div class="comment" bind:this={comment}><Commentary {position} {analysis} {led} isLocal={stored !== null} /></div>
-    {#if analyser !== undefined && asking}
-      <section class="what-if screen-only" aria-label={m.line_ask()}>
-        <Later part={async () => ({ default: (await analyser.load()).WhatIf })}>
-          {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
-        </Later>
-      </section>
-    {/if}
-    <PaneTabs {id} {panes} {pane} onpick={pick} />
-    {#key pane}
-      <div
-        class="pane"
-        {id}
-        role="tabpanel"
-        aria-labelledby="{id}-{pane}"
-        tabindex={pane === 'moves' ? -1 : 0}
-        bind:this={paneBox}
-      >
-        {#if pane === 'diagram'}{@render diagram()}
-        {:else if pane === 'moves'}<Soon now={printed.current}>
-            <MoveList {position} {analysis} {blocked} led={veiled} />
-          </Soon>
-        {:else if whole !== null}
-          <div class="prose stack-3">
-            {#if pane === 'verdict'}<VerdictPanel {position} session={whole} />
-            {:else if Facts}<Facts index={whole.index} seq={head.seq} led={veiled} />{/if}
-          </div>
-        {/if}
-      </div>
-    {/key}
-    {#if printed.current && whole !== null && !withheld}
-      <div class="prose stack-3"><VerdictPanel {position} session={whole} /></div>
-    {/if}
+    {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {position} /></div>{/if}
   </div>
 {/if}
-{#if listing}<KeyList bind:open={listing} hasPresenter={presenter !== undefined} />{/if}
+{#if dialog !== null}
+  <Dialog title={dialog === 'keys' ? m.replay_keys() : m.verdict_heading()} onclose={() => (dialog = null)}>
+    {#if dialog === 'keys'}<KeyList hasPresenter={presenter !== undefined} />{:else}<VerdictPanel {position} />{/if}
+  </Dialog>
+{/if}
 
 <style>
   .result {
     grid-area: result;
     padding: var(--s-1) var(--s-3);
-    background: var(--paper);
+    border-bottom: 1px solid var(--edge);
   }
   .result > :global(.button) {
     flex: none;
@@ -275,120 +241,52 @@
     line-height: 1.2;
   }
   .picture {
-    grid-area: board;
-  }
-  .side {
-    grid-area: diagram;
-  }
-  .pane {
-    grid-area: pane;
-    outline-offset: -2px;
+    grid-area: picture;
+    background: var(--raised);
   }
   .comment {
     grid-area: comment;
   }
+  .side {
+    grid-area: side;
+    background: var(--raised);
+  }
   .helm {
     grid-area: helm;
-  }
-  .what-if {
-    grid-area: what-if;
-  }
-  .picture,
-  .side,
-  .comment,
-  .what-if,
-  .helm {
-    border-top: 1px solid var(--edge);
-  }
-  .what-if,
-  .helm {
     background: var(--paper);
   }
-  .ask {
-    flex: none;
-    gap: var(--s-1);
-    padding: 0 var(--s-2);
-    font-size: var(--text-2);
-  }
-  .ask[aria-expanded='true'] {
-    border-color: var(--action);
-    background: var(--sunk);
-  }
-  .moment {
-    display: flex;
-    height: 100%;
-  }
-  .prose {
-    grid-template-columns: minmax(0, 1fr);
-    padding: var(--s-3);
-    font-size: var(--text-2);
-  }
-  .pane .prose :global(dl) {
-    grid-template-columns: minmax(0, 1fr);
+  .comment,
+  .helm {
+    border-top: 1px solid var(--edge);
   }
   @media screen {
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
-      --board: clamp(17rem, var(--screen) - 19rem, 30rem);
-      /* How much of the board stays at the top of a phone's screen. */
-      --stuck: 0px;
+      --board: clamp(21rem, var(--screen) - 16.5rem, 36rem);
       display: grid;
       grid-template:
-        'result' minmax(3.25rem, auto) 'board' var(--board) 'helm' auto 'comment' auto 'what-if' auto 'tabs' auto
-        'pane' max(12rem, 100svh - var(--stuck) - var(--foot, 0px) - 6.25rem) / minmax(0, 1fr);
-      background: var(--raised);
+        'result' minmax(3.25rem, auto) 'picture' var(--board) 'comment' auto 'side' auto
+        'helm' auto / minmax(0, 1fr);
     }
-    .picture,
-    .what-if,
-    .pane {
+    .panel {
       position: relative;
-      overflow: auto;
+      border-block: 1px solid var(--edge);
+      background: var(--paper);
+      scroll-margin-bottom: 6rem;
     }
-  }
-  @media screen and (max-width: 999.9px) and (min-height: 501px) {
-    /* The valley needs the room more than it needs a steady height. */
-    .picture :global(.note:empty) {
-      display: none;
-    }
-    .one {
-      --board: max(21rem, var(--screen) - 14.5rem);
+    .moves {
+      height: max(12rem, 100svh - var(--board) - var(--foot, 0px) - 5.75rem);
     }
     .helm {
       position: sticky;
       z-index: 2;
-      top: calc(var(--pinned, 0px) + var(--stuck));
       bottom: var(--foot, 0);
-      border-bottom: 1px solid var(--edge);
-    }
-    .comment,
-    :is(.comment, .what-if) :global(:is(button, select, input, form)) {
-      scroll-margin-top: calc(var(--pinned, 0px) + var(--board) + 3.5rem);
     }
   }
-  /* The moves scroll under the board, so that each is seen as it is made. */
-  @media screen and (max-width: 999.9px) and (min-height: 620px) {
-    .desk.moving {
-      --stuck: var(--board);
-    }
-    .moving .picture {
-      position: sticky;
-      z-index: 2;
-      top: var(--pinned, 0);
-    }
-  }
-  @media (max-width: 999.9px), (max-height: 500.9px) {
+  @media not all and (min-width: 62rem) {
     .result {
       gap: var(--s-1);
       padding-right: var(--s-1);
-    }
-    .result > :global(.menu > .button) {
-      width: 5.25rem;
-      padding: 0 var(--s-1);
-      font-size: var(--text-1);
-      line-height: 1.1;
-    }
-    .result > :global(.menu > .button .icon) {
-      display: none;
     }
     .result > :global(.button) {
       gap: 0;
@@ -396,61 +294,71 @@
       padding: 0;
       font-size: 0;
     }
+    /* The valley needs the room more than it needs a steady height. */
+    .picture :global(.camps:first-child .note:empty) {
+      display: none;
+    }
+    /* The moves scroll under the board, so that each is seen as it is made. */
+    @media screen and (min-height: 620px) {
+      .desk:not(.one) .picture {
+        position: sticky;
+        z-index: 2;
+        top: var(--pinned, 0);
+      }
+      .desk :is(.comment, .panel) :global(:is(button, select, input)) {
+        scroll-margin-block: calc(var(--pinned, 0px) + var(--board)) 6rem;
+      }
+    }
   }
   /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
-  @media screen and (max-height: 500px) and (min-width: 35rem) {
+  @media screen and (max-height: 500px) and (min-width: 36rem) {
     .desk {
-      grid-template:
-        'board result' auto 'board helm' auto 'board comment' auto 'board what-if' auto 'board tabs' auto
-        'board pane' 15rem / minmax(0, 1fr) 20rem;
+      grid-template: 'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr) 20rem;
     }
     .picture {
       position: sticky;
       top: 0;
-      height: max(16.5rem, var(--screen));
+      height: max(19rem, var(--screen));
     }
   }
-  @media screen and (min-width: 1000px) and (min-height: 501px) {
+  @media screen and (min-width: 62rem) {
     .desk {
       grid-template:
-        'result result result' 4.25rem 'diagram board tabs' auto 'diagram board pane' minmax(0, 2fr)
-        'diagram board pane' minmax(0, 2.6fr) 'comment comment pane' 6.25rem
-        'comment comment helm' auto / minmax(0, 1fr) minmax(0, 1fr) clamp(22rem, 30%, 34rem);
+        'result result' minmax(3.75rem, auto) 'picture side' minmax(0, 1fr) 'comment side' minmax(7.5rem, auto)
+        'helm helm' auto / minmax(0, 1fr) clamp(20rem, 27%, 30rem);
       /* Below the least height, the board no longer fits and the page scrolls. */
-      height: max(33rem, var(--screen));
+      height: max(38rem, var(--screen));
     }
-    .desk.asking {
-      grid-template-areas:
-        'result result result' 'diagram board tabs' 'diagram board pane' 'diagram board what-if'
-        'comment comment what-if' 'comment comment helm';
+    .picture {
+      position: static;
+      height: auto;
     }
-    .one .picture {
-      grid-column: 1 / 3;
+    .side {
+      display: flex;
+      flex-direction: column-reverse;
+      border-left: 1px solid var(--edge);
     }
-    .side,
     .picture,
-    .comment {
-      border-right: 1px solid var(--edge);
+    .side {
       /* A change inside one part doesn't lay out the whole grid again. */
       contain: strict;
     }
+    .moves {
+      flex: 2 1 0;
+      min-height: 0;
+    }
+    .panel {
+      flex: 3 1 0;
+      overflow: auto;
+      border-bottom: 0;
+    }
   }
-  @media (min-width: 1000px) and (pointer: fine) {
+  @media (min-width: 62rem) and (pointer: fine) {
     .desk {
+      --touch: 2.5rem;
+    }
+    .panel {
       --touch: 2.125rem;
-    }
-    .desk :global(.select) {
-      font-weight: 400;
-    }
-    .desk :global(.button:not(.square, .sign)) {
-      padding: 0 0.6rem;
-      font-size: var(--text-1);
-    }
-  }
-  @media print {
-    .picture {
-      position: relative;
-      height: 24rem;
     }
   }
 </style>

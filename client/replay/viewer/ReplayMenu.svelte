@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import { isFramed } from '../../platform/browser/base.ts';
   import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -19,10 +20,13 @@
     /** The viewpoint has room beside the menu. */
     wide: boolean;
     led: boolean;
+    /** Undefined while there is no verdict to show. */
+    onverdict: (() => void) | undefined;
+    hasPseudocode: boolean;
     onkeys: () => void;
     actions: Snippet | undefined;
   }
-  let { analysis, as = $bindable(), wide, led, onkeys, actions }: Props = $props();
+  let { analysis, as = $bindable(), wide, led, onverdict, hasPseudocode, onkeys, actions }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -61,7 +65,6 @@
 <svelte:window onpointerdown={leave} onfocusin={leave} onkeydown={press} />
 
 {#snippet viewpoint()}
-  {#if !led}<LinePicker {analysis} />{/if}
   {#if game.session.kind === 'record'}
     <label class="spread screen-only">
       {m.replay_as()}
@@ -79,10 +82,15 @@
 
 {#if wide}{@render viewpoint()}{/if}
 <div class="menu screen-only" bind:this={root}>
-  <button class="button" aria-expanded={open} aria-controls={id} bind:this={opener} onclick={() => (open = !open)}>
-    <Icon name="menu" />{m.replay_tools()}
+  <button class="button square" aria-label={m.replay_tools()} title={m.replay_tools()} aria-expanded={open} aria-controls={id} bind:this={opener} onclick={() => (open = !open)}>
+    <Icon name="menu" />
   </button>
   <div class="items floating" class:open {id}>
+    {#if !wide}{@render viewpoint()}{/if}
+    {#if !led}<LinePicker {analysis} />{/if}
+    {#if onverdict}
+      <button class="button" onclick={closing(onverdict)}><Icon name="rules" />{m.verdict_heading()}</button>
+    {/if}
     {@render actions?.()}
     {#if game.side !== null && !isFramed()}
       <button class="button" onclick={closing(() => analysis.remove([game]))}>
@@ -98,7 +106,6 @@
         <Icon name="bin" />{m.line_clear()}
       </SureButton>
     {/if}
-    {#if !wide}{@render viewpoint()}{/if}
     <label class="spread">
       {m.replay_speed()}
       <select class="select" bind:value={head.speed}>
@@ -112,6 +119,11 @@
         bind:checked={() => analysis.hidesFuture, hide}
       />
     </label>
+    {#if hasPseudocode}
+      <label class="spread tap-line">
+        {m.replay_pseudocode()}<input class="small-tick-box" type="checkbox" bind:checked={pseudocode.shown} />
+      </label>
+    {/if}
     <button class="button keys" onclick={closing(onkeys)}><Icon name="ask" />{m.replay_keys()}</button>
   </div>
 </div>

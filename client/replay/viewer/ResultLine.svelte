@@ -1,57 +1,45 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
-  import type { Position } from './position.svelte.ts';
   import { sentences } from '../../ui/words/text.ts';
+  import type { Position } from './position.svelte.ts';
+  import { questionOf } from './questions.ts';
 
-  /** How the game ended, and why. The verdict has the cause in full. `withheld`: the reader mustn't know yet. */
-  interface Props {
-    position: Position;
-    withheld: boolean;
-    isEmptyBoard: boolean;
-    /** Stands in for the cause while an empty board's game is open. */
-    invitation?: string;
-  }
-  let { position, withheld, isEmptyBoard, invitation = '' }: Props = $props();
+  /** How the game ended, or a side line's question and its answer. `withheld`: the reader mustn't know the result yet. */
+  let { position, withheld, isEmptyBoard }: { position: Position; withheld: boolean; isEmptyBoard: boolean } = $props();
 
   const cast = castHere();
   const { game, story, track } = $derived(position);
   const side = $derived(isEmptyBoard ? null : game.side);
-  const corrects = $derived(side?.line.corrects ?? []);
+  const isBroken = $derived(story?.upset === 'broken');
 
-  function titled(result: string): string {
-    if (side === null) return result;
-    if (corrects.length === 0) return m.line_result({ result });
-    const isDry = side.played.account?.blame.some(({ seq, world }) => world && corrects.includes(seq));
-    return (isDry ? m.why_dry : m.why_corrected)({ result });
-  }
-
-  const details = $derived.by(() => {
-    if (side === null)
-      return game.isOpen && story?.upset !== 'broken' ? [invitation] : (story?.cause.map(cast.sentence) ?? []);
-    const before = side.played.result(cast);
-    const change = corrects.length === 0 && game.firstChange;
-    return [
-      before === game.result(cast)
-        ? m.why_same_result()
-        : m.dawn_sentence({ words: m.why_played_result({ result: before }) }),
-      change && m.line_change({ move: game.lines('all').indexOf(change), words: game.words(change, 'all', cast) }),
-      corrects.length > 1 && m.why_several({ count: corrects.length }),
-    ];
+  /** What else a reader should know, to trust the answer. */
+  const aside = $derived.by(() => {
+    if (side === null) return '';
+    const { played, line } = side;
+    const first = game.firstChange?.first ?? 0;
+    const mends = !line.corrects && !game.isOpen && played.account?.mistakes.some(({ seq }) => seq > first);
+    const isSame = !game.isOpen && played.gist(cast) === game.gist(cast);
+    const before = isSame ? m.why_same_result() : m.why_played_result({ result: played.result(cast) });
+    return sentences([line.more ? m.line_more() : mends && m.line_mends(), before]);
   });
 </script>
 
 <div class="breaks" aria-live="polite">
   {#if track.log !== null}
-    <h2>{titled(m.replay_seen_by({ who: cast.label(track.log.seat) }))}</h2>
-    <p>{m.replay_only_own({ who: cast.label(track.log.seat) })}</p>
+    <h2>{m.replay_seen_by({ who: cast.label(track.log.seat) })}</h2>
+  {:else if side !== null}
+    <h2>{questionOf(game, cast)}</h2>
+    {#if !withheld && story !== null}
+      <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b> {aside}</p>
+    {/if}
   {:else if withheld}
     <p>{m.replay_result_later()}</p>
   {:else if story === null}
     <p>{game.failed ? m.replay_judge_failed() : m.judging_short()}</p>
   {:else}
-    <h2 class:fault-text={story.upset === 'broken'}>{titled(game.result(cast))}</h2>
-    <p class:plain={side === null} data-cuts>{sentences(details)}</p>
+    <h2 class:fault-text={isBroken}>{game.result(cast)}</h2>
+    {#if game.isOpen && position.moves === 0}<p>{m.line_empty_words()}</p>{/if}
   {/if}
 </div>
 
@@ -61,29 +49,22 @@
     min-width: 0;
   }
   h2 {
-    font: 700 var(--text-4) / 1.2 var(--font-display);
+    font: 600 var(--text-4) / 1.15 var(--font-display);
   }
   p {
     color: var(--ink-2);
-    font-size: var(--text-1);
-    line-height: 1.3;
+    font-size: var(--text-2);
+    line-height: 1.25;
   }
-  @media screen {
-    [data-cuts] {
-      display: -webkit-box;
-      overflow: hidden;
-      -webkit-box-orient: vertical;
-      -webkit-line-clamp: 2;
-      line-clamp: 2;
-    }
+  b:not(.fault-text) {
+    color: var(--ink);
   }
-  @media (max-width: 600px), (max-height: 500px) {
+  @media (max-width: 36rem), (max-height: 500px) {
     h2 {
-      font-size: var(--text-2);
+      font-size: var(--text-3);
     }
-    .plain {
-      -webkit-line-clamp: 1;
-      line-clamp: 1;
+    p {
+      font-size: var(--text-1);
     }
   }
 </style>

@@ -3,12 +3,18 @@
   import type { Standing } from './replay-part.ts';
 
   /** What stands under a name on a board without fog. At dawn, the army's `order` replaces the note. */
-  let { standing, order }: { standing: Standing | null | undefined; order?: string | undefined } = $props();
+  interface Props {
+    standing: Standing | null | undefined;
+    order?: string | undefined;
+    /** Only the note. */
+    brief?: boolean;
+  }
+  let { standing, order, brief = false }: Props = $props();
 
   const { title = '', label, detail = '', look, note } = $derived<Partial<Standing>>(standing ?? {});
 </script>
 
-{#if title !== '' || detail !== ''}
+{#if !brief && (title !== '' || detail !== '')}
   <p class={['page', look]}>
     <span>{title}</span>
     {#if detail !== ''}<span>

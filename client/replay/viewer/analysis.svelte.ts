@@ -1,23 +1,29 @@
 /** A game as played, its side lines, and which of them is on screen. The game as played never changes. */
 import type { Component } from 'svelte';
+import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import { sharedBy, sideLineOf, type Action } from '../../../shared/engine/replay/side-line.ts';
 import { endOfMove } from '../../../shared/engine/replay/steps.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
+import type { RoadLetter } from './letters-on-roads.ts';
 import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
 import { stampsOf } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
+import { answerTo, questionOf } from './questions.ts';
 
 /** What plays a protocol's side lines. It has the engine, so it loads on first use. */
 export interface Analyser {
   /** The game's events after an action at the event `seq`, or why it is impossible. */
   playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
-  /** Offers the moves that can be made at the playhead. */
-  readonly WhatIf: Component<{ analysis: Analysis; position: Position }>;
+  /** What could have gone otherwise in the move that consists of these events. */
+  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly { after: number; action: Action }[];
+  /** Lists every move that can be made at the playhead. */
+  readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
 }
 
 interface Shown {
@@ -59,6 +65,8 @@ export class Analysis {
   hidesFuture = $state(false);
   /** The seat whose move is being written out. */
   seat = $state<Seat | null>(null);
+  /** The letter that the reader has pressed. Moving the playhead lets go of it. */
+  letter = $derived.by((): RoadLetter | null => (void this.head.seq, null));
   error = $state.raw<(() => string) | null>(null);
   /** Is told of each change that the reader makes to the lines. */
   onchange?: (before: readonly ReplayedGame[], after: readonly ReplayedGame[]) => void;
@@ -112,13 +120,12 @@ export class Analysis {
       this.#shown = { game, head };
     }
     this.head.go(seq);
-    [this.seat, this.error] = [null, null];
+    [this.seat, this.letter, this.error] = [null, null, null];
   }
 
-  nameOf(game: ReplayedGame): string {
+  nameOf(game: ReplayedGame, cast: NamedCast): string {
     if (game.side === null) return m.why_as_played();
-    if (game.side.line.corrects) return m.line_corrected();
-    return (this.isEmptyBoard ? m.line_board_name : m.line_name)({ number: this.lines.indexOf(game) + 1 });
+    return this.isEmptyBoard ? m.line_board_name({ number: this.lines.indexOf(game) + 1 }) : questionOf(game, cast);
   }
 
   /** Shows another line at the same moment if they share it, at its end from the end, and otherwise where they part. */
@@ -148,15 +155,16 @@ export class Analysis {
     this.#playedHead.go(this.branches.find((one) => one.game === this.played)?.move.first ?? 0);
   }
 
-  async play(action: Action, after = this.seq): Promise<void> {
-    const [{ game, analyser }, played] = [this, this.played.session];
-    if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
+  /** Makes one move, and leaves the line open. */
+  play(action: Action, after = this.seq): Promise<void> {
     this.isAsking = action.type !== 'finish' || this.isEmptyBoard;
-    const engine = analyser.value ?? (await analyser.load().catch(() => null));
-    if (game !== this.game) return;
-    const events = engine?.playOn(game.session.record, after, action) ?? m.part_lost;
-    if (typeof events === 'function') this.error = events;
-    else this.#add(sideLineOf(played.record, events), 'end');
+    return this.#playWith((engine, record) => engine.playOn(record, after, action), action.type !== 'finish');
+  }
+
+  /** Changes one thing, and lets correct players finish. */
+  ask(action: Action): Promise<void> {
+    const { seq } = this;
+    return this.#playWith((engine, record) => answerTo(engine, record, seq, action), true);
   }
 
   finish(): Promise<void> {
@@ -164,10 +172,15 @@ export class Analysis {
     return this.play({ type: 'finish', like }, Infinity);
   }
 
-  correct(mistake: number): void {
-    this.show(this.played, mistake);
-    const line = this.played.correctionOf(mistake);
-    if (line !== null) this.#add(line, 'start');
+  /** Adds a line and shows it. It replaces the one on screen if it continues it, unless another has made the same moves already. */
+  add(made: ReplayedGame): void {
+    this.#remember();
+    const { game, lines } = this;
+    const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
+    const goesOn = game.side !== null && beginsWith(made, game);
+    if (known === undefined) this.#change(goesOn ? lines.map((one) => (one === game ? made : one)) : [...lines, made]);
+    const move = this.hidesFuture && !made.isOpen ? made.firstChange : made.lines('all').at(-1);
+    this.show(known ?? made, move ? seqOfLine(move) : 0);
   }
 
   remove(unwanted: readonly ReplayedGame[]): void {
@@ -208,16 +221,22 @@ export class Analysis {
     this.lines = lines;
   }
 
-  /** A line replaces the one on screen if it continues it. If another has made the same moves already, the reader follows that one. */
-  #add(line: SideLine, at: 'start' | 'end'): void {
-    const made = this.played.along(line);
-    if (made === null) return void (this.error = m.line_failed);
-    this.#remember();
-    const { game, lines } = this;
-    const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
-    const goesOn = game.side !== null && beginsWith(made, game);
-    if (known === undefined) this.#change(goesOn ? lines.map((one) => (one === game ? made : one)) : [...lines, made]);
-    const move = at === 'start' ? made.firstChange : made.lines('all').at(-1);
-    this.show(known ?? made, move ? seqOfLine(move) : 0);
+  async #playWith(
+    play: (engine: Analyser, record: SessionRecord) => ReturnType<Analyser['playOn']>,
+    isChange: boolean,
+  ): Promise<void> {
+    const [{ game, analyser }, played] = [this, this.played.session];
+    if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
+    const engine = analyser.value ?? (await analyser.load().catch(() => null));
+    if (game !== this.game) return;
+    const events = engine === null ? m.part_lost : play(engine, game.session.record);
+    if (typeof events === 'function') return void (this.error = events);
+    const line = sideLineOf(played.record, events);
+    const before = game.side?.line;
+    const keepsChange = before !== undefined && sharedBy(eventsOf(game), events) >= (game.firstChange?.first ?? 0);
+    const more = keepsChange && !this.isEmptyBoard && (isChange || before.more);
+    const made = this.played.along(more ? { ...line, more } : line);
+    if (made === null) this.error = m.line_failed;
+    else this.add(made);
   }
 }

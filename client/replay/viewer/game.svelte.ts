@@ -13,7 +13,7 @@ import { sentences } from '../../ui/words/text.ts';
 import { vanguardCast } from '../../ui/words/vanguard.ts';
 import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { followsPlan, replayFor } from './plan-game.ts';
-import { mistakeStop, type ReplayPart, type Stop } from './replay-part.ts';
+import { mistakeStop, type Phase, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
 import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
 import { moverOf } from './voice.ts';
@@ -89,14 +89,9 @@ export class ReplayedGame<S extends Session = Session> {
       seq: track.seqs.at(-1) ?? 0,
       words: (cast) => endingWords(this.story(cast)),
       reason: (cast) => {
-        const { cause = [], charge = null } = this.story(cast) ?? {};
-        // A side line's heading says what was changed, so its cause is told here.
         const [verdict, played] = [this.verdict, this.side?.played.verdict];
-        if (verdict && played) {
-          const why = this.part.contrast?.(session.index, verdict, played, cast) ?? cause.slice(0, 2);
-          return sentences(why.map(cast.sentence));
-        }
-        return this.followsPlan ? (cause[0] ?? null) : charge && cast.sentence(charge);
+        const contrast = verdict && played && this.part.contrast?.(session.index, verdict, played, cast);
+        return sentences((contrast ?? this.story(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
       },
     };
     return [...stops, ending];
@@ -121,6 +116,12 @@ export class ReplayedGame<S extends Session = Session> {
     if (story === null) return '';
     if (!this.isOpen || story.upset === 'broken') return story.headline.words;
     return this.verdict?.outcome === 'undecided' ? m.line_undecided() : story.outcome;
+  }
+
+  /** What two lines must share to have the same result, wherever each of them stops. */
+  gist(cast: NamedCast): string {
+    const story = this.story(cast);
+    return `${story?.outcome} ${story?.upset} ${story?.battle?.won ?? true}`;
   }
 
   /** Null until the game is judged. */
@@ -170,12 +171,21 @@ export class ReplayedGame<S extends Session = Session> {
     );
   }
 
-  /** The seqs of the moves that followed from a fault. */
-  consequences({ seq }: Violation): readonly number[] {
-    const { session, verdict, account } = this;
-    const chain = verdict && session.kind === 'record' ? this.part.consequences?.(session.index, verdict, seq) : null;
-    if (chain?.length) return chain;
-    return account?.mistakes.find((one) => one.seq === seq)?.sequels.map((one) => one.seq) ?? [];
+  /** In order. Nothing follows a breach of safety but another, and a seat has only what it has learned. */
+  phases(as: Viewpoint): readonly Phase[] {
+    const [{ session, account }, { log }] = [this, this.track(as)];
+    if (log !== null)
+      return [...(this.part.learned?.(log) ?? [])].map(([value, count]) => ({
+        seq: log.seqs[count - 1] ?? 0,
+        look: 'known',
+        words: () => m.watch_knows({ value }),
+      }));
+    if (account === null || session.kind !== 'record') return [];
+    const phases = [...this.part.phases(session.index, account)].sort((a, b) => a.seq - b.seq);
+    const broken = phases.find(({ look }) => look === 'broken')?.seq ?? Infinity;
+    return phases
+      .filter(({ seq, look }) => seq < broken || look === 'broken')
+      .map((phase) => ({ ...phase, words: (cast) => phase.words(namedCastAt(account, cast, phase)) }));
   }
 
   /** The game with a mistake corrected. Moves that share the blame are corrected together, since no fewer would do. */
@@ -240,7 +250,9 @@ function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Pic
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ words: story.headline.words }) : '');
+/** The page's heading has the result, so the last caption tells the charge if there was one. */
+const endingWords = (story: Story | null): string =>
+  story ? (story.charge ?? m.dawn_sentence({ words: story.headline.words })) : '';
 
 function trackOf(session: Session, as: Viewpoint): Track {
   if (session.kind === 'own')

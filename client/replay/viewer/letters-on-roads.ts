@@ -1,40 +1,30 @@
 /** The letters that the board shows at one moment of a replay. */
 import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-import { progressOf } from '../../../shared/engine/diagram/messenger-progress.ts';
+import { isHeld, isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { endOfMove } from '../../../shared/engine/replay/steps.ts';
-import { countUpTo, valueAt } from '../../../shared/engine/replay/value-timeline.ts';
-import type { Flight } from '../../ui/board/layout.ts';
+import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
 
-export interface RoadLetter extends Flight {
+export interface RoadLetter {
   readonly letter: Letter;
-  readonly captured: boolean;
+  readonly fate: 'walking' | 'held' | 'captured';
+  /** How many copies of it share that fate. */
+  readonly copies?: number;
 }
 
-/** More don't fit in the valley. */
-const [WALKING, CAPTURED] = [10, 3];
-
-/** A captured letter stays where it fell if that happened after the event `since`. */
-export function lettersOnRoads(index: SessionIndex, seq: number, moment: number, since: number): readonly RoadLetter[] {
+/** What is under way after the event `seq`, and what was captured from the event `since` on. */
+export function lettersOnRoads(index: SessionIndex, seq: number, since: number): readonly RoadLetter[] {
   const { done } = index.drawing.flights;
-  const endedBy = (limit: number) => binarySearch(done, ({ ended }) => (ended ?? 0) > limit);
-  const { seqs } = index.captured;
-  const count = countUpTo(seqs, seq - 1);
-  const captures = seqs.slice(Math.max(countUpTo(seqs, since), count - CAPTURED), count);
-  // A letter that the reader delivers leaves the valley, or it would seem to be still waiting.
-  const isByHand = 'byHand' in (index.events[countUpTo(index.seqs, seq - 1)] ?? {});
-  const landed = [...captures, seq]
-    .flatMap((event) => done.slice(endedBy(event - 1), endedBy(event)))
-    .filter(({ fate, ended }) => fate === 'captured' || (ended === seq && !isByHand))
-    .slice(-CAPTURED)
-    .map(({ letter, nth, fate }) => onRoad(letter, `${nth}`, fate === 'captured' ? 0.55 : 1, fate === 'captured'));
-  const walking = valueAt(index.walkers, endOfMove(index, seq))
-    .slice(-WALKING)
-    .map((one) => onRoad(one.letter, `${one.letter.id} ${one.messenger.copy}`, progressOf(one, moment), false));
-  return [...walking, ...landed];
+  const endedBy = (limit: number): number => binarySearch(done, ({ ended }) => (ended ?? 0) > limit);
+  const captured = done.slice(endedBy(since - 1), endedBy(seq)).filter(({ fate }) => fate === 'captured');
+  const underWay = valueAt(index.walkers, seq).map((one): RoadLetter => {
+    const fate = isHeld(one) && !isWaitingItsTurn(one, index.header as object) ? 'held' : 'walking';
+    return { letter: one.letter, fate };
+  });
+  const letters = new Map<string, RoadLetter>();
+  for (const one of [...underWay, ...captured.map(({ letter }): RoadLetter => ({ letter, fate: 'captured' }))])
+    letters.set(keyOf(one), { ...one, copies: (letters.get(keyOf(one))?.copies ?? 0) + 1 });
+  return [...letters.values()];
 }
 
-function onRoad(letter: Letter, key: string, progress: number, captured: boolean): RoadLetter {
-  return { key, from: letter.from, to: letter.to, progress, letter, captured };
-}
+export const keyOf = ({ letter, fate }: RoadLetter): string => `${letter.id} ${fate}`;

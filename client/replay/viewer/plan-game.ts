@@ -45,7 +45,6 @@ export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
         icon,
         words,
       })),
-    takeaways: () => [],
     standings(index) {
       const standings = part.standings(index);
       return (seat, seq) => {

@@ -71,6 +71,11 @@ export class Position {
     return line === undefined ? 0 : seqOfLine(line);
   }
 
+  /** Where the playhead goes to show the move in which an event happened. */
+  seqOfMoveAt(seq: number): number {
+    return this.seqOf(lineIndexAt(this.lines, seq));
+  }
+
   step(by: number): void {
     this.head.go(this.seqOf(this.move + by));
   }

@@ -1,14 +1,33 @@
 /** The components that a protocol may add to the replay. */
 import type { Component } from 'svelte';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
+import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
+import type { Verdict } from '../../../shared/engine/game/verdict.ts';
+import type { Account } from '../../../shared/engine/replay/account.ts';
+import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { Analyser } from './analysis.svelte.ts';
 import type { Session } from './open-session.ts';
 
+export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
+  readonly index: I;
+  readonly verdict: V;
+  readonly account: A;
+  /** The table shows nothing after this event. */
+  readonly seq: number;
+  /** Those of the move on screen. */
+  readonly events: readonly GameEvent[];
+  /** The height that it may take, in pixels. */
+  readonly room: number;
+  /** Goes to an event. */
+  readonly onpick: ((seq: number) => void) | undefined;
+}
+
 export interface ReplayPanels {
-  /** What holds at this moment that the board doesn't show. `led`: it must reveal no later event. */
-  readonly Facts?: Component<{ index: SessionIndex; seq: number; led: boolean }>;
+  /** Hangs in the valley. */
+  readonly Table?: Component<TableProps>;
+  /** The pseudocode of the move on screen, and what else holds that the board doesn't show. */
+  readonly facts?: () => Promise<{ readonly default: Component<{ index: SessionIndex; seq: number }> }>;
   /** Undefined if a reader can make no moves in such a game. */
   readonly analyser?: (setting: Setting) => Lazy<Analyser> | undefined;
   /** Plays live from the moment on screen, or retries an own log's mistakes. `id` is null outside the library. */

@@ -32,6 +32,13 @@ export interface Stop {
   readonly reason?: (cast: NamedCast) => string | null;
 }
 
+/** A stretch of the timeline, from the event `seq` to the next phase. */
+export interface Phase {
+  readonly seq: number;
+  readonly look: 'open' | 'chosen' | 'known' | 'broken';
+  readonly words: (cast: NamedCast) => string;
+}
+
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */
 export interface Standing extends Face {
   /** Says what the detail is, if the title doesn't. */
@@ -56,7 +63,8 @@ export interface ReplayPart {
   planStops?(index: SessionIndex, account: Account): readonly Stop[];
   /** What is wrong with a puzzle's plan, in the puzzle's own words. */
   puzzleFault?(id: string): readonly string[];
-  takeaways(index: SessionIndex, account: Account): readonly string[];
+  /** How the game stood, for the timeline. */
+  phases(index: SessionIndex, account: Account): readonly Phase[];
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
 
@@ -66,8 +74,8 @@ export interface ReplayPart {
     parties: { readonly who: string; readonly to: string },
     earlier: () => readonly Letter[],
   ): string;
-  /** The moves through which a blamed one broke safety, in order. */
-  consequences?(index: SessionIndex, verdict: Verdict, seq: number): readonly number[];
+  /** Asks what would have happened if a player had sent this letter. */
+  moveQuestion?(letter: Letter, who: string): string;
   /** The game as it would have gone with these moves corrected. Events keep their seqs. */
   correct?(record: SessionRecord, seqs: ReadonlySet<number>, account: Account): SessionRecord;
   /** Explains a side line's result beside that of the game as played. With null, its story does. */
@@ -96,7 +104,7 @@ export function replayOf(protocol: ReplayProtocol): ReplayPart {
     account: (verdict, index) => plainAccount(verdict, protocol.stars(verdict), index),
     story: (account, reader) => plainStory(account, reader, protocol.words),
     stops: (_, { mistakes }) => mistakes.map(mistakeStop),
-    takeaways: () => [],
+    phases: () => [],
     standings: () => () => null,
     ...protocol.replay,
   };

@@ -4,7 +4,7 @@
   import { castHere } from '../parts/cast.ts';
   import Camps, { CROWDED, NARROW } from './Camps.svelte';
   import Landscape from './Landscape.svelte';
-  import { floorOf, keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
+  import { floorOf, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -18,11 +18,9 @@
     /** Seats that have been raided or cut off. */
     down?: readonly Seat[];
     letters?: readonly F[];
-    /** The size of a letter, in pixels. With it, letters give way to each other. */
-    apart?: Pick<Layout, 'width' | 'height'>;
     /** Draws a letter, centred on its place on the road. */
     letter?: Snippet<[F]>;
-    /** What is pinned under a seat's name. */
+    /** What is pinned under a seat's name. Without it, a board with a table names only the far camps. */
     camp?: Snippet<[Seat]>;
     /** What lies in the valley just outside a seat's camp. */
     gate?: Snippet<[Seat]>;
@@ -52,7 +50,6 @@
     fog = false,
     down = [],
     letters = [],
-    apart,
     letter,
     camp,
     gate,
@@ -96,7 +93,6 @@
   /** Letters stop at the foot of the table. */
   const reach = $derived(table ? Math.max(0.05, 1 - (tableHeight + 28) / (layout.height - 2 * ridge)) : 1);
   const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;
-  const margin = $derived((apart?.width ?? 0) / 2);
 </script>
 
 {#snippet camps(seats: readonly Seat[])}
@@ -140,19 +136,9 @@
       </g>
       {@render ground?.(layout)}
     </Landscape>
-    {#each apart === undefined ? letters : keepApart(layout, letters, apart) as flight (flight.key)}
+    {#each letters as flight (flight.key)}
       {@const { x, y } = pointOn(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
-      {@const start = pointOn(layout, flight.from, flight.to, 0)}
-      <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
-      <div
-        class="letter"
-        style:left="clamp({margin}px, {x}px, 100% - {margin}px)"
-        style:top="{y}px"
-        style:--from-x="{start.x - x}px"
-        style:--from-y="{start.y - y}px"
-      >
-        {@render letter?.(flight)}
-      </div>
+      <div class="letter" style:left="{x}px" style:top="{y}px">{@render letter?.(flight)}</div>
     {/each}
     <div class="over" class:queued={queue}>
       {#if table}
@@ -165,7 +151,7 @@
         </div>{/if}
     </div>
   </div>
-  {#if !fog && !table && near.length > 0}{@render camps(near)}{/if}
+  {#if !fog && (camp || !table) && near.length > 0}{@render camps(near)}{/if}
 </div>
 
 <style>

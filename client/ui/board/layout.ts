@@ -78,32 +78,6 @@ export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point 
   return { x, y: mix(a.y, b.y, t) };
 }
 
-/** The fractions of its road by which a letter may give way, in the order in which they are tried. */
-const NUDGES = Array.from({ length: 41 }, (_, i) => (i % 2 === 0 ? -1 : 1) * 0.05 * Math.ceil(i / 2));
-
-/** Moves letters of this size along their roads, until each is inside the valley and covers no earlier one. */
-export function keepApart<F extends { readonly from: Seat; readonly to: Seat; readonly progress: number }>(
-  layout: Layout,
-  letters: readonly F[],
-  { width, height }: Pick<Layout, 'width' | 'height'>,
-): readonly F[] {
-  const taken: Point[] = [];
-  const end = Math.min(0.5, Math.max(0.06, (height / 2 + 2 - ridgeOf(layout)) / (layout.height - 2 * ridgeOf(layout))));
-  return letters.map((letter) => {
-    const at = (t: number) => pointOn(layout, letter.from, letter.to, t);
-    const covered = (t: number, { x, y } = at(t)) =>
-      taken.reduce(
-        (sum, one) => sum + Math.max(0, width - Math.abs(one.x - x)) * Math.max(0, height - Math.abs(one.y - y)),
-        0,
-      );
-    const progress = NUDGES.map((by) => Math.min(1 - end, Math.max(end, letter.progress + by))).reduce((best, t) =>
-      covered(t) < covered(best) ? t : best,
-    );
-    taken.push(at(progress));
-    return { ...letter, progress };
-  });
-}
-
 /** The road between two seats, as an SVG path. */
 export function roadOf(layout: Layout, from: Seat, to: Seat): string {
   const points = Array.from({ length: 31 }, (_, i) => pointOn(layout, from, to, i / 30));

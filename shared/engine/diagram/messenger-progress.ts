@@ -32,6 +32,9 @@ export function isWaitingItsTurn(
   return scene !== undefined && messenger.due === null && gone === 0;
 }
 
+/** Somebody has stopped the messenger. In a side line, every messenger only waits for the reader. */
+export const isHeld = ({ messenger }: MessengerProgress): boolean => messenger.due === null && !messenger.byHand;
+
 /** A captured messenger never comes further than this. */
 export const CAPTURED_AT = 0.8;
 

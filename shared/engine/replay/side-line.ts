@@ -14,6 +14,8 @@ export interface SideLine {
   readonly events: readonly RecordEvent[];
   /** For a corrected game: the seq, in the game as played, of each move that it corrects. */
   readonly corrects?: readonly number[];
+  /** The reader changed more than its first move. */
+  readonly more?: true;
 }
 
 /** How many events two games share at their start. */

@@ -19,18 +19,13 @@
   const { armies } = $derived(watch.header);
   const generals = $derived(acceptorsOf(armies));
   const rows = $derived.by(() => {
-    const { seen, setting, walkers, referee } = watch.game;
+    const { seen, setting } = watch.game;
     const record = { header: setting as Header, events: seen.map(({ event }) => event) } as SessionRecord;
     const index = sessionIndexOf(record);
     // A fort and a game of announcements keep their boards.
     if (isInstance(index) || index.header.letters === 'announcements') return null;
     const game = gameOf(index, judgeRecord(record));
-    // A letter that is still walking hasn't been delayed. It will arrive later.
-    const walking = [...walkers.values()].flatMap(({ letter, messenger }) => (messenger.due === null ? [] : letter.id));
-    const trails = game.trails.map((one) =>
-      walking.includes(one.letter.id) && !referee.messages.ended ? { ...one, arrived: one.arrived ?? Infinity } : one,
-    );
-    return wholeTable({ ...game, trails }, accountOf(game.verdict, index).mistakes, index.seqs.at(-1));
+    return wholeTable(game, accountOf(game.verdict, index).mistakes, index.seqs.at(-1));
   });
 </script>
 

@@ -23,6 +23,7 @@ const STATES: Readonly<Record<Exclude<CellState, 'unknown' | 'unasked'>, readonl
   refused: ['close', m.cell_refused],
   passed: ['close', m.cell_passed],
   supposed: ['check', m.cell_supposed],
+  walking: ['up', m.cell_walking],
   unread: ['slip', m.cell_unread],
   delayed: ['wait', m.cell_delayed],
   captured: ['attack', m.cell_captured],

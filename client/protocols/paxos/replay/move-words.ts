@@ -16,6 +16,26 @@ export function moveWords(letter: Letter, parties: Parties, earlier: () => reado
   return isPage(letter) ? m.fort_long_page({ move }) : move;
 }
 
+/** Asks what would have happened if a player had sent this letter. */
+export function moveQuestion(letter: Letter, who: string): string {
+  switch (letter.kind) {
+    case 'prepare':
+      return m.ask_prepare({ who, n: letter.n });
+    case 'promise':
+      return letter.accepted === null
+        ? m.ask_promise({ who, n: letter.n })
+        : m.ask_report({ who, n: letter.n, value: letter.accepted.value });
+    case 'accept':
+      return m.ask_accept({ who, pair: pairSign(letter) });
+    case 'accepted':
+      return m.ask_accepted({ who, n: letter.n });
+    case 'reject':
+      return m.ask_reject({ who, n: letter.n });
+    case 'announce':
+      return m.ask_announce({ who, value: letter.value });
+  }
+}
+
 function sendingWords(letter: Letter, { who, to }: Parties): string {
   switch (letter.kind) {
     case 'prepare':

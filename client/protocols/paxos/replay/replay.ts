@@ -1,27 +1,24 @@
 /** Paxos in the replay. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
 import { mistakesIn, type PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
 import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
 import type * as Replay from '../../../replay/viewer/replay-part.ts';
 import { contrast } from './contrast.ts';
-import Facts from './Facts.svelte';
+import ReplayTable from './ReplayTable.svelte';
 import PlayLive from './PlayLive.svelte';
 import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
 import { planStops } from './plan-stops.ts';
-import { stopsOf, takeawayWords } from './stop-words.ts';
+import { phasesOf, stopsOf } from './stop-words.ts';
 import { fortIn } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { noteName } from '../words/forts.ts';
-import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-import { chainsOf } from '../../../../shared/protocols/paxos/replay/causes.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
-import { moveWords } from './move-words.ts';
+import { moveQuestion, moveWords } from './move-words.ts';
 import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
 
 const analyser = new Lazy(() => import('./what-if/analyser.ts'));
@@ -30,9 +27,7 @@ export default {
   index: sessionIndexOf,
   stops: stopsOf,
   planStops,
-  // The takeaways are about Paxos, which a game of announcements doesn't use.
-  takeaways: (index: SessionIndex, account: Account) =>
-    index.header.letters === 'announcements' ? [] : takeawaysOf(index, account).map(takeawayWords),
+  phases: phasesOf,
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
   account: accountOf,
   story: storyOf,
@@ -47,14 +42,12 @@ export default {
       remarks.slice(0, 1).map(({ rule, severity }) => ({ rule, severity, root: true, by: log.seat, seq: count + 1 })),
     ),
   moveWords,
-  consequences(index: SessionIndex, { chosen, blame }: Verdict, seq: number) {
-    const own = blame.filter((one) => one.seq === seq);
-    return own.length === 0 ? [] : chainsOf(index, { chosen, blame: own }).flatMap(({ acts }) => [...acts].reverse());
-  },
+  moveQuestion,
   correct: repairedGame,
   contrast,
   // A game of announcements has no correct way to finish.
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
-  Facts,
+  Table: ReplayTable,
+  facts: () => import('./Facts.svelte'),
   PlayLive,
 } satisfies Record<Exclude<keyof (Replay.ReplayPart & ReplayPanels), 'puzzleFault'>, unknown>;

@@ -1,14 +1,14 @@
-/** The replay's stops and takeaways, in the reader's language. */
+/** The replay's stops and phases, in the reader's language. */
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
+import { firstOfEachValue, type Point } from '../../../../shared/protocols/paxos/account/points.ts';
 import { samePair } from '../../../../shared/protocols/paxos/letters.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import type { Takeaway } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
 import type { Move } from '../../../../shared/engine/replay/account.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Stop } from '../../../replay/viewer/replay-part.ts';
+import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
+import { listed } from '../../../ui/words/text.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { beatOf, tellingOf } from '../judge/point-words.ts';
 
@@ -91,23 +91,17 @@ function reasonOf(point: Point, { tainted, armies }: Account, { label }: Cast): 
   }
 }
 
-const LINES: Readonly<Record<Takeaway, () => string>> = {
-  storage: m.take_storage,
-  'one-slip': m.take_one_slip,
-  'several-slips': m.take_several_slips,
-  luck: m.take_luck,
-  duel: m.take_duel,
-  undecided: m.take_undecided,
-  unknowing: m.take_unknowing,
-  'chosen-before-known': m.take_chosen_before_known,
-  'carried-on': m.take_carried_on,
-  minority: m.take_minority,
-  'lost-letters': m.take_lost_letters,
-  overtaken: m.take_overtaken,
-  'quorums-meet': m.take_quorums_meet,
-  safety: m.take_safety,
-};
-
-export function takeawayWords(line: Takeaway): string {
-  return LINES[line]();
+export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: Account): readonly Phase[] {
+  if (header.letters === 'announcements') return [];
+  const [first, ...others] = firstOfEachValue(chosen);
+  const phases: Phase[] = [{ seq: 0, look: 'open', words: () => m.phase_open() }];
+  if (first === undefined) return phases;
+  phases.push({ seq: first.seq, look: 'chosen', words: () => m.phase_chosen(first) });
+  if (knower !== undefined)
+    phases.push({ seq: knower.seq, look: 'known', words: (cast) => m.phase_known({ who: cast.label(knower.seat) }) });
+  for (const [i, { seq }] of others.entries()) {
+    const values = [first, ...others.slice(0, i + 1)].map(({ value }) => value);
+    phases.push({ seq, look: 'broken', words: () => listed(values) });
+  }
+  return phases;
 }

@@ -12,7 +12,7 @@ import type { ReplayPart, Standing } from '../../../replay/viewer/replay-part.ts
 import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
-import { stops, takeaways } from './stops.ts';
+import { phases, stops } from './stops.ts';
 import { repairedGame } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {
@@ -29,7 +29,7 @@ function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing |
 export default {
   stops,
   puzzleFault: (id) => faultWords(kit, id),
-  takeaways,
+  phases,
   standings,
   account: accountOf,
   story: storyOf,

@@ -1,14 +1,16 @@
-/** The turning points of a game of two-phase commit, and what to take away from it. No stop reveals a later event. */
-import { letterSentBy } from '../../../../shared/engine/game/events.ts';
+/** The turning points of a game of two-phase commit, and its phases. No stop reveals a later event. */
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
 import type { Account, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import type { Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { STATE_OF, type Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Stop } from '../../../replay/viewer/replay-part.ts';
+import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
 import { voiceOf } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { beatOf } from '../verdict/story.ts';
+import { stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function stops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
@@ -56,19 +58,17 @@ function reasonOf(point: Point): string | null {
   }
 }
 
-/** The three most important lessons that this game has shown. */
-export function takeaways({ seen }: SessionIndex, { outcome, mistakes }: Account): readonly string[] {
-  const judged = seen as readonly JudgedEvent[];
-  const shown = [
-    [outcome === 'broken', m.tpc_take_broken],
-    [outcome !== 'broken' && mistakes.some(({ severity }) => severity === 'unsafe'), m.tpc_take_lucky],
-    [judged.some((each) => each.outcome === 'blocked'), m.tpc_take_blocks],
-    [judged.some(({ event }) => letterSentBy(event)?.kind === 'no'), m.tpc_take_veto],
-    [judged.some(({ event }) => event.type === 'recovered'), m.tpc_take_notebook],
-    [judged.some(({ move }) => move?.inDoubt === true), m.tpc_take_promise],
-    [true, m.tpc_take_all],
-    [true, m.tpc_take_silence],
-    [true, m.tpc_take_paxos],
-  ] as const;
-  return shown.flatMap(([holds, words]) => (holds ? [words()] : [])).slice(0, 3);
+export function phases({ seen }: SessionIndex, { decided }: Account): readonly Phase[] {
+  const decision = decided[OFFICER];
+  const [told] = Object.entries(decided)
+    .flatMap(([seat, one]) => (seat !== OFFICER && one && decision && one.seq > decision.seq ? { seat, ...one } : []))
+    .sort((a, b) => a.seq - b.seq);
+  const broken = (seen as readonly JudgedEvent[]).find(({ outcome }) => outcome === 'broken')?.event;
+  const found: readonly (Phase | null | undefined)[] = [
+    { seq: 0, look: 'open', words: () => m.watch_undecided() },
+    decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
+    told && { seq: told.seq, look: 'known', words: (cast) => m.phase_known({ who: cast.label(told.seat as Seat) }) },
+    broken && { seq: broken.seq, look: 'broken', words: () => m.tpc_phase_broken() },
+  ];
+  return found.flatMap((phase) => phase ?? []);
 }

@@ -5,7 +5,6 @@ import { hitchOnRoad, lastCatch, raidsIn, type Trail } from '../../../engine/rep
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
-import { firstOfEachValue } from '../replay/causes.ts';
 import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
 import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
 import type { Mistake } from './mistakes.ts';
@@ -291,4 +290,9 @@ function crossings({ trails }: Game): readonly Point[] {
       const hitch = hitchOnRoad(trail);
       return hitch?.type === 'captured' ? [stalled(hitch)] : [];
     });
+}
+
+/** The pair with which each value was chosen first. */
+export function firstOfEachValue(chosen: readonly ChosenPair[]): ChosenPair[] {
+  return chosen.filter(({ value }, i) => chosen.findIndex((other) => other.value === value) === i);
 }

@@ -16,12 +16,13 @@ export interface Round {
  *
  *  passed    the general promised a higher number without reporting this one, and so never accepts it
  *  supposed  the player imagines that the general accepted
+ *  walking   the request is on its way
  *  unread    the request has arrived, and has no reply
  *  unasked   the request wasn't sent to this general
  */
 export type CellState =
   | ('accepted' | 'promised' | 'refused' | 'passed' | 'supposed')
-  | ('unknown' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
+  | ('unknown' | 'walking' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
 
 /** What the red army's trick did. */
 export type Blow = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';

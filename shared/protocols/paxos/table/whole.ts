@@ -8,17 +8,27 @@ import {
   type Proposer,
   type Seat,
 } from '../../../engine/game/seats.ts';
+import { isHeld } from '../../../engine/diagram/messenger-progress.ts';
 import type { Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { valueAt } from '../../../engine/replay/value-timeline.ts';
 import type { Game } from '../account/ballots.ts';
 import type { Mistake } from '../account/mistakes.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type Request } from '../letters.ts';
 import { covers, roundOf, roundsIn, type Cell, type CellState, type Round, type Table } from './table.ts';
 
-/** The game as it stood after the event `until`. */
-export function wholeTable(game: Game, mistakes: readonly Mistake[], until = Infinity): Table {
+/** The game as it stood after the event `until`, which reveals nothing later. With `numbers`, only those rounds. */
+export function wholeTable(
+  game: Game,
+  mistakes: readonly Mistake[],
+  until = Infinity,
+  numbers?: ReadonlySet<number>,
+): Table {
   const { index, verdict } = game;
-  const trails = game.trails.filter(({ sent }) => sent <= until);
+  const trails = game.trails.filter(
+    ({ sent, letter }) => sent <= until && 'n' in letter && numbers?.has(letter.n) !== false,
+  );
+  const fateOf = fatesIn(index, until);
   const requests = trails.filter((trail): trail is Trail<Request> => isRequest(trail.letter));
   const made = mistakes.filter(({ seq, severity }) => seq <= until && severity === 'unsafe');
   const placed = made.map((mistake) => ({ ...mistake, re: requestBehind(game, mistake) }));
@@ -37,7 +47,7 @@ export function wholeTable(game: Game, mistakes: readonly Mistake[], until = Inf
       const broke = placed.find(
         ({ by, re }) => by === general && (re === undefined ? place === 0 : own.some(({ letter }) => letter.id === re)),
       )?.rule;
-      return { ...cellOf(general, exchange, proposedAt, until), broke };
+      return { ...cellOf(general, { ...exchange, proposedAt }, until, fateOf), broke };
     });
     return {
       ...round,
@@ -55,9 +65,9 @@ export function wholeTable(game: Game, mistakes: readonly Mistake[], until = Inf
 
 /** The generals who accepted a round's proposal, in the order of their armies, each with the move that first did so. */
 export function votersOf({ index }: Game, { n, value }: Pick<Round, 'n' | 'value'>): readonly Move[] {
-  const votes = index.seen.flatMap(({ event, vote }) =>
-    event.type === 'answered' && vote?.n === n && vote.value === value ? [{ seat: event.by, seq: event.seq }] : [],
-  );
+  const votes = index.seen
+    .filter(({ vote }) => vote?.n === n && vote.value === value)
+    .flatMap(({ event }) => (event.type === 'answered' ? [{ seat: event.by, seq: event.seq }] : []));
   return acceptorsOf(index.header.armies).flatMap((general) => votes.find(({ seat }) => seat === general) ?? []);
 }
 
@@ -74,16 +84,17 @@ interface Exchange {
   readonly requests: readonly Trail<Request>[];
   readonly replies: readonly Trail<Letter>[];
   readonly hasAccepted: boolean;
+  readonly proposedAt: number | undefined;
 }
 
-function cellOf(general: Acceptor, exchange: Exchange, proposedAt: number | undefined, until: number): Cell {
-  const { requests, replies, hasAccepted } = exchange;
+function cellOf(general: Acceptor, exchange: Exchange, until: number, fateOf: Fates): Cell {
+  const { requests, replies, hasAccepted, proposedAt } = exchange;
   const sent = (kind: Letter['kind']): readonly Trail<Letter>[] => replies.filter(({ letter }) => letter.kind === kind);
   // A promise that arrived after the proposal had no part in it.
   const counted = sent('promise').findLast((trail) => proposedAt === undefined || arrivedBy(trail, proposedAt))?.letter;
   const promise = counted?.kind === 'promise' ? { report: counted.accepted } : undefined;
   const agreed = (state: 'accepted' | 'promised', letters: readonly Trail<Letter>[]): Cell => {
-    const fate = fateOf(letters, until);
+    const fate = fateOf(letters);
     const reply = fate === 'delayed' ? fate : fate === 'captured' || fate === 'burnt' ? 'captured' : undefined;
     return { general, state, promise, reply };
   };
@@ -95,17 +106,32 @@ function cellOf(general: Acceptor, exchange: Exchange, proposedAt: number | unde
     latest.some((one) => 're' in letter && one.letter.id === letter.re),
   );
   const isBurnt = latest.length > 0 && latest.every(({ raided = Infinity }) => raided < until);
-  return { general, promise, state: isRefused ? 'refused' : isBurnt ? 'burnt' : fateOf(latest, until) };
+  return { general, promise, state: isRefused ? 'refused' : isBurnt ? 'burnt' : fateOf(latest) };
 }
 
-/** The best that became of any of these letters. One that is still to arrive or to be captured is `unknown`. */
-function fateOf(trails: readonly Trail<Letter>[], until: number): CellState {
-  if (trails.length === 0) return 'unasked';
-  if (trails.some((trail) => arrivedBy(trail, until))) return 'unread';
-  const ends = trails.map(({ arrived, captured, raided }) => arrived ?? captured ?? raided);
-  if (ends.some((seq) => seq !== undefined && seq > until)) return 'unknown';
-  if (ends.includes(undefined)) return 'delayed';
-  return trails.some(({ captured }) => captured !== undefined) ? 'captured' : 'burnt';
+/** The best that has become of any of these letters. */
+type Fates = (trails: readonly Trail<Letter>[]) => CellState;
+
+/** Once the game is over, a letter that is still on its way has been delayed for good. */
+function fatesIn({ events, walkers }: Game['index'], until: number): Fates {
+  const last = events.at(-1);
+  const isOver = until === Infinity || (last?.type === 'ended' && until >= last.seq);
+  const underWay = valueAt(walkers, until);
+  const isLost = ({ captured, raided, arrived }: Trail<Letter>): boolean => {
+    const seq = arrived === undefined ? (captured ?? raided) : captured;
+    return seq !== undefined && seq <= until;
+  };
+  const isWalking = (trail: Trail<Letter>): boolean => {
+    const own = underWay.filter(({ letter }) => letter.id === trail.letter.id);
+    return own.length === 0 ? !isLost(trail) : !own.every(isHeld);
+  };
+  return (trails) => {
+    if (trails.length === 0) return 'unasked';
+    if (trails.some((trail) => arrivedBy(trail, until))) return 'unread';
+    if (!isOver && trails.some(isWalking)) return 'walking';
+    if (!trails.every(isLost)) return 'delayed';
+    return trails.some(({ captured }) => captured !== undefined) ? 'captured' : 'burnt';
+  };
 }
 
 /** A proof that is completed after its officer already knew the time tells them nothing. */

@@ -5,7 +5,6 @@
   import { boardAfter } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';
-  import LetterButtons from '../../../../replay/viewer/LetterButtons.svelte';
   import { seatsIn, type FullSession } from '../../../../replay/viewer/open-session.ts';
   import type { Position } from '../../../../replay/viewer/position.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
@@ -77,7 +76,6 @@
       {/if}
     </p>
     <div>
-      {#if letter && copies}<LetterButtons {analysis} letter={letter.id} />{/if}
       {#each choices as { label, action, breaks } (label)}
         <button
           class="button"
@@ -100,7 +98,6 @@
   {:else if analysis.seat !== null}
     {#key [board, analysis.seat]}<MoveForm {analysis} {board} seat={analysis.seat} />{/key}
   {:else}
-    {#if event?.type === 'ended'}<p class="over">{m.if_over()}</p>{/if}
     {#if event && instead}
       <h3>{m.if_instead({ move: position.move })}</h3>
       {@render row(instead, event.seq - 1)}
@@ -158,10 +155,6 @@
     margin-bottom: 2px;
     padding: 2px;
     border-radius: var(--r-control);
-  }
-  .over {
-    padding-top: var(--s-2);
-    font-weight: 600;
   }
   .arrived {
     background: var(--sunk);

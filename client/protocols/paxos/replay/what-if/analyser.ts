@@ -1,16 +1,18 @@
-/** Paxos's side lines. A replay loads this file when its reader first asks "What if?". */
+/** Paxos's side lines. They need the engine, so a replay loads this file once its picture is up. */
+import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import type { Analyser } from '../../../../replay/viewer/analysis.svelte.ts';
 import { refusalWords } from '../../../../ui/words/refusals.ts';
-import WhatIf from './WhatIf.svelte';
+import { alternativesTo } from './rows.ts';
 
 const analyser: Analyser = {
   playOn(record, seq, action) {
     const events = playOn(record as SessionRecord, seq, action);
     return 'code' in events ? () => refusalWords({ ok: false, ...events }) : events;
   },
-  WhatIf,
+  alternatives: (record, move) => alternativesTo(record as SessionRecord, move as readonly GameEvent[]),
+  moves: () => import('./WhatIf.svelte'),
 };
 
 export default analyser;

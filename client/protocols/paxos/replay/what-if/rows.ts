@@ -52,6 +52,12 @@ function choicesOf(board: Board, seat: Seat, moves: readonly PlayerCommand[], ex
   });
 }
 
+const fatesOf = (letter: string): readonly Choice[] => [
+  { label: m.line_deliver(), action: { type: 'deliver', letter } },
+  { label: m.line_lose(), action: { type: 'capture', letter } },
+  { label: m.line_copy(), action: { type: 'copy', letter } },
+];
+
 /** A request, its answer and the reply take the same place in turn, so that the list doesn't jump. */
 export function letterRows(board: Board): readonly Row[] {
   const { header, messengers, referee } = board.state;
@@ -59,7 +65,7 @@ export function letterRows(board: Board): readonly Row[] {
   const walking = [...messengers.values()].map(({ letter }) => letter);
   const underWay = [...new Set(walking)].flatMap((id): Row[] => {
     const [letter, copies] = [letters.get(id), walking.filter((one) => one === id).length];
-    return letter ? [{ key: id, seat: letter.from, letter, copies, choices: [] }] : [];
+    return letter ? [{ key: id, seat: letter.from, letter, copies, choices: fatesOf(id) }] : [];
   });
   const answers = new Map<string, number>();
   for (const event of board.events as readonly GameEvent[])
@@ -119,4 +125,20 @@ export function insteadOf(record: SessionRecord, event: GameEvent): Row | null {
       ? choicesOf(board, event.by, answersTo(board, letter), event.reply)
       : [];
   return { key, seat: letter.from, letter, choices: [fate, ...answers] };
+}
+
+/** The questions about a move: what else its player could have done, and what else could have become of its letters. */
+export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]): { after: number; action: Action }[] {
+  const [first, last] = [move[0], move.at(-1)];
+  if (first === undefined || last === undefined) return [];
+  const instead = insteadOf(record, first)?.choices ?? [];
+  const fates = move.flatMap((event): Action[] => {
+    if (event.type === 'diverted') return [{ type: 'deliver', letter: event.letter }];
+    return event.type === 'answered' && event.reply !== null ? [{ type: 'capture', letter: event.reply.id }] : [];
+  });
+  const departed = record.events[last.seq]?.type === 'departed' ? last.seq + 1 : last.seq;
+  return [
+    ...instead.map(({ action }) => ({ after: first.seq - 1, action })).reverse(),
+    ...fates.map((action) => ({ after: departed, action })),
+  ];
 }

@@ -1,0 +1,54 @@
+<script lang="ts">
+  import { letterSentBy } from '../../../../shared/engine/game/events.ts';
+  import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
+  import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
+  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
+  import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+  import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import type { TableProps } from '../../../replay/viewer/replay-panels.ts';
+  import { castHere } from '../../../ui/parts/cast.ts';
+  import type { Press } from '../boards/RoundCell.svelte';
+  import RoundTable from '../boards/RoundTable.svelte';
+  import { cellFace } from '../boards/table-words.ts';
+
+  /** The table of rounds at a replay's playhead. A cell leads to the move that filled it. */
+  let { index, verdict, account, seq, events, room, onpick }: TableProps<SessionIndex, Verdict, Account> = $props();
+
+  /** A longer game shows this many of its latest rounds, and those that decided it. */
+  const ROUNDS = 16;
+
+  const cast = castHere();
+  const game = $derived(gameOf(index, verdict));
+  const pointed = $derived.by(() => {
+    const [event] = events;
+    const id = event && 'letter' in event && typeof event.letter === 'string' ? event.letter : '';
+    const letter = (event && letterSentBy(event)) ?? index.drawing.posted.get(id)?.letter;
+    return letter && 'n' in letter ? Number(letter.n) : null;
+  });
+  const table = $derived.by(() => {
+    const begun = game.ballots.filter((ballot) => ballot.seq <= seq);
+    const decisive = account.points.flatMap((point) => (point.type === 'chosen' ? point.pair : []));
+    const numbers = [...begun.slice(-ROUNDS), ...decisive].map(({ n }) => n);
+    return wholeTable(game, account.mistakes, seq, new Set([...numbers, pointed ?? 0]));
+  });
+
+  function momentOf({ n }: Row, { general, state }: Cell): number {
+    const own = game.trails.filter(
+      ({ letter, sent }) => sent <= seq && 'n' in letter && letter.n === n && [letter.from, letter.to].includes(general),
+    );
+    const kind = { accepted: 'accepted', promised: 'promise', refused: 'reject' }[state as string];
+    const trail = own.find(({ letter }) => letter.kind === kind) ?? own.findLast(({ letter }) => letter.to === general);
+    return (state === 'captured' ? trail?.captured : trail?.sent) ?? seq;
+  }
+
+  function press(row: Row, cell: Cell): Press | undefined {
+    if (onpick === undefined || cell.state === 'unasked') return undefined;
+    const label = m.replay_cell({ who: cast.label(cell.general), n: row.n, state: cellFace(cell, false).title });
+    return { label, onpress: () => onpick(momentOf(row, cell)) };
+  }
+</script>
+
+<RoundTable {table} generals={acceptorsOf(index.header.armies)} {room} {pointed} {press} />

@@ -1,0 +1,64 @@
+<script lang="ts" module>
+  export const PICTURES = ['board', 'diagram', 'both'] as const;
+  export type Shown = (typeof PICTURES)[number];
+</script>
+
+<script lang="ts">
+  import Later from '../../ui/parts/Later.svelte';
+  import type { Analysis } from './analysis.svelte.ts';
+  import type { Position } from './position.svelte.ts';
+  import PositionBoard from './PositionBoard.svelte';
+
+  /** The board, the space-time diagram or both, at the playhead. One seat's view has only its board. It fills its container. */
+  interface Props {
+    position: Position;
+    shown: Shown;
+    /** Nothing after the playhead is shown. */
+    veiled: boolean;
+    analysis?: Analysis | undefined;
+    /** The name of an exported diagram. Without it, there is no export. */
+    name?: string;
+  }
+  let { position, shown, veiled, analysis, name }: Props = $props();
+
+  const { game, head, track } = $derived(position);
+  const whole = $derived(game.session.kind === 'record' && track.log === null ? game.session : null);
+</script>
+
+<div class="pictures">
+  {#if shown !== 'diagram' || whole === null}<div class="board"><PositionBoard {position} {analysis} /></div>{/if}
+  {#if shown !== 'board' && whole !== null}
+    <div class="chart">
+      <Later part={() => import('./DiagramPanel.svelte')}>
+        {#snippet children(Panel)}{#key whole}<Panel session={whole} {head} {veiled} {name} />{/key}{/snippet}
+      </Later>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .pictures {
+    display: flex;
+    height: 100%;
+  }
+  .pictures > * {
+    position: relative;
+    flex: 4;
+    min-width: 0;
+  }
+  .board {
+    flex: 5;
+    overflow: auto;
+  }
+  .board + .chart {
+    border-left: 1px solid var(--edge);
+  }
+  @media print {
+    .pictures {
+      display: block;
+    }
+    .board {
+      height: 28rem;
+    }
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { PICTURES, type Shown } from './Picture.svelte';
+
+  /** `roomy`: both pictures fit side by side. */
+  let { shown = $bindable(), roomy }: { shown: Shown; roomy: boolean } = $props();
+
+  const NAMES = { board: m.replay_show_board, diagram: m.replay_show_diagram, both: m.replay_show_both };
+</script>
+
+<div role="group" aria-label={m.replay_picture()}>
+  {#each PICTURES.filter((one) => roomy || one !== 'both') as one (one)}
+    <button class="bare-button" aria-pressed={one === shown} onclick={() => (shown = one)}>{NAMES[one]()}</button>
+  {/each}
+</div>
+
+<style>
+  div {
+    display: flex;
+    margin-left: auto;
+    border-radius: var(--r-control);
+    background: var(--sunk);
+  }
+  button {
+    min-height: var(--touch);
+    padding: 0 var(--s-3);
+    border-radius: inherit;
+    color: var(--ink-2);
+    font: 600 var(--text-2) var(--font-body);
+  }
+  [aria-pressed='true'] {
+    background: var(--raised);
+    box-shadow: inset 0 0 0 2px var(--action);
+    color: var(--ink);
+  }
+</style>

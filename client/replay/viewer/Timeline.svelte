@@ -1,0 +1,130 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import { lineIndexAt } from './moves.ts';
+  import type { Position } from './position.svelte.ts';
+
+  /** A slider over the game's moves, coloured by how the game stood. A triangle marks each mistake. */
+  let { position, veiled }: { position: Position; veiled: boolean } = $props();
+
+  const cast = castHere();
+  const { game, head, as, lines, move, moves, caption } = $derived(position);
+  /** The last move that may be shown. */
+  const end = $derived(veiled ? move : moves);
+  const spans = $derived.by(() => {
+    const phases = game.phases(as).map((phase) => ({ ...phase, from: lineIndexAt(lines, phase.seq) }));
+    // A phase may begin with a letter's arrival, which is no move. It shows from the next move on.
+    const shown = phases.map((one) => ({ ...one, from: one.from + Number(one.seq > (lines[one.from]?.last ?? 0)) }));
+    return shown
+      .map((one, i) => ({ ...one, to: Math.min(end + 1, shown[i + 1]?.from ?? Infinity) }))
+      .filter(({ from, to }) => from < to);
+  });
+  const mistakes = $derived(lines.flatMap(({ fault }, i) => (fault && i <= end ? i : [])));
+  const percent = (count: number): string => `${(100 * count) / (moves + 1)}%`;
+</script>
+
+<div class="timeline" style:--move={percent(1)}>
+  <ol aria-label={m.replay_timeline()}>
+    {#each spans as { seq, look, words, from, to } (seq + look)}
+      <li class={look} style:left={percent(from)} style:width={percent(to - from)} title={words(cast)} data-cuts>
+        {words(cast)}<span class="hidden">{m.phase_from({ move: from })}</span>
+      </li>
+    {/each}
+  </ol>
+  {#each mistakes as at (at)}<i class="mistake" style:left={percent(at + 0.5)}></i>{/each}
+  <input
+    type="range"
+    max={moves}
+    value={move}
+    aria-label={m.replay_scrubber()}
+    aria-valuetext={m.replay_value({ at: move, of: moves, words: caption })}
+    oninput={({ currentTarget }) => head.slide(position.seqOf(currentTarget.valueAsNumber))}
+    onpointerdown={() => (head.dragged = true)}
+  />
+  <i class="playhead" style:translate={percent(move + 0.5)}></i>
+</div>
+
+<svelte:window onpointerup={() => (head.dragged = false)} onpointercancel={() => (head.dragged = false)} />
+
+<style>
+  .timeline {
+    position: relative;
+    height: var(--touch);
+    overflow-x: clip;
+  }
+  ol {
+    position: absolute;
+    inset: 0.5rem 0;
+    border-radius: var(--r-paper);
+    background: var(--sunk);
+  }
+  li {
+    position: absolute;
+    height: 100%;
+    padding-inline: 3px;
+    overflow: hidden;
+    font-size: var(--text-1);
+    line-height: calc(var(--touch) - 1rem);
+    text-align: center;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .chosen {
+    background: var(--chosen);
+    color: #241d14;
+  }
+  .known,
+  .broken {
+    color: var(--raised);
+  }
+  .known {
+    background: var(--known);
+  }
+  .broken {
+    background: var(--violation);
+  }
+  .mistake {
+    position: absolute;
+    bottom: 0;
+    width: 0.75rem;
+    height: 0.5rem;
+    background: var(--violation);
+    clip-path: polygon(50% 0, 100% 100%, 0 100%);
+    translate: -50%;
+  }
+  /* Its thumb is invisible and one move wide, so that a press on a stretch goes to a move of that stretch. */
+  input {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    appearance: none;
+    cursor: pointer;
+  }
+  input::-webkit-slider-thumb {
+    width: max(1px, var(--move));
+    height: var(--touch);
+    appearance: none;
+  }
+  input::-moz-range-thumb {
+    width: max(1px, var(--move));
+  }
+  .playhead {
+    position: absolute;
+    inset: 2px 0 2px -2px;
+    border-left: 4px solid var(--ink);
+    pointer-events: none;
+  }
+  input:focus-visible + .playhead {
+    border-left: 8px double var(--focus);
+  }
+  @media (forced-colors: active) {
+    li {
+      border: 1px solid;
+    }
+    .mistake {
+      forced-color-adjust: none;
+    }
+  }
+</style>
