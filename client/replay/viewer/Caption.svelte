@@ -2,7 +2,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import { sentences } from '../../ui/words/text.ts';
-  import { isHold } from './moves.ts';
   import type { Position } from './position.svelte.ts';
 
   /** Says what happens at the playhead, and why it matters. `quiet`: somebody else moves the playhead. */
@@ -11,10 +10,10 @@
   const cast = castHere();
   const { head, here, line, caption } = $derived(position);
   const why = $derived(here.length === 1 || line?.fault ? here[0]?.reason?.(cast) : null);
-  /** Letters that arrive or are held together are one move, whose words don't say which they are. */
+  /** Letters that arrive together are one move, whose words don't say which they are. */
   const letters = $derived.by(() => {
-    if (line?.events[1]?.type !== 'delivered' && !line?.events.some(isHold)) return null;
-    const told = line.events.slice(0, 3).map(({ seq }) => cast.sentence(position.track.words(seq, cast)));
+    if (line?.events[1]?.type !== 'delivered') return null;
+    const told = line.events.map(({ seq }) => cast.sentence(position.track.words(seq, cast)));
     return sentences(told.map((words) => m.dawn_sentence({ words })));
   });
   const reason = $derived(why ?? (position.isYesterday ? m.fort_vanguard_is() : letters));

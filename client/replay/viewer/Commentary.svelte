@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import type { Analysis } from './analysis.svelte.ts';
   import Caption from './Caption.svelte';
-  import type { ReplayedGame } from './game.svelte.ts';
   import type { Position } from './position.svelte.ts';
-  import { letterQuestion, LONGEST, questionOf, Suggester, type Fate } from './questions.ts';
+  import { letterQuestion, questionOf, Suggester, type Fate } from './questions.ts';
 
   /** The caption, and under it the questions that lead into a side line, or the ways on and out of one. */
   interface Props {
@@ -20,30 +20,30 @@
   let { position, analysis, led, onmoves }: Props = $props();
 
   /** How long the playhead rests before questions are looked for, in milliseconds. */
-  const REST = 150;
+  const REST = 80;
   const FATES = { deliver: m.line_deliver, capture: m.line_lose, copy: m.line_copy };
 
   const cast = castHere();
   const { game, head, move, track } = $derived(position);
   const { letter, hidesFuture, isEmptyBoard } = $derived(analysis);
-  const { played } = untrack(() => analysis);
+  const { played, analyser } = untrack(() => analysis);
   const record = played.session.kind === 'record' ? played.session.record : null;
-  const suggester = record && !played.isOpen ? new Suggester(played, record) : null;
+  const suggester = record && !played.isOpen ? new Suggester(played, record, analyser) : null;
   const suggests = $derived(!led && game === played && track.log === null && played.verdict !== null);
   const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['capture', 'deliver', 'copy']);
 
-  let suggested = $state.raw<{ readonly move: number; readonly lines: readonly ReplayedGame[] }>();
-  const lines = $derived(suggests && suggested && (!hidesFuture || suggested.move === move) ? suggested.lines : []);
+  /** Emptied at once when the reader moves on, so that no button changes its meaning under a finger. */
+  let lines = $derived.by((): readonly SideLine[] => (void [suggests, move, hidesFuture], []));
 
   $effect(() => {
     if (!suggests || head.playing || head.dragged || suggester === null) return;
     const [asked, veiled] = [move, hidesFuture];
     let isStale = false;
     async function look(): Promise<void> {
-      const isShort = (record?.events.length ?? 0) <= LONGEST;
-      const analyser = isShort ? await analysis.analyser?.load().catch(() => undefined) : undefined;
-      const found = await suggester?.suggest(asked, { analyser, cast, veiled }, () => isStale);
-      if (found && !isStale) suggested = { move: asked, lines: found };
+      for await (const found of suggester?.suggest(asked, veiled, cast) ?? []) {
+        if (isStale) return;
+        lines = found;
+      }
     }
     const timer = setTimeout(() => void look(), REST);
     return () => {
@@ -85,7 +85,7 @@
       {/if}
     {:else}
       {#each lines as line (line)}
-        <button class="button question" onclick={pressing(() => analysis.add(line))}>{questionOf(line, cast)}</button>
+        <button class="button question" onclick={pressing(() => analysis.add(line))}>{questionOf({ played, line }, cast)}</button>
       {/each}
     {/if}
     {#if onmoves && !isEmptyBoard}
@@ -132,6 +132,7 @@
     }
     .plain {
       flex: none;
+      margin-left: auto;
     }
   }
 </style>

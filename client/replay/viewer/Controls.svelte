@@ -65,6 +65,7 @@
       padding-top: 0;
     }
     .line {
+      --touch: 2.25rem;
       flex-basis: 100%;
       order: -1;
       margin: 0;

@@ -27,8 +27,8 @@
     lit?: readonly Seat[];
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
-    /** Hangs above the letters. It is given the height that it may take. */
-    table?: Snippet<[room: number]> | undefined;
+    /** Hangs above the letters. It is given the height that it may take, and how much of the charge it may cover. */
+    table?: Snippet<[room: number, slack: number]> | undefined;
     /** Lets the reader pick a letter or a seat. The keyboard has the seats in a list beside the board. */
     hand?: { picked: string | undefined; onseat(seat: Seat): void; onletter(letter: RoadLetter): void } | undefined;
   }
@@ -46,7 +46,7 @@
   }: Props = $props();
 
   /** In pixels: a letter's height, and how much of the valley's floor the table leaves free anyway. */
-  const [SLIP, FLOOR] = [40, 76];
+  const [SLIP, FLOOR] = [40, 60];
 
   const cast = castHere();
   const laptop = new MediaQuery('(min-width: 62rem)');
@@ -86,12 +86,11 @@
 </script>
 
 {#snippet above(room: number)}
-  {@const left = battle === null ? room + FLOOR - Math.max(SLIP, depth) : room}
-  {@render table?.(left)}
+  {@render table?.(battle ? room : room + FLOOR - Math.max(SLIP, depth), battle ? FLOOR + SLIP / 2 : 0)}
 {/snippet}
 
-<div class={['game', { filmed, movable: hand, tabled: table }]} role="presentation" onclick={pick}>
-  <Board {...sides} {down} {sky} table={table && above} grand={table && laptop.current}>
+<div class={['game', { filmed, movable: hand, tabled: table, over: battle }]} role="presentation" onclick={pick}>
+  <Board {...sides} {down} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <!-- The table has an officer's round already. -->
@@ -137,6 +136,16 @@
   }
   .tabled :global(.notes) {
     padding-bottom: 0;
+  }
+  /* The scenery would show between the rows. */
+  .tabled :global(.table) {
+    background: var(--valley);
+    box-shadow: 0 0 0.25rem 0.125rem var(--valley);
+  }
+  /* The valley needs the room more than it needs a steady height. */
+  .tabled :global(.camps:first-child .note:empty),
+  .tabled.over :global(.camps:first-child .note) {
+    display: none;
   }
   .lanes > div {
     display: grid;

@@ -29,16 +29,16 @@
   data-letter={letter.id}
   onclick={onpress}
 >
-  <b><span aria-hidden="true">{isUp ? '↑' : '↓'}&nbsp;</span>{words.letter(letter)}{copies > 1 ? ` ×${copies}` : ''}</b>
+  <b>{words.letter(letter)}{copies > 1 ? ` ×${copies}` : ''}</b>
   <span class="hidden">{m.slip_from({ from })}</span>
-  <small data-cuts>{WAYS[fate]({ to })}</small>
+  <small data-cuts><span aria-hidden="true">{isUp ? '↑' : '↓'}&nbsp;</span>{WAYS[fate]({ to })}</small>
 </svelte:element>
 
 <style>
   .slip {
     display: grid;
     min-width: 0;
-    padding: 2px var(--s-1);
+    padding: 2px;
     border: 0;
     border-left: 4px solid;
     font-size: var(--text-1);

@@ -8,7 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import type { Analysis } from './analysis.svelte.ts';
-  import { isHold, lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
+  import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
   import type { Position } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
 
@@ -92,7 +92,7 @@
       {@const isCurrent = from + i === current}
       <li class:side={first > shared}>
         <button
-          class={['bare-button', { wrong: line.fault, red: event && (event.type === 'captured' || isHold(event)) }]}
+          class={['bare-button', { wrong: line.fault, red: event?.type === 'captured' }]}
           aria-current={isCurrent ? 'step' : undefined}
           tabindex={isCurrent ? 0 : -1}
           onclick={() => head.go(seqOfLine(line))}

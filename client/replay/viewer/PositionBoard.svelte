@@ -68,7 +68,7 @@
   }
 </script>
 
-{#snippet table(room: number)}
+{#snippet table(room: number, slack: number)}
   {#if Table && index && game.verdict && game.account}
     <Table
       {index}
@@ -77,6 +77,7 @@
       seq={moment}
       events={position.line?.events ?? []}
       {room}
+      {slack}
       onpick={still || tapDelivers ? undefined : (to: number) => head.go(position.seqOfMoveAt(to))}
     />
   {/if}

@@ -262,7 +262,7 @@
   @media screen {
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
-      --board: clamp(21rem, var(--screen) - 16.5rem, 36rem);
+      --board: clamp(20rem, var(--screen) - 18rem, 36rem);
       display: grid;
       grid-template:
         'result' minmax(3.25rem, auto) 'picture' var(--board) 'comment' auto 'side' auto
@@ -294,10 +294,6 @@
       padding: 0;
       font-size: 0;
     }
-    /* The valley needs the room more than it needs a steady height. */
-    .picture :global(.camps:first-child .note:empty) {
-      display: none;
-    }
     /* The moves scroll under the board, so that each is seen as it is made. */
     @media screen and (min-height: 620px) {
       .desk:not(.one) .picture {
@@ -325,7 +321,7 @@
     .desk {
       grid-template:
         'result result' minmax(3.75rem, auto) 'picture side' minmax(0, 1fr) 'comment side' minmax(7.5rem, auto)
-        'helm helm' auto / minmax(0, 1fr) clamp(20rem, 27%, 30rem);
+        'helm helm' auto / minmax(0, 1fr) clamp(20rem, 30%, 32rem);
       /* Below the least height, the board no longer fits and the page scrolls. */
       height: max(38rem, var(--screen));
     }

@@ -19,7 +19,7 @@
     const { played, line } = side;
     const first = game.firstChange?.first ?? 0;
     const mends = !line.corrects && !game.isOpen && played.account?.mistakes.some(({ seq }) => seq > first);
-    const isSame = !game.isOpen && played.gist(cast) === game.gist(cast);
+    const isSame = !game.isOpen && played.result(cast) === game.result(cast);
     const before = isSame ? m.why_same_result() : m.why_played_result({ result: played.result(cast) });
     return sentences([line.more ? m.line_more() : mends && m.line_mends(), before]);
   });
@@ -29,7 +29,7 @@
   {#if track.log !== null}
     <h2>{m.replay_seen_by({ who: cast.label(track.log.seat) })}</h2>
   {:else if side !== null}
-    <h2>{questionOf(game, cast)}</h2>
+    <h2>{questionOf(side, cast)}</h2>
     {#if !withheld && story !== null}
       <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b> {aside}</p>
     {/if}

@@ -66,21 +66,21 @@
     font-size: var(--text-1);
     line-height: calc(var(--touch) - 1rem);
     text-align: center;
-    text-overflow: ellipsis;
     white-space: nowrap;
   }
-  .chosen {
+  .chosen,
+  .known {
     background: var(--chosen);
     color: #241d14;
   }
-  .known,
+  .known {
+    padding-left: 7px;
+    box-shadow:
+      inset 4px 0 var(--known),
+      0 -4px var(--known);
+  }
   .broken {
     color: var(--raised);
-  }
-  .known {
-    background: var(--known);
-  }
-  .broken {
     background: var(--violation);
   }
   .mistake {

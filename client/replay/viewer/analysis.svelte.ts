@@ -3,7 +3,7 @@ import type { Component } from 'svelte';
 import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { sharedBy, sideLineOf, type Action } from '../../../shared/engine/replay/side-line.ts';
+import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import { endOfMove } from '../../../shared/engine/replay/steps.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -16,12 +16,20 @@ import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
 import { answerTo, questionOf } from './questions.ts';
 
+/** An action in place of what happened after an event. */
+export interface Alternative {
+  readonly after: number;
+  readonly action: Action;
+}
+
 /** What plays a protocol's side lines. It has the engine, so it loads on first use. */
 export interface Analyser {
   /** The game's events after an action at the event `seq`, or why it is impossible. */
   playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
   /** What could have gone otherwise in the move that consists of these events. */
-  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly { after: number; action: Action }[];
+  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[];
+  /** What two games must share to have the same result, wherever each of them stops. */
+  gist(record: SessionRecord): string;
   /** Lists every move that can be made at the playhead. */
   readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
 }
@@ -125,7 +133,7 @@ export class Analysis {
 
   nameOf(game: ReplayedGame, cast: NamedCast): string {
     if (game.side === null) return m.why_as_played();
-    return this.isEmptyBoard ? m.line_board_name({ number: this.lines.indexOf(game) + 1 }) : questionOf(game, cast);
+    return this.isEmptyBoard ? m.line_board_name({ number: this.lines.indexOf(game) + 1 }) : questionOf(game.side, cast);
   }
 
   /** Shows another line at the same moment if they share it, at its end from the end, and otherwise where they part. */
@@ -173,7 +181,9 @@ export class Analysis {
   }
 
   /** Adds a line and shows it. It replaces the one on screen if it continues it, unless another has made the same moves already. */
-  add(made: ReplayedGame): void {
+  add(line: SideLine): void {
+    const made = this.played.along(line);
+    if (made === null) return void (this.error = m.line_failed);
     this.#remember();
     const { game, lines } = this;
     const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
@@ -235,8 +245,6 @@ export class Analysis {
     const before = game.side?.line;
     const keepsChange = before !== undefined && sharedBy(eventsOf(game), events) >= (game.firstChange?.first ?? 0);
     const more = keepsChange && !this.isEmptyBoard && (isChange || before.more);
-    const made = this.played.along(more ? { ...line, more } : line);
-    if (made === null) this.error = m.line_failed;
-    else this.add(made);
+    this.add(more ? { ...line, more } : line);
   }
 }

@@ -23,7 +23,7 @@ const judge = judgeInWorker();
 /** Up to this many events, judging takes less time than fetching and starting the worker. */
 const JUDGED_IN_PAGE = 10_000;
 
-interface Side {
+export interface Side {
   readonly played: ReplayedGame;
   readonly line: SideLine;
 }
@@ -91,7 +91,9 @@ export class ReplayedGame<S extends Session = Session> {
       reason: (cast) => {
         const [verdict, played] = [this.verdict, this.side?.played.verdict];
         const contrast = verdict && played && this.part.contrast?.(session.index, verdict, played, cast);
-        return sentences((contrast ?? this.story(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
+        const { cause = [], charge } = this.story(cast) ?? {};
+        const why = contrast ?? cause.filter((one) => !charge?.includes(one)).slice(0, 2);
+        return sentences(why.map(cast.sentence));
       },
     };
     return [...stops, ending];
@@ -116,12 +118,6 @@ export class ReplayedGame<S extends Session = Session> {
     if (story === null) return '';
     if (!this.isOpen || story.upset === 'broken') return story.headline.words;
     return this.verdict?.outcome === 'undecided' ? m.line_undecided() : story.outcome;
-  }
-
-  /** What two lines must share to have the same result, wherever each of them stops. */
-  gist(cast: NamedCast): string {
-    const story = this.story(cast);
-    return `${story?.outcome} ${story?.upset} ${story?.battle?.won ?? true}`;
   }
 
   /** Null until the game is judged. */

@@ -41,7 +41,7 @@ export function linesOf(
   for (const event of track.events) {
     if (!isListed(event, track)) continue;
     const goesOn =
-      line.events.length > 0 && line.events.every((one) => isSameAct(one, event) || arriveTogether(one, event) || (isHold(one) && isHold(event)));
+      line.events.length > 0 && line.events.every((one) => isSameAct(one, event) || arriveTogether(one, event));
     if (goesOn) bySeq.set(event.seq, line);
     else line = lineFor(event.seq);
     line.events.push(event);
@@ -61,11 +61,8 @@ export function linesOf(
   return [...new Set(bySeq.values())].sort((a, b) => a.first - b.first);
 }
 
-export const isHold = (event: GameEvent): boolean => event.type === 'diverted' && event.due === null && !event.byHand;
-
 /** An arrival is news only from one seat's viewpoint, or if it is the reader's own doing. */
 function isListed(event: GameEvent, { log }: Track): boolean {
-  if (event.type === 'diverted') return log === null && isHold(event);
   if (event.type === 'delivered') return log !== null || event.byHand === true;
   if (event.type === 'departed') return event.copy > 1;
   // Everybody's list ends with the result instead.
@@ -130,7 +127,6 @@ export function moveWords({ first, events }: MoveLine, session: Session, track: 
     const readers = new Set(events.flatMap((one) => (one.type === 'delivered' && track.find(one.letter)?.to) || []));
     return m.move_arrivals({ count: events.length, to: listed([...readers].map(cast.label)) });
   }
-  if (event !== undefined && isHold(event)) return m.move_holds({ count: events.length });
   const letter = event && letterSentBy(event);
   if (!letter || (event.type === 'answered' && words.retell?.(event, cast, track.find)))
     return track.words(first, cast);

@@ -3,20 +3,21 @@ import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/eng
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import { causesIn } from '../../../shared/engine/replay/account.ts';
-import { sharedBy, sideLineOf, type Action } from '../../../shared/engine/replay/side-line.ts';
+import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { partiesTo } from '../../ui/words/vanguard.ts';
 import type { Analyser } from './analysis.svelte.ts';
-import type { ReplayedGame } from './game.svelte.ts';
+import type { ReplayedGame, Side } from './game.svelte.ts';
 import type { MoveLine } from './moves.ts';
 
 export type Fate = 'deliver' | 'capture' | 'copy';
 
 export function letterQuestion(fate: Fate, letter: Letter, { session }: ReplayedGame, cast: NamedCast): string {
   const { words } = session.protocol;
-  const ask = { deliver: m.ask_deliver, capture: m.ask_capture, copy: m.ask_copy }[fate];
+  const ask = { deliver: m.had_deliver, capture: m.had_capture, copy: m.had_copy }[fate];
   // What a reply reports would make the question too long, and its sender tells it apart.
   const parties = partiesTo(letter, words, cast);
   return ask({ ...parties, letter: words.face(letter).title, what: words.letter(letter), kind: 're' in letter ? 'reply' : 'other' });
@@ -25,32 +26,31 @@ export function letterQuestion(fate: Fate, letter: Letter, { session }: Replayed
 const unstamped = (event: RecordEvent): string => JSON.stringify({ ...event, seq: 0 });
 
 /** A line has only events, so its question is read from the first of them that wasn't played. */
-export function questionOf(game: ReplayedGame, cast: NamedCast): string {
-  const { played, line } = game.side ?? {};
-  if (played?.session.kind !== 'record' || line === undefined) return '';
+export function questionOf({ played, line }: Side, cast: NamedCast): string {
+  if (played.session.kind !== 'record') return '';
   const { events } = played.session.record;
   const known = new Set(events.slice(line.from).map(unstamped));
   const change = (line.events as readonly GameEvent[]).find(
     (one) => one.type !== 'diverted' && (one.type !== 'departed' || one.copy > 1) && !known.has(unstamped(one)),
   );
   const sent = change && letterSentBy(change);
-  const asked = sent && game.part.moveQuestion?.(sent, cast.label(sent.from));
+  const asked = sent && played.part.moveQuestion?.(sent, cast.label(sent.from));
   if (line.corrects) {
     const faults = played.verdict?.violations.filter(({ seq }) => line.corrects?.includes(seq)) ?? [];
     const who = [...new Set(faults.filter(({ world }) => !world).map(({ by }) => cast.label(by)))];
-    if (who.length === 0) return m.ask_dry();
+    if (who.length === 0) return m.had_dry();
     const isOneMove = line.corrects.length === 1 && sent?.from === faults[0]?.by && change?.at === events[line.from]?.at;
-    return (isOneMove && asked) || m.ask_rules({ who: listed(who) });
+    return (isOneMove && asked) || m.had_rules({ who: listed(who) });
   }
   if (asked) return asked;
   if (change?.type === 'delivered' || change?.type === 'captured' || change?.type === 'departed') {
-    const letter = game.track('all').find(change.letter);
+    const letter = played.track('all').find(change.letter);
     const fate = ({ delivered: 'deliver', captured: 'capture', departed: 'copy' } as const)[change.type];
-    if (letter !== null) return letterQuestion(fate, letter, game, cast);
+    if (letter !== null) return letterQuestion(fate, letter, played, cast);
   }
   const seat = change && (change.type === 'crashed' ? change.seat : seatChangedBy(change));
-  if (!seat) return m.ask_on();
-  const ask = change.type === 'crashed' ? m.ask_raid : 'world' in change && change.world ? m.ask_rain : m.ask_other;
+  if (!seat) return m.had_on();
+  const ask = change.type === 'crashed' ? m.had_raid : 'world' in change && change.world ? m.had_rain : m.had_other;
   return ask({ who: cast.label(seat) });
 }
 
@@ -68,79 +68,84 @@ export function answerTo(
 }
 
 interface Trial {
-  readonly game: ReplayedGame;
+  readonly line: SideLine;
   /** The change itself, and not only the correct play after it, leads to another result. */
   readonly matters: boolean;
+  /** Two of a kind would teach the same. */
+  readonly kind: string;
 }
 
 /** How many questions to offer, and how many moves to look through for them. */
-const [OFFERED, SEARCHED] = [3, 40];
-/** Each question is answered by playing the game out, which would hold up the page in a game of more events. */
-export const LONGEST = 1000;
+const [OFFERED, SEARCHED] = [3, 24];
+/** Each question is tried by playing the game out, which would hold up the page in a game of more events. */
+const LONGEST = 1000;
 
 /** Finds questions about a game as played, by trying them. */
 export class Suggester {
   readonly #played: ReplayedGame;
   readonly #record: SessionRecord;
+  readonly #analyser: Lazy<Analyser> | undefined;
   readonly #trials = new Map<MoveLine, readonly Trial[]>();
-  readonly #corrections = new Map<number, ReplayedGame | null>();
 
-  constructor(played: ReplayedGame, record: SessionRecord) {
+  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<Analyser> | undefined) {
     this.#played = played;
     this.#record = record;
+    this.#analyser = record.events.length <= LONGEST ? analyser : undefined;
+  }
+
+  /** Yields the list as it grows, and in between, so that its reader can stop the search. */
+  async *suggest(move: number, veiled: boolean, cast: NamedCast): AsyncGenerator<readonly SideLine[]> {
+    const found = new Map<string, SideLine>();
+    for await (const line of this.#candidates(move, veiled)) {
+      const question = line && questionOf({ played: this.#played, line }, cast);
+      if (line && question && !found.has(question)) found.set(question, line);
+      yield [...found.values()];
+      if (found.size === OFFERED) return;
+    }
   }
 
   /**
    * A mistake's correction comes first, then the best about the move on screen, and then the nearest that change the result.
-   * A `veiled` reader mustn't learn which those are, and gets only the latest moves' questions. Null once `isStale`.
+   * A `veiled` reader mustn't learn which those are, and gets the latest moves' questions.
    */
-  async suggest(
-    move: number,
-    { analyser, cast, veiled }: { analyser: Analyser | undefined; cast: NamedCast; veiled: boolean },
-    isStale: () => boolean,
-  ): Promise<readonly ReplayedGame[] | null> {
+  async *#candidates(move: number, veiled: boolean): AsyncGenerator<SideLine | null> {
     const { account } = this.#played;
     const lines = this.#played.lines('all');
     const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : causesIn(account)[0]);
-    const correction = fault && this.#correction(fault.seq);
-    const [best, others]: [ReplayedGame[], ReplayedGame[]] = [correction ? [correction] : [], []];
-    const distinct = (games: readonly ReplayedGame[]): readonly ReplayedGame[] => {
-      const questions = games.map((game) => questionOf(game, cast));
-      return games.filter((_, i) => questions.indexOf(questions[i] ?? '') === i);
-    };
-    const nearest = [...lines.keys()]
-      .filter((i) => !veiled || i <= move)
-      .sort((a, b) => Math.abs(a - move) - Math.abs(b - move));
-    for (const i of analyser ? nearest.slice(0, SEARCHED) : []) {
-      const line = lines[i];
-      if (line === undefined || analyser === undefined || distinct(best).length >= OFFERED) break;
-      if (!this.#trials.has(line)) await new Promise((resolve) => setTimeout(resolve));
-      if (isStale()) return null;
-      const trials = this.#trialsOf(line, analyser, cast);
-      const wanted = trials.filter(({ matters }) => matters || veiled);
-      best.push(...(wanted.length === 0 && i === move ? trials.slice(0, 1) : wanted).map(({ game }) => game));
-      others.push(...trials.map(({ game }) => game));
+    yield fault ? this.#played.correctionOf(fault.seq) : null;
+    const analyser = await this.#analyser?.load().catch(() => undefined);
+    if (analyser === undefined) return;
+    // Turning points are the likeliest to matter.
+    const distance = (i: number): number => Math.abs(i - move) / (!veiled && lines[i]?.stops.length ? 4 : 1);
+    const nearest = [...lines.keys()].filter((i) => !veiled || i <= move).sort((a, b) => distance(a) - distance(b));
+    const [kinds, spare] = [new Set<string>(), [] as Trial[]];
+    for (const line of nearest.slice(0, SEARCHED).flatMap((i) => lines[i] ?? [])) {
+      if (!this.#trials.has(line)) yield await new Promise<null>((resolve) => setTimeout(resolve, 0, null));
+      const trials = this.#trials.get(line) ?? this.#try(line, analyser);
+      const isOwnOnly = line === lines[move] && !trials.some(({ matters }) => matters);
+      for (const [i, trial] of trials.entries()) {
+        if (veiled || (trial.matters && !kinds.has(trial.kind)) || (isOwnOnly && i === 0)) yield trial.line;
+        else spare.push(trial);
+        if (trial.matters) kinds.add(trial.kind);
+      }
     }
-    return distinct([...best, ...others]).slice(0, OFFERED);
+    yield* spare.sort((a, b) => Number(b.matters) - Number(a.matters)).map(({ line }) => line);
   }
 
-  #correction(mistake: number): ReplayedGame | null {
-    const line = this.#corrections.has(mistake) ? null : this.#played.correctionOf(mistake);
-    if (line !== null) this.#corrections.set(mistake, this.#played.along(line));
-    return this.#corrections.get(mistake) ?? null;
-  }
-
-  #trialsOf(line: MoveLine, analyser: Analyser, cast: NamedCast): readonly Trial[] {
-    const known = this.#trials.get(line);
-    if (known !== undefined) return known;
-    const play = (after: number, action: Action | null): ReplayedGame | null => {
-      const events = answerTo(analyser, this.#record, after, action);
-      return typeof events === 'function' ? null : this.#played.along(sideLineOf(this.#record, events));
+  #try(move: MoveLine, analyser: Analyser): readonly Trial[] {
+    const record = this.#record;
+    const play = (after: number, action: Action | null) => {
+      const events = answerTo(analyser, record, after, action);
+      return typeof events === 'function' ? null : { events, gist: analyser.gist({ ...record, events }) };
     };
-    const games = analyser.alternatives(this.#record, line.events).flatMap(({ after, action }) => play(after, action) ?? []);
-    const usual = games.length === 0 ? [] : [this.#played, play(line.last, null)].map((game) => game?.gist(cast));
-    const trials = games.map((game) => ({ game, matters: !usual.includes(game.gist(cast)) }));
-    this.#trials.set(line, trials);
+    let usual: readonly (string | undefined)[] | undefined;
+    const trials = analyser.alternatives(record, move.events).flatMap(({ after, action }): Trial[] => {
+      const { events, gist } = play(after, action) ?? {};
+      if (events === undefined) return [];
+      usual ??= [analyser.gist(record), play(move.last, null)?.gist];
+      return [{ line: sideLineOf(record, events), kind: `${action.type} ${gist}`, matters: !usual.includes(gist) }];
+    });
+    this.#trials.set(move, trials);
     return trials;
   }
 }

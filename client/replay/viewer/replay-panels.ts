@@ -17,8 +17,9 @@ export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
   readonly seq: number;
   /** Those of the move on screen. */
   readonly events: readonly GameEvent[];
-  /** The height that it may take, in pixels. */
+  /** The height that it may take, and how much more before it scrolls, in pixels. */
   readonly room: number;
+  readonly slack: number;
   /** Goes to an event. */
   readonly onpick: ((seq: number) => void) | undefined;
 }

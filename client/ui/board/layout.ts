@@ -49,7 +49,7 @@ export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
 export function ridgeOf({ height, grand, gutter }: Pick<Layout, 'height' | 'grand' | 'gutter'>): number {
-  if (gutter !== undefined) return grand === true ? 44 : 26;
+  if (gutter !== undefined) return grand === true && height >= 420 ? 44 : 26;
   if (grand === true && height >= 170) return height < 240 ? 38 : height < 380 ? 54 : 72;
   return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
 }

@@ -1,4 +1,6 @@
 /** Sessions as they are opened, for tests of the replay. */
+import { tick } from 'svelte';
+import { vi } from 'vitest';
 import { fireEvent, screen, render, paxos, twoPhaseCommit } from './render.ts';
 import { ReplayedGame } from '../../../client/replay/viewer/game.svelte.ts';
 import { Playhead } from '../../../client/replay/viewer/playhead.svelte.ts';
@@ -43,7 +45,13 @@ export function openDesk(session: Session, { at = 0, ...props } = {}) {
   return { head };
 }
 
-export const showTab = (name: string) => fireEvent.click(screen.getByRole('tab', { name }));
+export const pressButton = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+
+export async function showDiagram() {
+  await pressButton('Diagram');
+  await vi.dynamicImportSettled();
+  await tick();
+}
 
 export const caption = () => document.querySelector('.caption .words')?.textContent;
 

@@ -19,6 +19,8 @@
     headed?: boolean;
     /** A thumbnail, in which cells show only their signs. */
     mini?: boolean;
+    /** Its rows are as low on a laptop as on a phone. */
+    low?: boolean;
     /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
     room?: number;
     /** How much more it may cover before it scrolls. */
@@ -36,6 +38,7 @@
     you = null,
     headed = false,
     mini = false,
+    low = false,
     room = Infinity,
     slack = 0,
     matters = () => false,
@@ -50,7 +53,7 @@
   let scroller = $state<HTMLElement>();
   let isUnfolded = $state(false);
 
-  const rowHeight = $derived(laptop.current ? 62 : 50);
+  const rowHeight = $derived(laptop.current && !low ? 62 : 50);
   const lines = $derived(
     fold(table, isUnfolded ? Infinity : room / rowHeight, (row) => row.n === pointed || matters(row)),
   );
@@ -86,7 +89,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if its rows outgrow the valley) -->
 <div
-  class={['rounds', { headed, mini, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
+  class={['rounds', { headed, mini, low, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
   style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
   bind:this={scroller}
@@ -315,6 +318,9 @@
     }
     .headed {
       --gutter: 5rem;
+    }
+    .headed,
+    .low {
       --cell: 2.75rem;
     }
     .whose,

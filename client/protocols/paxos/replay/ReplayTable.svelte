@@ -15,7 +15,7 @@
   import { cellFace } from '../boards/table-words.ts';
 
   /** The table of rounds at a replay's playhead. A cell leads to the move that filled it. */
-  let { index, verdict, account, seq, events, room, onpick }: TableProps<SessionIndex, Verdict, Account> = $props();
+  let { index, verdict, account, seq, events, room, slack, onpick }: TableProps<SessionIndex, Verdict, Account> = $props();
 
   /** A longer game shows this many of its latest rounds, and those that decided it. */
   const ROUNDS = 16;
@@ -51,4 +51,4 @@
   }
 </script>
 
-<RoundTable {table} generals={acceptorsOf(index.header.armies)} {room} {pointed} {press} />
+<RoundTable {table} generals={acceptorsOf(index.header.armies)} {room} {slack} {pointed} {press} low />

@@ -20,19 +20,19 @@ export function moveWords(letter: Letter, parties: Parties, earlier: () => reado
 export function moveQuestion(letter: Letter, who: string): string {
   switch (letter.kind) {
     case 'prepare':
-      return m.ask_prepare({ who, n: letter.n });
+      return m.had_prepare({ who, n: letter.n });
     case 'promise':
       return letter.accepted === null
-        ? m.ask_promise({ who, n: letter.n })
-        : m.ask_report({ who, n: letter.n, value: letter.accepted.value });
+        ? m.had_promise({ who, n: letter.n })
+        : m.had_report({ who, n: letter.n, value: letter.accepted.value });
     case 'accept':
-      return m.ask_accept({ who, pair: pairSign(letter) });
+      return m.had_accept({ who, pair: pairSign(letter) });
     case 'accepted':
-      return m.ask_accepted({ who, n: letter.n });
+      return m.had_accepted({ who, n: letter.n });
     case 'reject':
-      return m.ask_reject({ who, n: letter.n });
+      return m.had_reject({ who, n: letter.n });
     case 'announce':
-      return m.ask_announce({ who, value: letter.value });
+      return m.had_announce({ who, value: letter.value });
   }
 }
 

@@ -67,7 +67,7 @@ export function phases({ seen }: SessionIndex, { decided }: Account): readonly P
   const found: readonly (Phase | null | undefined)[] = [
     { seq: 0, look: 'open', words: () => m.watch_undecided() },
     decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
-    told && { seq: told.seq, look: 'known', words: (cast) => m.phase_known({ who: cast.label(told.seat as Seat) }) },
+    told && { seq: told.seq, look: 'known', words: (cast) => m.tpc_phase_told({ who: cast.label(told.seat as Seat) }) },
     broken && { seq: broken.seq, look: 'broken', words: () => m.tpc_phase_broken() },
   ];
   return found.flatMap((phase) => phase ?? []);

@@ -2,15 +2,17 @@
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { keepApart, pointOn } from '../../../../client/ui/board/layout.ts';
+import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { campText, caption, exampleSession, openDesk } from '../../support/replays.ts';
+import { campText, caption, exampleSession, openDesk, sessionOf, showDiagram } from '../../support/replays.ts';
 
 const crossing = exampleSession('story-crossing');
 const stubborn = exampleSession('story-stubborn');
 
 afterEach(() => {
   cleanup();
+  localStorage.clear();
   language.choose('en');
 });
 
@@ -25,7 +27,6 @@ describe('the controls', () => {
     expect(caption()).toContain('There are 3 armies.');
     for (let i = 0; i < 14; i += 1) await press('Next move');
     expect(head.seq).toBe(32);
-    expect(screen.getByText(/^Turning point 5 of/)).toBeTruthy();
     expect(caption()).toMatch(/^General 2 and general 3 accepted #2\s07:00, and so it was chosen\.$/);
     expect(screen.getByText(/^From this moment the time is fixed/)).toBeTruthy();
     await press('Previous move');
@@ -61,32 +62,71 @@ describe('the controls', () => {
     expect(slider.getAttribute('aria-valuetext')).toMatch(/^第 13 步，共 25 步：.*将军2/);
   });
 
-  test('mark a broken rule only if there was one', () => {
-    openDesk(crossing);
-    expect([texts('.slider .diamond').length, texts('.slider .warn').length]).toEqual([1, 0]);
-    cleanup();
+});
+
+describe('the timeline', () => {
+  const phases = () => texts('.timeline li');
+
+  test('shows when a time was chosen, when someone first knew, and when agreement broke', () => {
     openDesk(stubborn);
-    expect(texts('.slider .warn')).not.toEqual([]);
+    expect(phases()).toEqual([
+      'nothing is chosen, from move 0',
+      '◆ 07:00 chosen, from move 14',
+      '◆ 07:00: officer 2 knows, from move 15',
+      '07:00 and 06:00, from move 22',
+    ]);
+    expect(texts('.timeline .mistake')).toHaveLength(1);
   });
 
-  test('tell a follower nothing of what is to come', () => {
+  test('tells a follower nothing of what is to come', () => {
     openDesk(stubborn, { at: 32, presenter: { follows: true, onrejoin: () => undefined } });
-    expect(texts('.slider i')).toEqual([]);
-    expect(document.body.textContent).not.toMatch(/Turning point|broken/);
+    expect([phases().length, texts('.timeline .mistake')]).toEqual([2, []]);
+    expect(document.body.textContent).not.toMatch(/broken|knows/);
+  });
+
+  test.each([
+    ['A3', []],
+    ['P2', [expect.stringMatching(/^knows 07:00/)]],
+  ])('has only what %s knew', (as, shown) => {
+    openDesk(stubborn, { as });
+    expect(phases()).toEqual(shown);
+  });
+
+  test('has two-phase commit’s decision, and its breach', () => {
+    openDesk(exampleSession('two-phase-commit/break-t3'));
+    expect(phases().join()).toMatch(/^undecided.*not all or none/);
+  });
+});
+
+describe('the table', () => {
+  const cells = () => [...document.querySelectorAll('button.cell')].map((one) => one.getAttribute('aria-label'));
+
+  test('shows nothing that is still to come', () => {
+    openDesk(stubborn, { at: 3 });
+    expect(cells()).toEqual([1, 2, 3].map((n) => `general ${n}, #1: on its way`));
+  });
+
+  test.each([
+    ['general 3, #2: accepted', /^General 2 and general 3 accepted #2/],
+    ['general 2, #1: refused', /^General 2 refuses #1/],
+    ['general 3, #3: captured', /^Prepare #3 .* is captured/],
+  ])('leads from “%s” to its move', async (name, told) => {
+    openDesk(stubborn, { at: 57 });
+    await fireEvent.click(screen.getByRole('button', { name: new RegExp(`^${name}`) }));
+    expect(caption()).toMatch(told);
   });
 });
 
 describe('the board', () => {
-  test('shows each notebook, each round and who knows, forwards and back', () => {
+  test('shows each notebook and who knows, forwards and back', () => {
     const { head } = openDesk(crossing, { at: 46 });
     expect(campText('A2')).toContain('promised #3 accepted #2 07:00');
-    expect(campText('P1')).toContain('asks #3 1 of 2 promises');
-    expect(campText('P2')).toContain('proposes #2 07:00 knows 07:00');
+    expect(campText('P2')).toContain('knows 07:00');
     head.seek(0);
     flushSync();
     expect(['A2', 'P2'].map(campText)).toEqual([
       expect.stringMatching(/nothing yet$/),
-      expect.stringMatching(/no number$/),
+      expect.stringMatching(/officer 2$/),
     ]);
   });
 
@@ -117,19 +157,18 @@ describe('the board', () => {
 
   test('shows the letters of an act together, and marks one that is captured', () => {
     const { head } = openDesk(crossing, { at: 1 });
-    expect(texts('.valley .slip .hidden')).toEqual([1, 2, 3].map((n) => `officer 1 to general ${n}: prepare #1`));
+    const letters = () => texts('.valley .slip').map((one) => one.replaceAll(/\s+/g, ' '));
+    expect(letters()).toEqual([1, 2, 3].map((n) => `prepare #1 from officer 1 ↑ to general ${n}`));
     head.seek(8);
     flushSync();
-    expect(texts('.valley .captured .hidden')).toEqual([expect.stringMatching(/general 3.*captured/)]);
+    expect(letters()).toContain('prepare #1 from officer 1 ↑ general 3 · captured');
   });
 
-  test('keeps letters on one road from covering each other', () => {
-    const layout = { far: ['A1', 'A2', 'A3'], near: ['P1'], width: 390, height: 220 } as const;
-    const letters = [0, 0, 0].map((progress) => ({ from: 'P1', to: 'A2', progress }) as const);
-    const ys = keepApart(layout, letters, { width: 80, height: 38 })
-      .map(({ progress }) => pointOn(layout, 'P1', 'A2', progress).y)
-      .sort((a, b) => a - b);
-    expect(Math.min(ys[1] - ys[0], ys[2] - ys[1])).toBeGreaterThanOrEqual(38);
+  test('shows the report that a correct officer never got, in the red army’s hands', async () => {
+    const session = sessionOf(writeRecord(await playBattle({ seed: 'a', seats: ['P1', 'P2', 'A1'], sets: true })));
+    const { seq } = session.index.events.find(({ letter }) => letter?.kind === 'accept' && letter.n === 2);
+    openDesk(session, { at: seq });
+    expect(texts('.slip.held').join()).toMatch(/promise #2 \(#1, 0.:00\).*officer 2 · held/s);
   });
 
   test('shows two-phase commit’s notebooks, doubts and raids', () => {
@@ -166,6 +205,6 @@ test('players are named on the board, in captions and on lanes, exactly as they 
   head.seek(32);
   flushSync();
   expect(caption()).toContain('Ann and general 3 accepted');
-  await fireEvent.click(screen.getByRole('tab', { name: 'Diagram' }));
+  await showDiagram();
   expect(texts('.heads text')).toEqual(expect.arrayContaining(['Ann', expect.stringMatching(/^bel.*…$/)]));
 });

@@ -2,13 +2,16 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { Session } from '../../../../client/replay/viewer/open-session.ts';
-import { exampleSession, openDesk, ownSession, sessionOf, showTab } from '../../support/replays.ts';
+import { exampleSession, openDesk, ownSession, sessionOf, showDiagram } from '../../support/replays.ts';
 import { longRecord } from '../../../../bench/support/long-record.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 
 const crossing = exampleSession('story-crossing');
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+});
 
 const open = (session: Session = crossing, at = 0) => openDesk(session, { at });
 
@@ -108,11 +111,13 @@ describe('by keyboard', () => {
 describe('the analysis', () => {
   test('the times that can still be chosen follow the playhead', async () => {
     const { head } = open(crossing, 46);
-    await showTab('Analysis');
+    await fireEvent.click(screen.getByLabelText('Pseudocode'));
+    await screen.findByRole('region', { name: 'Times that can still be chosen' });
     expect(card('Times that can still be chosen').getByText('07:00 has been chosen')).toBeTruthy();
     head.seek(10);
     flushSync();
     expect(card('Times that can still be chosen').getByText('Any time can still be chosen')).toBeTruthy();
+    await fireEvent.click(screen.getByRole('checkbox', { name: 'Pseudocode' }));
   });
 });
 
@@ -126,7 +131,7 @@ describe('the list of moves', () => {
     const { head } = openDesk(stubborn, { names: new Map([['P1', 'Ann']]) });
     expect(list().getAllByRole('button', { name: /is captured/ })).toHaveLength(3);
     await fireEvent.click(
-      list().getByRole('button', { name: /^Ann proposes #3.06:00.*Rule broken: Use the reported/ }),
+      list().getByRole('button', { name: /^Ann proposes #3.06:00.*highest-numbered report/ }),
     );
     expect(head.seq).toBe(48);
     press('ArrowDown', current());
@@ -136,28 +141,26 @@ describe('the list of moves', () => {
     expect(current().querySelector('.diamond').textContent).toMatch(/07:00.*chosen/);
   });
 
-  test('a follower sees no later move, consequence or result', async () => {
+  test('a follower sees no later move, consequence or result', () => {
     openDesk(stubborn, { at: 48, presenter: { follows: true, onrejoin() {} } });
     expect(list().getAllByRole('button').at(-1)).toBe(current());
-    expect(document.body.textContent).not.toMatch(/accepts #3|Consensus|Verdict|corrected/);
-    await showTab('Analysis');
-    expect(document.body.textContent).not.toContain('move 22');
+    expect(document.body.textContent).not.toMatch(/accepts #3|Consensus|Verdict|What if|and 06:00/);
   });
 
   test('a seat’s list has only what that seat knew', () => {
     openDesk(stubborn, { as: 'A3' });
     expect(text()).toContain('General 3 accepts #2');
-    expect(text()).not.toMatch(/captured|chosen|#3|Rule broken|general [12]/i);
+    expect(text()).not.toMatch(/captured|chosen|#3|breaks a rule|general [12]/i);
   });
 
   test('a player’s own log marks that player’s mistake', () => {
     open(ownSession('story-stubborn', 'P1'));
-    expect(list().getByRole('button', { name: /Rule broken/ }).textContent).toContain('proposes #3');
+    expect(list().getByRole('button', { name: /breaks a rule/ }).textContent).toContain('proposes #3');
   });
 
   test('a long list shows the lines near the playhead, and more on request', async () => {
     open(sessionOf(writeRecord(longRecord(2000))), 1000);
-    const count = () => document.querySelectorAll('[role=tabpanel] li').length;
+    const count = () => document.querySelectorAll('.moves li').length;
     expect(count()).toBe(60);
     await fireEvent.click(screen.getByText('Show later moves'));
     expect(count()).toBeGreaterThan(100);
@@ -165,28 +168,19 @@ describe('the list of moves', () => {
 });
 
 describe('the diagram', () => {
-  test('each time’s bar is told with the move that ended it', async () => {
+  test('is one press from the board, and the choice is remembered', async () => {
+    const shown = () => ['.valley', '.diagram'].filter((one) => document.querySelector(one) !== null);
     open();
-    await showTab('Analysis');
-    const bars = within(screen.getByRole('region', { name: 'Can still be chosen' }));
-    expect(bars.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
-      'any other: possible until move 13',
-      '06:00: possible until move 14',
-      '07:00: chosen at move 14',
-    ]);
-  });
-
-  test('a time that a mistake makes possible again has a gap in its bar', async () => {
-    open(exampleSession('story-stubborn'));
-    await showTab('Analysis');
-    const bars = screen.getByRole('region', { name: 'Can still be chosen' });
-    expect(bars.querySelectorAll('.again')).toHaveLength(1);
-    expect(bars.textContent).toContain('06:00 was ruled out at move 14, but the fault at move 20 made');
+    expect(shown()).toEqual(['.valley']);
+    await showDiagram();
+    cleanup();
+    open();
+    await expect.poll(shown).toEqual(['.diagram']);
   });
 
   test('is filtered by a number, and can be saved', async () => {
     open(crossing, 46);
-    await showTab('Diagram');
+    await showDiagram();
     const pale = () => document.querySelectorAll('.diagram .pale').length;
     expect(pale()).toBe(0);
     await fireEvent.change(screen.getByLabelText('Number'), { target: { value: '1' } });

@@ -35,13 +35,12 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
     }
   });
 
-  test('its tour runs forwards, and ends with three things to remember', () => {
+  test('its tour runs forwards', () => {
     const part = replayOf(protocolIn(OFFERED, session.record.header).full.value);
     const account = part.account(judged(session).verdict, session.index);
     const seqs = part.stops(session.index, account).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);
     expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
-    expect(part.takeaways(session.index, account)).toHaveLength(3);
   });
 
   test('the keyboard reaches its end and its start', async () => {

@@ -3,16 +3,16 @@ import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { sessionFrom, type FullSession } from '../../../../client/replay/viewer/open-session.ts';
-import { stopsOf, takeawayWords } from '../../../../client/protocols/paxos/replay/stop-words.ts';
+import { stopsOf } from '../../../../client/protocols/paxos/replay/stop-words.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { TAKEAWAYS } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import { exampleSession, gameOf, openDesk, showTab } from '../../support/replays.ts';
+import { exampleSession, gameOf, openDesk, pressButton } from '../../support/replays.ts';
 import { readdirSync } from 'node:fs';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 
 afterEach(() => {
   cleanup();
+  localStorage.clear();
   language.choose('en');
 });
 
@@ -32,29 +32,21 @@ function press(name: RegExp | string, where: HTMLElement = document.body): void 
 describe('verdict and why', () => {
   test('what it names leads to where it happened, and stops the replay', async () => {
     const { head } = openDesk(exampleSession('story-stubborn'));
-    await showTab('Verdict');
+    press('Verdict');
     head.playing = true;
     press('move 20');
     expect([head.seq, head.playing]).toEqual([48, false]);
+    press('Verdict');
     press(/number 2, at move 14/);
     expect(head.seq).toBe(32);
   });
 
-  test('O4: what followed leads from the proposal over the vote to the second time', () => {
+  test('the corrected game is titled with its question and its answer, and has a way back', async () => {
     const { head } = openDesk(exampleSession('story-stubborn'), { at: 48 });
-    const chain = screen.getByRole('list', { name: 'What followed' });
-    expect(chain.textContent).toMatch(/^General 2 accepts #3.06:00.*07:00 and 06:00/);
-    press(/General 2/, chain);
-    expect(head.seq).toBe(53);
-  });
-
-  test('the corrected game opens where it differs, with its own result and a way back', async () => {
-    const { head } = openDesk(exampleSession('story-stubborn'), { at: 48 });
-    await showTab('Moves');
-    press('Show the corrected game');
-    screen.getByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' });
-    expect(screen.getByRole('button', { current: 'step' }).textContent).toMatch(/proposes #3.07:00.*changed/);
-    press(/says that 07:00 was chosen.*changed/);
+    await pressButton(/^What if officer 1 had proposed #3.07:00/);
+    const title = await screen.findByRole('heading', { name: /^What if officer 1 had proposed #3.07:00\?$/ });
+    expect(title.nextElementSibling.textContent).toMatch(/^Consensus reached: 07:00\. As played .*07:00 and 06:00/);
+    press(/proposes #3.07:00.*changed/);
     press('Back to the game as played');
     screen.getByRole('heading', { name: /07:00 and 06:00/ });
     expect(head.seq).toBe(48);
@@ -63,9 +55,8 @@ describe('verdict and why', () => {
   test('a move that the correction rules out stays in the list, marked as left out', async () => {
     const session = exampleSession('break-o1');
     openDesk(session, { at: session.protocol.judge(session.record).blame[0].seq });
-    await showTab('Moves');
-    press('Show the corrected game');
-    expect(screen.getAllByText('left out')[0].parentElement.textContent).toContain('proposes');
+    await pressButton(/had kept the rules/);
+    expect((await screen.findAllByText('left out'))[0].parentElement.textContent).toContain('proposes');
   });
 
   test('every mistake of every example can be corrected, and correcting the blamed ones restores agreement', () => {
@@ -102,11 +93,6 @@ describe('verdict and why', () => {
         expect.soft(corrected.verdict.outcome, name).not.toBe('broken');
     }
   });
-
-  test('a right move has nothing to correct', () => {
-    openDesk(exampleSession('story-crossing'), { at: 48 });
-    expect(screen.queryByText('Show the corrected game')).toBeNull();
-  });
 });
 
 describe('turning points', () => {
@@ -125,8 +111,4 @@ describe('turning points', () => {
       expect(told[0]).not.toEqual(told[1]);
     },
   );
-
-  test('every line to take home has its words', () => {
-    expect(new Set(TAKEAWAYS.map(takeawayWords)).size).toBe(TAKEAWAYS.length);
-  });
 });

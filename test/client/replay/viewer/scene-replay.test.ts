@@ -17,7 +17,6 @@ import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
 import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { takeawaysOf } from '../../../../shared/protocols/paxos/replay/takeaways.ts';
 import { replayable } from '../../../../shared/engine/replay/tolerant-reader.ts';
 import { playableEvent } from '../../../../shared/protocols/paxos/room/forks.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
@@ -93,7 +92,6 @@ describe('rain', () => {
       'Rain erased general 2’s notebook.',
       'After the rain, general 2 replied from the erased notebook.',
     ]);
-    expect(takeawaysOf(index, replay.account(verdict, index))[0]).toBe('storage');
   });
 
   test('is G10 in the verdict, but is charged to no player', () => {

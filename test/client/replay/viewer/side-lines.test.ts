@@ -28,13 +28,15 @@ afterEach(() => {
 
 const press = async (name, where = screen) => fireEvent.click(await where.findByRole('button', { name }));
 const row = async (name) => within(await screen.findByRole('group', { name }));
-const result = () => document.querySelector('.result h2')?.textContent;
-const where = () => screen.getByText(/^Move \d+ of/).textContent;
+const title = () => document.querySelector('.result h2')?.textContent;
+const result = () => document.querySelector('.result p b')?.textContent ?? title();
+const LOST = 'What if “accept #2, 07:00” hadn’t reached general 3?';
+const where = () => screen.getByRole('slider').getAttribute('aria-valuetext').split(':')[0];
 const branches = () => [...document.querySelectorAll('.branch b')].map(({ textContent }) => textContent);
 
 /** Officer 2's proposal is on its way to generals 2 and 3. */
 async function loseProposal() {
-  await press('What if?');
+  await press('Another move…');
   await press('Lose', await row(/^accept #2.*to general 3/));
 }
 
@@ -42,17 +44,17 @@ describe('a side line', () => {
   test('has its own result, is finished in one press, and stays in the list of the game as played', async () => {
     const { head } = openDesk(crossing, { at: 27 });
     await loseProposal();
-    expect([result(), where()]).toEqual(['Side line · Nothing is chosen yet', 'Move 13 of 13']);
+    expect([title(), result(), where()]).toEqual([LOST, 'Nothing is chosen yet.', 'Move 13 of 13']);
     expect(branches()).toEqual(['As played']);
     await press('Let correct players finish');
-    expect(result()).toBe('Side line · Consensus reached: 07:00');
+    expect(result()).toBe('Consensus reached: 07:00.');
     expect(document.querySelector('.reason').textContent).toMatch(
       /only one general accepted it\. In round #3, general 2 reported 07:00/,
     );
     expect(head.seq).toBe(27);
     await press('Back to the game as played');
-    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', ['Side line 1']]);
-    await press(/^Side line.*is captured/);
+    expect([result(), branches()]).toEqual(['Consensus reached: 07:00', [LOST]]);
+    await press(/general 3\? Consensus/);
     expect(where()).toMatch(/^Move 13 of/);
   });
 
@@ -62,28 +64,28 @@ describe('a side line', () => {
     await press('Previous move');
     await press('Copy', await row(/^accept #2.*to general 3/));
     await row(/^accept #2.*×2/);
-    expect(branches()).toEqual(['As played', 'Side line 1']);
+    expect(branches()).toEqual(['As played', LOST]);
     await press('Previous move');
     await press('Lose', await row(/^accept #2.*to general 3/));
-    expect(branches()).toEqual(['As played', 'Side line 2']);
+    expect(branches()).toEqual(['As played', expect.stringContaining('twice')]);
     await press('Previous move');
     expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-    for (const name of ['Delete this line', /^Side line 1/, 'Delete this line']) await press(name);
+    for (const name of ['Delete this line', /general 3\? Nothing/, 'Delete this line']) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
   test('G3: can replace the move on screen with a wrong one', async () => {
     openDesk(crossing, { at: 24 });
-    await press('What if?');
+    await press('Another move…');
     await press('Accept', await row(/^accept #1.*to general 2/));
     expect(where()).toBe('Move 11 of 11');
     await press('Let correct players finish');
-    expect(result()).toMatch(/^Side line · Consensus broken/);
+    expect(result()).toMatch(/^Consensus broken/);
   });
 
   test('takes no move that is incomplete, and the form says what is missing', async () => {
     openDesk(crossing, { at: 3 });
-    await press('What if?');
+    await press('Another move…');
     await press('Any other move by officer 2');
     const form = within(screen.getByRole('form'));
     const type = (value) => fireEvent.input(form.getByLabelText('Number'), { target: { value } });
@@ -102,7 +104,7 @@ describe('a side line', () => {
     ['a game that somebody else presents', crossing, { presenter: { follows: true, onrejoin() {} } }],
   ])('is not offered in %s', (_, session, props) => {
     openDesk(session, props);
-    expect(screen.queryByRole('button', { name: 'What if?' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Another move…' })).toBeNull();
   });
 });
 
@@ -123,7 +125,7 @@ describe('the address', () => {
     cleanup();
     history.replaceState(null, '', '/replay/some');
     open();
-    await press(/^Side line 1/);
+    await press(/general 3\? Nothing/);
     expect([result(), where(), caption()]).toEqual(before);
     await press('Undo');
     expect([result(), where(), branches()]).toEqual(['Consensus reached: 07:00', 'Move 12 of 25', []]);
@@ -175,7 +177,7 @@ test('Download gives the game on screen', async () => {
   const card = { id: 'some', origin: 'file', name: 'game', seat: null };
   vi.spyOn(library, 'find').mockResolvedValue({ card, body: { kind: 'record', text: stubborn.text } });
   render(ReplayPage);
-  for (const name of ['Show the corrected game', 'Download', 'Back to the game as played', 'Download'])
+  for (const name of [/^What if officer 1 had proposed/, 'Download', 'Back to the game as played', 'Download'])
     await press(name);
   const [[, corrected], [, played]] = saved.mock.calls;
   expect(judgeText([stubborn.protocol], corrected).verdict.outcome).toBe('consensus');

@@ -1,4 +1,5 @@
 /** Paxos's side lines. They need the engine, so a replay loads this file once its picture is up. */
+import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
@@ -12,6 +13,11 @@ const analyser: Analyser = {
     return 'code' in events ? () => refusalWords({ ok: false, ...events }) : events;
   },
   alternatives: (record, move) => alternativesTo(record as SessionRecord, move as readonly GameEvent[]),
+  gist(record) {
+    const { outcome, chosen, battle } = judgeRecord(record as SessionRecord);
+    const attacks = battle.armies.flatMap(({ value }) => value ?? []);
+    return [outcome, ...new Set([...chosen.map(({ value }) => value), ...attacks])].join();
+  },
   moves: () => import('./WhatIf.svelte'),
 };
 

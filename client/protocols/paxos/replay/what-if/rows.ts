@@ -12,6 +12,7 @@ import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts'
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
+import type { Alternative } from '../../../../replay/viewer/analysis.svelte.ts';
 import { letterLabel } from '../../words/letters.ts';
 
 interface Choice {
@@ -128,17 +129,20 @@ export function insteadOf(record: SessionRecord, event: GameEvent): Row | null {
 }
 
 /** The questions about a move: what else its player could have done, and what else could have become of its letters. */
-export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]): { after: number; action: Action }[] {
-  const [first, last] = [move[0], move.at(-1)];
-  if (first === undefined || last === undefined) return [];
-  const instead = insteadOf(record, first)?.choices ?? [];
-  const fates = move.flatMap((event): Action[] => {
-    if (event.type === 'diverted') return [{ type: 'deliver', letter: event.letter }];
-    return event.type === 'answered' && event.reply !== null ? [{ type: 'capture', letter: event.reply.id }] : [];
+export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[] {
+  const [first] = move;
+  if (first === undefined) return [];
+  const [fate, ...others] = insteadOf(record, first)?.choices ?? [];
+  const instead = [...others, fate].flatMap((one) => (one ? { after: first.seq - 1, action: one.action } : []));
+  const fates = move.flatMap((event): readonly Alternative[] => {
+    const letter = letterSentBy(event);
+    if (letter === null) return [];
+    const own = (record.events as readonly GameEvent[]).filter((one) => 'letter' in one && one.letter === letter.id);
+    const hold = own.find((one) => one.type === 'diverted' && one.due === null);
+    if (hold !== undefined) return [{ after: hold.seq, action: { type: 'deliver', letter: letter.id } }];
+    const arrival = own.find(({ type }) => type === 'delivered');
+    // A request's loss is asked about where it is answered.
+    return arrival && 're' in letter ? [{ after: arrival.seq - 1, action: { type: 'capture', letter: letter.id } }] : [];
   });
-  const departed = record.events[last.seq]?.type === 'departed' ? last.seq + 1 : last.seq;
-  return [
-    ...instead.map(({ action }) => ({ after: first.seq - 1, action })).reverse(),
-    ...fates.map((action) => ({ after: departed, action })),
-  ];
+  return [...instead, ...fates];
 }

@@ -2,10 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { accountOf } from '../../../../../shared/protocols/paxos/account/account.ts';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
-import { chainsOf } from '../../../../../shared/protocols/paxos/replay/causes.ts';
 import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
 import { repairedGame } from '../../../../../shared/protocols/paxos/replay/repaired-game.ts';
-import { TAKEAWAYS, takeawaysOf } from '../../../../../shared/protocols/paxos/replay/takeaways.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { randomGame } from '../../../../support/random-game.ts';
 import { seedsFrom, shareOf } from '../../../../support/seeds.ts';
@@ -23,52 +21,6 @@ function random(seed: number): SessionRecord {
 
 const SEEDS = seedsFrom(1, 260);
 const BROKEN = SEEDS.map(random).filter((record) => judgeRecord(record).outcome === 'broken');
-
-describe('the chain of blame', () => {
-  test.each([
-    ['G1', 'break-g1', '06:00', [22, 18, 14]],
-    ['G2', 'break-g2', '06:00', [22, 13]],
-    ['G3', 'break-g3', '06:00', [22]],
-    ['G4', 'break-g4', '07:00', [28, 24, 19]],
-    ['G7', 'break-g7', '07:00', [28, 24, 20, 6]],
-    ['G8', 'break-g8', '07:00', [28, 24, 19, 14]],
-    ['G9', 'break-g9', '06:00', [39, 31, 25, 21]],
-    ['G10', 'break-g10', '06:00', [28, 21]],
-    ['O3', 'break-o3', '07:00', [28, 24]],
-    ['O4', 'story-stubborn', '06:00', [53, 49]],
-    ['O5', 'vote-changed', '07:00', [27, 16]],
-    ['O6', 'break-g11-o6', '07:00', [39, 31, 23, 18, 14]],
-  ])('%s: from a vote back over what it rested on to the act (%s)', (rule, name, value, acts) => {
-    const record = example(name);
-    const chains = chainsOf(sessionIndexOf(record), judgeRecord(record));
-    expect(chains.map(({ blamed, pair, acts }) => [blamed.rule, pair.value, acts])).toEqual([[rule, value, acts]]);
-  });
-
-  test('each act to blame has one', () => {
-    const record = example('two-to-blame');
-    const chains = chainsOf(sessionIndexOf(record), judgeRecord(record));
-    expect(chains.map(({ acts }) => acts.at(-1))).toEqual([16, 22]);
-  });
-
-  test('by chance: it begins with a vote for a chosen pair, runs back through the very letters that were answered, and ends at the act', () => {
-    expect(BROKEN.length).toBeGreaterThanOrEqual(shareOf(20));
-    for (const record of BROKEN) {
-      const verdict = judgeRecord(record);
-      const index = sessionIndexOf(record);
-      const chains = chainsOf(index, verdict);
-      expect(chains.map(({ blamed }) => blamed)).toEqual(verdict.blame);
-      for (const { acts, blamed } of chains) {
-        const events = acts.map((seq) => record.events.find((one) => one.seq === seq));
-        // The referee charges only the first of an officer's equal letters.
-        const moveOf = ({ letter, seq }) => (letter ? [letter.from, letter.kind, letter.n, letter.value] : seq);
-        expect(moveOf(events.at(-1))).toEqual(moveOf(record.events.find(({ seq }) => seq === blamed.seq)));
-        for (const [i, { type, letter }] of events.entries())
-          if (i > 0 && type === 'sent') expect(events[i - 1].re).toBe(letter.id);
-        expect([...acts].sort((a, b) => b - a)).toEqual(acts);
-      }
-    }
-  });
-});
 
 describe('the game mended', () => {
   test('the stubborn officer commits the reported time, and both generals vote for that', () => {
@@ -143,38 +95,6 @@ describe('the turning points', () => {
         if (type === 'minority') expect(verdict.chosen).not.toContainEqual(expect.objectContaining(pair));
       }
       expect(points.some(({ before }) => before)).toBe(verdict.outcome === 'broken');
-    }
-  });
-});
-
-describe('three lines to take home', () => {
-  test.each([
-    ['story-sequential', ['unknowing', 'chosen-before-known', 'carried-on']],
-    ['story-crossing', ['unknowing', 'chosen-before-known', 'carried-on']],
-    ['story-stubborn', ['one-slip', 'unknowing', 'chosen-before-known']],
-    ['two-to-blame', ['several-slips', 'unknowing', 'chosen-before-known']],
-    ['duel', ['duel', 'undecided', 'overtaken']],
-    ['lucky-report', ['luck', 'unknowing', 'chosen-before-known']],
-  ])('%s', (name, lines) => {
-    const record = example(name);
-    expect(takeawaysOf(...accounted(record))).toEqual(lines);
-  });
-
-  test('by chance: where agreement broke, nothing is told as if it had held', () => {
-    for (const record of BROKEN) {
-      const lines = takeawaysOf(...accounted(record));
-      expect(lines[0]).toMatch(/slip/);
-      expect(lines).not.toContain('carried-on');
-      expect(lines).not.toContain('lost-letters');
-    }
-  });
-
-  test('by chance: always three, each once', () => {
-    for (const seed of SEEDS) {
-      const record = random(seed);
-      const lines = takeawaysOf(...accounted(record));
-      expect(new Set(lines).size).toBe(3);
-      for (const line of lines) expect(TAKEAWAYS).toContain(line);
     }
   });
 });

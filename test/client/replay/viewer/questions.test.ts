@@ -1,0 +1,84 @@
+/** "What if?": the questions that a replay offers, and the titles of the lines that answer them. */
+import { afterEach, expect, test } from 'vitest';
+import { playBattle } from '../../../../bench/support/battle-table.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
+import { questionOf, Suggester } from '../../../../client/replay/viewer/questions.ts';
+import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { writeRecord } from '../../../../shared/engine/game/record.ts';
+import { randomGame } from '../../../support/random-game.ts';
+import { seedsFrom } from '../../../support/seeds.ts';
+import { cleanup, screen, within } from '../../support/render.ts';
+import { exampleSession, gameOf, openDesk, pressButton, sessionOf } from '../../support/replays.ts';
+
+const crossing = exampleSession('story-crossing');
+const cast = namedCast(crossing.protocol.words.cast);
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  language.choose('en');
+});
+
+async function offered(session, move, veiled = false) {
+  const played = gameOf(session);
+  const suggester = new Suggester(played, session.record, session.protocol.replay.analyser?.(played.setting));
+  let lines = [];
+  for await (lines of suggester.suggest(Math.min(move, played.lines('all').length - 1), veiled, cast));
+  return lines.map((line) => ({ line, question: questionOf({ played, line }, cast), game: played.along(line) }));
+}
+
+test.each([
+  ['the crossing scene', () => crossing],
+  ['a battle', async () => sessionOf(writeRecord(await playBattle({ seed: 'a', seats: ['P1', 'A1'], sets: true })))],
+])('at the end of %s, there are three questions, and each changes the result', async (_, open) => {
+  const session = await open();
+  const answers = (await offered(session, Infinity)).map(({ game }) => game.result(cast));
+  expect(answers).toHaveLength(3);
+  expect(answers).not.toContain(gameOf(session).result(cast));
+});
+
+test('a broken game asks first about its mistake, wherever the reader is', async () => {
+  const [{ question, game }] = await offered(exampleSession('story-stubborn'), 2);
+  expect([question, game.result(cast)]).toEqual([
+    'What if officer 1 had proposed #3\u00a007:00?',
+    'Consensus reached: 07:00',
+  ]);
+});
+
+test('two-phase commit asks about its mistake', async () => {
+  const found = await offered(exampleSession('two-phase-commit/break-t3'), 0);
+  expect(found.map(({ question }) => question)).toEqual([expect.stringMatching(/had kept the rules\?$/)]);
+});
+
+test('while the rest is hidden, no question is about a later move', async () => {
+  const session = exampleSession('story-stubborn');
+  const found = await offered(session, 11, true);
+  expect(found.length).toBeGreaterThan(1);
+  expect(found.map(({ question }) => question).join()).not.toMatch(/#3|rules/);
+});
+
+test.each(seedsFrom(1, 12))('every question of a random game has words, and a line that opens: seed %i', async (seed) => {
+  const { header, events } = randomGame(seed, { armies: 3, slips: 0.1 });
+  const session = sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events }));
+  language.choose(seed % 2 === 0 ? 'en' : 'zh');
+  const found = await offered(session, seed * 2);
+  expect(found.length).toBeGreaterThan(1);
+  for (const { question, game } of found) {
+    expect(question).toMatch(/^(What if|假如)[^{]+[?？]$/);
+    expect(game.isOpen).toBe(false);
+  }
+});
+
+test('any letter can be pressed, and a second change is owned up to', async () => {
+  openDesk(crossing, { at: 27 });
+  await pressButton(/^accept #2, 07:00 from officer 2.*general 3/);
+  const questions = within(screen.getByRole('group', { name: 'What if?' })).getAllByRole('button', { name: /^What if/ });
+  expect(questions).toHaveLength(3);
+  await pressButton(/^What if.*hadn’t reached general 3/);
+  const title = await screen.findByRole('heading', { name: /hadn’t reached general 3\?$/ });
+  expect(title.nextElementSibling.textContent).toBe('Consensus reached: 07:00. The game as played ended the same way.');
+  await pressButton(/^Officer 1 asks every general to promise #3/);
+  await pressButton(/^prepare #3 from officer 1.*general 2/);
+  await pressButton(/^What if.*hadn’t reached general 2/);
+  await screen.findByText(/More moves were changed/);
+});
