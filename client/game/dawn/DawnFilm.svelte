@@ -70,7 +70,9 @@
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
   const battle = $derived(step === story.beats.length ? story.battle : null);
   const letters = $derived(
-    (beat?.letters ?? []).map((letter) => ({ letter, fate: beat?.tone === 'captured' ? 'captured' : 'walking' }) as const),
+    (beat?.letters ?? []).map(
+      (letter) => ({ letter, fate: beat?.tone === 'captured' ? 'captured' : 'walking' }) as const,
+    ),
   );
   const isLoss = $derived(scene === 'clash' && battle?.orders.some(({ fate }) => fate === 'repelled') === true);
   const tone = $derived(isLoss ? 'warning' : beat?.tone);

@@ -79,13 +79,17 @@
       {#if game.isOpen && onmoves}
         <button class="button" onclick={pressing(() => analysis.finish())}>{m.line_finish()}</button>
       {/if}
-      {#if !isEmptyBoard}<button class="button" onclick={pressing(() => analysis.leave())}>{m.line_leave()}</button>{/if}
+      {#if !isEmptyBoard}<button class="button" onclick={pressing(() => analysis.leave())}>
+          {m.line_leave()}
+        </button>{/if}
       {#if analysis.canUndo && (game.isOpen || isEmptyBoard)}
         <button class="button" onclick={pressing(() => analysis.undo())}>{m.line_undo()}</button>
       {/if}
     {:else}
       {#each lines as line (line)}
-        <button class="button question" onclick={pressing(() => analysis.add(line))}>{questionOf({ played, line }, cast)}</button>
+        <button class="button question" onclick={pressing(() => analysis.add(line))}>
+          {questionOf({ played, line }, cast)}
+        </button>
       {/each}
     {/if}
     {#if onmoves && !isEmptyBoard}

@@ -6,7 +6,8 @@
   import Timeline from './Timeline.svelte';
 
   /** Back, play and next, and the timeline. `veiled`: nothing after the playhead is shown. */
-  let { position, veiled, children }: { position: Position; veiled: boolean; children?: Snippet | undefined } = $props();
+  let { position, veiled, children }: { position: Position; veiled: boolean; children?: Snippet | undefined } =
+    $props();
 
   const { head, move, moves, halts } = $derived(position);
 
@@ -37,6 +38,9 @@
   >
     <Icon name="forward" />
   </button>
+  <p class="small muted">
+    <span aria-hidden="true">{move}/{moves}</span><span class="hidden">{m.replay_at({ at: move, of: moves })}</span>
+  </p>
   <div class="line"><Timeline {position} {veiled} /></div>
   {@render children?.()}
 </div>
@@ -55,10 +59,15 @@
   [aria-disabled='true'] {
     opacity: 0.4;
   }
+  p {
+    min-width: 2.5rem;
+    font-variant-numeric: tabular-nums;
+    text-align: center;
+  }
   .line {
     flex: 1;
     min-width: 0;
-    margin-inline: var(--s-2);
+    margin-right: var(--s-2);
   }
   @media (max-width: 36rem), (max-height: 500px) {
     .controls {

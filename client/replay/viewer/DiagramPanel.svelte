@@ -33,33 +33,33 @@
 </script>
 
 {#if veiled}<div class="panel moment"><MomentDiagram {index} seq={head.seq} moment={head.moment} /></div>{:else}
-{#if printed.current}<div class="pad-4"><RecordDiagram {index} names={cast.names} {filter} across /></div>{/if}
-<div class="panel screen-only">
-  <ScrollingDiagram
-    bind:this={diagram}
-    {index}
-    seq={head.seq}
-    moment={head.moment}
-    scrubbing={head.dragged}
-    {filter}
-    onpick={(seq: number) => head.go(seq)}
-  />
-  {#if name !== undefined && index.drawing.posted.size > 0}
-    <button
-      class="button square"
-      class:primary={filter.n !== null || filter.seat !== null}
-      popovertarget={id}
-      aria-label={m.diagram_options()}
-      title={m.diagram_options()}
-    >
-      <Icon name="filter" />
-    </button>
-    <div class="menu floating" {id} popover>
-      <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
-      <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
-    </div>
-  {/if}
-</div>{/if}
+  {#if printed.current}<div class="pad-4"><RecordDiagram {index} names={cast.names} {filter} across /></div>{/if}
+  <div class="panel screen-only">
+    <ScrollingDiagram
+      bind:this={diagram}
+      {index}
+      seq={head.seq}
+      moment={head.moment}
+      scrubbing={head.dragged}
+      {filter}
+      onpick={(seq: number) => head.go(seq)}
+    />
+    {#if name !== undefined && index.drawing.posted.size > 0}
+      <button
+        class="button square"
+        class:primary={filter.n !== null || filter.seat !== null}
+        popovertarget={id}
+        aria-label={m.diagram_options()}
+        title={m.diagram_options()}
+      >
+        <Icon name="filter" />
+      </button>
+      <div class="menu floating" {id} popover>
+        <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
+        <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
+      </div>
+    {/if}
+  </div>{/if}
 
 <style>
   .moment {

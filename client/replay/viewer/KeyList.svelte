@@ -20,12 +20,12 @@
   ];
 </script>
 
-  <dl>
-    {#if hasPresenter}<dt><kbd>B</kbd></dt>
-      <dd>{m.replay_key_rejoin()}</dd>{/if}
-    {#each LINES as [keys, words] (keys)}<dt><kbd>{keys}</kbd></dt>
-      <dd>{words()}</dd>{/each}
-  </dl>
+<dl>
+  {#if hasPresenter}<dt><kbd>B</kbd></dt>
+    <dd>{m.replay_key_rejoin()}</dd>{/if}
+  {#each LINES as [keys, words] (keys)}<dt><kbd>{keys}</kbd></dt>
+    <dd>{words()}</dd>{/each}
+</dl>
 
 <style>
   dl {

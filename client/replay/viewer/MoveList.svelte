@@ -99,7 +99,9 @@
           onkeydown={press}
         >
           <span class="seq" aria-hidden="true">{from + i || ''}</span>
-          <span class="who">{#if seat !== null}<Badge {seat} />{/if}</span>
+          <span class="who">
+            {#if seat !== null}<Badge {seat} />{/if}
+          </span>
           <span class="move breaks">
             {#if first === 0}{m.move_start()}
             {:else if event !== undefined}{game.words(line, as, cast)}

@@ -206,7 +206,9 @@
           <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
         </section>
       {/if}
-      <div class="moves"><Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon></div>
+      <div class="moves">
+        <Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon>
+      </div>
     </div>
     <div class="helm">
       <Controls {position} {veiled}>
@@ -309,7 +311,10 @@
   /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
   @media screen and (max-height: 500px) and (min-width: 36rem) {
     .desk {
-      grid-template: 'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr) 20rem;
+      grid-template: 'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(
+          0,
+          1fr
+        ) 20rem;
     }
     .picture {
       position: sticky;

@@ -82,7 +82,15 @@
 
 {#if wide}{@render viewpoint()}{/if}
 <div class="menu screen-only" bind:this={root}>
-  <button class="button square" aria-label={m.replay_tools()} title={m.replay_tools()} aria-expanded={open} aria-controls={id} bind:this={opener} onclick={() => (open = !open)}>
+  <button
+    class="button square"
+    aria-label={m.replay_tools()}
+    title={m.replay_tools()}
+    aria-expanded={open}
+    aria-controls={id}
+    bind:this={opener}
+    onclick={() => (open = !open)}
+  >
     <Icon name="menu" />
   </button>
   <div class="items floating" class:open {id}>

@@ -133,7 +133,9 @@ export class Analysis {
 
   nameOf(game: ReplayedGame, cast: NamedCast): string {
     if (game.side === null) return m.why_as_played();
-    return this.isEmptyBoard ? m.line_board_name({ number: this.lines.indexOf(game) + 1 }) : questionOf(game.side, cast);
+    return this.isEmptyBoard
+      ? m.line_board_name({ number: this.lines.indexOf(game) + 1 })
+      : questionOf(game.side, cast);
   }
 
   /** Shows another line at the same moment if they share it, at its end from the end, and otherwise where they part. */

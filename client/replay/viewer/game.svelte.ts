@@ -91,9 +91,7 @@ export class ReplayedGame<S extends Session = Session> {
       reason: (cast) => {
         const [verdict, played] = [this.verdict, this.side?.played.verdict];
         const contrast = verdict && played && this.part.contrast?.(session.index, verdict, played, cast);
-        const { cause = [], charge } = this.story(cast) ?? {};
-        const why = contrast ?? cause.filter((one) => !charge?.includes(one)).slice(0, 2);
-        return sentences(why.map(cast.sentence));
+        return sentences((contrast ?? this.story(cast)?.cause.slice(0, 2) ?? []).map(cast.sentence));
       },
     };
     return [...stops, ending];
@@ -246,9 +244,7 @@ function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Pic
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-/** The page's heading has the result, so the last caption tells the charge if there was one. */
-const endingWords = (story: Story | null): string =>
-  story ? (story.charge ?? m.dawn_sentence({ words: story.headline.words })) : '';
+const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ words: story.headline.words }) : '');
 
 function trackOf(session: Session, as: Viewpoint): Track {
   if (session.kind === 'own')

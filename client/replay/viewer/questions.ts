@@ -20,7 +20,12 @@ export function letterQuestion(fate: Fate, letter: Letter, { session }: Replayed
   const ask = { deliver: m.had_deliver, capture: m.had_capture, copy: m.had_copy }[fate];
   // What a reply reports would make the question too long, and its sender tells it apart.
   const parties = partiesTo(letter, words, cast);
-  return ask({ ...parties, letter: words.face(letter).title, what: words.letter(letter), kind: 're' in letter ? 'reply' : 'other' });
+  return ask({
+    ...parties,
+    letter: words.face(letter).title,
+    what: words.letter(letter),
+    kind: 're' in letter ? 'reply' : 'other',
+  });
 }
 
 const unstamped = (event: RecordEvent): string => JSON.stringify({ ...event, seq: 0 });
@@ -39,7 +44,8 @@ export function questionOf({ played, line }: Side, cast: NamedCast): string {
     const faults = played.verdict?.violations.filter(({ seq }) => line.corrects?.includes(seq)) ?? [];
     const who = [...new Set(faults.filter(({ world }) => !world).map(({ by }) => cast.label(by)))];
     if (who.length === 0) return m.had_dry();
-    const isOneMove = line.corrects.length === 1 && sent?.from === faults[0]?.by && change?.at === events[line.from]?.at;
+    const isOneMove =
+      line.corrects.length === 1 && sent?.from === faults[0]?.by && change?.at === events[line.from]?.at;
     return (isOneMove && asked) || m.had_rules({ who: listed(who) });
   }
   if (asked) return asked;

@@ -45,7 +45,8 @@ export function openDesk(session: Session, { at = 0, ...props } = {}) {
   return { head };
 }
 
-export const pressButton = async (name: string | RegExp) => fireEvent.click(await screen.findByRole('button', { name }));
+export const pressButton = async (name: string | RegExp) =>
+  fireEvent.click(await screen.findByRole('button', { name }));
 
 export async function showDiagram() {
   await pressButton('Diagram');

@@ -15,7 +15,8 @@
   import { cellFace } from '../boards/table-words.ts';
 
   /** The table of rounds at a replay's playhead. A cell leads to the move that filled it. */
-  let { index, verdict, account, seq, events, room, slack, onpick }: TableProps<SessionIndex, Verdict, Account> = $props();
+  let { index, verdict, account, seq, events, room, slack, onpick }: TableProps<SessionIndex, Verdict, Account> =
+    $props();
 
   /** A longer game shows this many of its latest rounds, and those that decided it. */
   const ROUNDS = 16;
@@ -37,7 +38,8 @@
 
   function momentOf({ n }: Row, { general, state }: Cell): number {
     const own = game.trails.filter(
-      ({ letter, sent }) => sent <= seq && 'n' in letter && letter.n === n && [letter.from, letter.to].includes(general),
+      ({ letter, sent }) =>
+        sent <= seq && 'n' in letter && letter.n === n && [letter.from, letter.to].includes(general),
     );
     const kind = { accepted: 'accepted', promised: 'promise', refused: 'reject' }[state as string];
     const trail = own.find(({ letter }) => letter.kind === kind) ?? own.findLast(({ letter }) => letter.to === general);

@@ -98,7 +98,11 @@ export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: 
   if (first === undefined) return phases;
   phases.push({ seq: first.seq, look: 'chosen', words: () => m.phase_chosen(first) });
   if (knower !== undefined)
-    phases.push({ seq: knower.seq, look: 'known', words: (cast) => m.phase_known({ who: cast.label(knower.seat), value: knower.value }) });
+    phases.push({
+      seq: knower.seq,
+      look: 'known',
+      words: (cast) => m.phase_known({ who: cast.label(knower.seat), value: knower.value }),
+    });
   for (const [i, { seq }] of others.entries()) {
     const values = [first, ...others.slice(0, i + 1)].map(({ value }) => value);
     phases.push({ seq, look: 'broken', words: () => listed(values) });

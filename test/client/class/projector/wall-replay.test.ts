@@ -63,7 +63,7 @@ test('the desk goes along with the clicker, and takes over by a press', async ()
   });
   debrief.entered(startOf(session));
   render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
-  await screen.findByText(/^Turning point 1 of/);
+  await screen.findByText(/^Move 0 of/);
   debrief.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
   await screen.findByText(/^Move (\d+) of \1$/);
   expect(debrief.leading).toBe(false);

@@ -62,7 +62,7 @@ describe('playing live', () => {
 
   test('takes the corrected game if that is on screen', async () => {
     open(exampleSession('story-stubborn'), 48);
-    await press('Show the corrected game');
+    await fireEvent.click(await screen.findByRole('button', { name: /^What if officer 1 had proposed/ }));
     await fireEvent.keyDown(window, { key: 'End' });
     const { record } = await forked('general 1');
     expect([record.events.length, paxos.judge(record).outcome]).toEqual([57, 'consensus']);

@@ -163,7 +163,7 @@ test('clearing a board of several lines asks first', async () => {
 
 test('the lines of a debrief are saved too', async () => {
   openDesk(exampleSession('story-stubborn'), { at: 48, presents: true });
-  await press('Show the corrected game');
+  await press(/^What if officer 1 had proposed/);
   await eventually(() => linesOf(savedLines('story-stubborn 3')).length, 1);
   cleanup();
   openDesk(exampleSession('story-stubborn'), { presents: true });

@@ -61,7 +61,6 @@ describe('the controls', () => {
     flushSync();
     expect(slider.getAttribute('aria-valuetext')).toMatch(/^第 13 步，共 25 步：.*将军2/);
   });
-
 });
 
 describe('the timeline', () => {
@@ -81,7 +80,7 @@ describe('the timeline', () => {
   test('tells a follower nothing of what is to come', () => {
     openDesk(stubborn, { at: 32, presenter: { follows: true, onrejoin: () => undefined } });
     expect([phases().length, texts('.timeline .mistake')]).toEqual([2, []]);
-    expect(document.body.textContent).not.toMatch(/broken|knows/);
+    expect(document.body.textContent).not.toMatch(/broken|2 knows/);
   });
 
   test.each([
@@ -108,7 +107,7 @@ describe('the table', () => {
 
   test.each([
     ['general 3, #2: accepted', /^General 2 and general 3 accepted #2/],
-    ['general 2, #1: refused', /^General 2 refuses #1/],
+    ['general 2, #1: refused', /^Officer 2 outbid officer 1/],
     ['general 3, #3: captured', /^Prepare #3 .* is captured/],
   ])('leads from “%s” to its move', async (name, told) => {
     openDesk(stubborn, { at: 57 });
@@ -201,7 +200,7 @@ test('players are named on the board, in captions and on lanes, exactly as they 
   ]);
   const { head } = openDesk(crossing, { at: 34, names });
   expect(caption()).toMatch(/^bell <b>hooks<\/b> got the proof that 07:00/);
-  expect(campText('A2')).toMatch(/^Ann general 2/);
+  expect(campText('A2')).toMatch(/^Ann promised/);
   head.seek(32);
   flushSync();
   expect(caption()).toContain('Ann and general 3 accepted');

@@ -57,22 +57,27 @@ test('while the rest is hidden, no question is about a later move', async () => 
   expect(found.map(({ question }) => question).join()).not.toMatch(/#3|rules/);
 });
 
-test.each(seedsFrom(1, 12))('every question of a random game has words, and a line that opens: seed %i', async (seed) => {
-  const { header, events } = randomGame(seed, { armies: 3, slips: 0.1 });
-  const session = sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events }));
-  language.choose(seed % 2 === 0 ? 'en' : 'zh');
-  const found = await offered(session, seed * 2);
-  expect(found.length).toBeGreaterThan(1);
-  for (const { question, game } of found) {
-    expect(question).toMatch(/^(What if|假如)[^{]+[?？]$/);
-    expect(game.isOpen).toBe(false);
-  }
-});
+test.each(seedsFrom(1, 12))(
+  'every question of a random game has words, and a line that opens: seed %i',
+  async (seed) => {
+    const { header, events } = randomGame(seed, { armies: 3, slips: 0.1 });
+    const session = sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events }));
+    language.choose(seed % 2 === 0 ? 'en' : 'zh');
+    const found = await offered(session, seed * 2);
+    expect(found.length).toBeGreaterThan(1);
+    for (const { question, game } of found) {
+      expect(question).toMatch(/^(What if|假如)[^{]+[?？]$/);
+      expect(game.isOpen).toBe(false);
+    }
+  },
+);
 
 test('any letter can be pressed, and a second change is owned up to', async () => {
   openDesk(crossing, { at: 27 });
   await pressButton(/^accept #2, 07:00 from officer 2.*general 3/);
-  const questions = within(screen.getByRole('group', { name: 'What if?' })).getAllByRole('button', { name: /^What if/ });
+  const questions = within(screen.getByRole('group', { name: 'What if?' })).getAllByRole('button', {
+    name: /^What if/,
+  });
   expect(questions).toHaveLength(3);
   await pressButton(/^What if.*hadn’t reached general 3/);
   const title = await screen.findByRole('heading', { name: /hadn’t reached general 3\?$/ });

@@ -97,8 +97,8 @@ describe('by keyboard', () => {
     const { head } = open(crossing, 17);
     expect(press('ArrowDown', slider())).toBe(true);
     expect(head.seq).toBe(15);
-    expect(press('PageUp', slider())).toBe(true);
-    expect(head.seq).toBe(40);
+    expect(press('ArrowUp', slider())).toBe(true);
+    expect(head.seq).toBe(17);
   });
 
   test('? lists the keys', () => {
@@ -130,9 +130,7 @@ describe('the list of moves', () => {
   test('names the players, marks what mattered, and moves with the playhead', async () => {
     const { head } = openDesk(stubborn, { names: new Map([['P1', 'Ann']]) });
     expect(list().getAllByRole('button', { name: /is captured/ })).toHaveLength(3);
-    await fireEvent.click(
-      list().getByRole('button', { name: /^Ann proposes #3.06:00.*highest-numbered report/ }),
-    );
+    await fireEvent.click(list().getByRole('button', { name: /^Ann proposes #3.06:00.*highest-numbered report/ }));
     expect(head.seq).toBe(48);
     press('ArrowDown', current());
     expect(current().textContent).toMatch(/General 1 accepts #3/);

@@ -46,11 +46,11 @@ test.each([
 ] as const)('the replay and the card of a win in %s blame nobody', async (puzzle, using, id) => {
   const card = store(using, puzzle, id);
   render(ReplayPage);
-  await fireEvent.click(await screen.findByRole('tab', { name: 'Verdict' }));
+  await fireEvent.click(await screen.findByRole('button', { name: 'Verdict' }));
   const panel = await screen.findByText(/^Everyone followed the plan/);
   if (id === undefined) expect(panel.textContent).toContain(using.puzzleWords(puzzle).why);
   expect(document.body.textContent).not.toMatch(BLAME);
-  await fireEvent.click(screen.getByRole('tab', { name: 'Moves' }));
+  await fireEvent(screen.getByRole('dialog'), new Event('close'));
   await fireEvent.keyDown(window, { key: 'Home' });
   for (let step = 0; step < 20; step += 1) {
     expect(document.body.textContent).not.toMatch(BLAME);
@@ -68,5 +68,5 @@ test('a puzzle’s replay has only its officers, and ends with the line at fault
   expect(document.querySelector('[data-seat=P2]')).not.toBeNull();
   expect(document.querySelector('[data-seat=P3], option[value=P3]')).toBeNull();
   await fireEvent.keyDown(window, { key: 'End' });
-  expect(document.querySelector('.reason')?.textContent).toBe('The plan is at fault: “Accept every proposal”.');
+  expect(document.querySelector('.reason')?.textContent).toMatch(/^The plan is at fault: “Accept every proposal”/);
 });

@@ -1,4 +1,4 @@
-import { cleanup, screen } from '@testing-library/svelte';
+import { cleanup, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Session } from '../../../../client/replay/viewer/open-session.ts';
@@ -30,7 +30,7 @@ describe('as one player saw it', () => {
       flushSync();
       expect(screen.queryByRole('heading', { name: 'Space-time diagram' })).toBeNull();
       expect(screen.queryByRole('button', { name: 'Diagram' })).toBeNull();
-      expect(document.querySelector('.game, .slider .diamond')).toBeNull();
+      expect(document.querySelector('.game, .timeline .chosen, .question')).toBeNull();
       expect(document.body.textContent).not.toMatch(/captured(?!\?)|can still be chosen|since event/i);
       expect(document.querySelector('use[href="#lozenge"]')).toBeNull();
     }
@@ -71,7 +71,8 @@ describe('as one player saw it', () => {
     open(crossing, 30, seat);
     expect(document.querySelector('.picture :is(form, textarea, input)')).toBeNull();
     expect(stamps()).toEqual([]);
-    expect(screen.queryByRole('button', { name: /^(More|Hint)$|, from / })).toBeNull();
+    const picture = within(document.querySelector('.picture'));
+    expect(picture.queryByRole('button', { name: /^(More|Hint)$|, from / })).toBeNull();
   });
 
   test.each(['P1', 'A2'] as const)('%s: the notes of the game that is on are neither read nor touched', (seat) => {

@@ -70,7 +70,7 @@ describe('a side line', () => {
     expect(branches()).toEqual(['As played', expect.stringContaining('twice')]);
     await press('Previous move');
     expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-    for (const name of ['Delete this line', /general 3\? Nothing/, 'Delete this line']) await press(name);
+    for (const name of ['Delete this line', /twice\? Nothing/, 'Delete this line']) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 

@@ -142,7 +142,9 @@ export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]
     if (hold !== undefined) return [{ after: hold.seq, action: { type: 'deliver', letter: letter.id } }];
     const arrival = own.find(({ type }) => type === 'delivered');
     // A request's loss is asked about where it is answered.
-    return arrival && 're' in letter ? [{ after: arrival.seq - 1, action: { type: 'capture', letter: letter.id } }] : [];
+    return arrival && 're' in letter
+      ? [{ after: arrival.seq - 1, action: { type: 'capture', letter: letter.id } }]
+      : [];
   });
   return [...instead, ...fates];
 }
