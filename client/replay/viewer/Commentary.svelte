@@ -30,7 +30,7 @@
   const record = played.session.kind === 'record' ? played.session.record : null;
   const suggester = record && !played.isOpen ? new Suggester(played, record, analyser) : null;
   const suggests = $derived(!led && game === played && track.log === null && played.verdict !== null);
-  const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['capture', 'deliver', 'copy']);
+  const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['deliver', 'capture', 'copy']);
 
   /** Emptied at once when the reader moves on, so that no button changes its meaning under a finger. */
   let lines = $derived.by((): readonly SideLine[] => (void [suggests, move, hidesFuture], []));

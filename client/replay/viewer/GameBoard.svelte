@@ -27,7 +27,7 @@
     lit?: readonly Seat[];
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
-    /** Hangs above the letters. It is given the height that it may take, and how much of the charge it may cover. */
+    /** Hangs above the letters. It is given the height that it may take, and how much more before it scrolls. */
     table?: Snippet<[room: number, slack: number]> | undefined;
     /** Lets the reader pick a letter or a seat. The keyboard has the seats in a list beside the board. */
     hand?: { picked: string | undefined; onseat(seat: Seat): void; onletter(letter: RoadLetter): void } | undefined;
@@ -86,7 +86,9 @@
 </script>
 
 {#snippet above(room: number)}
-  {@render table?.(battle ? room : room + FLOOR - Math.max(SLIP, depth), battle ? FLOOR + SLIP / 2 : 0)}
+  <!-- Rows fold to leave room for a letter or for the charge, and cover what is free before they scroll. -->
+  {@const kept = battle === null ? Math.max(SLIP, depth) : FLOOR}
+  {@render table?.(room + FLOOR - kept, kept - depth + SLIP / 2)}
 {/snippet}
 
 <div class={['game', { filmed, movable: hand, tabled: table, over: battle }]} role="presentation" onclick={pick}>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
+  import Badge from '../../ui/parts/Badge.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
   import { partiesTo } from '../../ui/words/vanguard.ts';
   import type { RoadLetter } from './letters-on-roads.ts';
@@ -13,8 +14,6 @@
     onpress: (() => void) | undefined;
   }
   let { letter, fate, copies = 1, isUp, picked, onpress }: Props = $props();
-
-  const WAYS = { walking: m.slip_to, held: m.slip_held, captured: m.slip_captured };
 
   const cast = castHere();
   const { words } = viewerProtocol();
@@ -31,11 +30,16 @@
 >
   <b>{words.letter(letter)}{copies > 1 ? ` ×${copies}` : ''}</b>
   <span class="hidden">{m.slip_from({ from })}</span>
-  <small data-cuts><span aria-hidden="true">{isUp ? '↑' : '↓'}&nbsp;</span>{WAYS[fate]({ to })}</small>
+  <small>
+    <span aria-hidden="true">{isUp ? '↑' : '↓'}</span><Badge seat={letter.to} />
+    <span class="to" data-cuts>{m.slip_to({ to })}</span>
+    {#if fate !== 'walking'}<i>{fate === 'held' ? m.slip_held() : m.slip_captured()}</i>{/if}
+  </small>
 </svelte:element>
 
 <style>
   .slip {
+    position: relative;
     display: grid;
     min-width: 0;
     padding: 2px;
@@ -55,9 +59,30 @@
     overflow-wrap: anywhere;
   }
   small {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 3px;
+    overflow: hidden;
+    white-space: nowrap;
+  }
+  small > * {
+    line-height: inherit;
+  }
+  small :global(.badge) {
+    width: 1.15em;
+    height: 1.15em;
+  }
+  .to {
     overflow: hidden;
     text-overflow: ellipsis;
-    white-space: nowrap;
+  }
+  /* The badge says it too. */
+  :global(.packed) .to,
+  :global(.narrow) :not(.walking) > small .to {
+    position: absolute;
+    width: 1px;
+    clip-path: inset(50%);
   }
   button {
     --focus: var(--on-valley);
@@ -72,8 +97,10 @@
   .captured {
     background: var(--violation-soft);
   }
-  :is(.held, .captured) small {
+  i {
     color: var(--violation);
+    font-style: normal;
+    font-weight: 600;
   }
   .captured b {
     text-decoration: line-through;

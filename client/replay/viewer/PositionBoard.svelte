@@ -26,6 +26,7 @@
   const { game, head, track, lines, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
   const standings = $derived(index && game.part.standings(index));
+  const letters = $derived(index && lettersOnRoads(index));
   const battle = $derived(seq === last && !game.isOpen ? (story?.battle ?? null) : null);
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
   /** A player sends the letters of one move together, and never sees only the first of them gone. */
@@ -89,7 +90,7 @@
   <GameBoard
     setting={game.setting}
     standing={(seat) => standings?.(seat, seq) ?? null}
-    letters={battle === null ? lettersOnRoads(index, moment, lines[position.move]?.first ?? seq) : []}
+    letters={battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []}
     {down}
     {battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}

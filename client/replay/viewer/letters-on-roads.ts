@@ -12,19 +12,28 @@ export interface RoadLetter {
   readonly copies?: number;
 }
 
-/** What is under way after the event `seq`, and what was captured from the event `since` on. */
-export function lettersOnRoads(index: SessionIndex, seq: number, since: number): readonly RoadLetter[] {
+const STRAYS = 40;
+
+/** Looks up what is under way after the event `seq`, and what was captured from the event `since` on. */
+export function lettersOnRoads(index: SessionIndex): (seq: number, since: number) => readonly RoadLetter[] {
   const { done } = index.drawing.flights;
   const endedBy = (limit: number): number => binarySearch(done, ({ ended }) => (ended ?? 0) > limit);
-  const captured = done.slice(endedBy(since - 1), endedBy(seq)).filter(({ fate }) => fate === 'captured');
-  const underWay = valueAt(index.walkers, seq).map((one): RoadLetter => {
-    const fate = isHeld(one) && !isWaitingItsTurn(one, index.header as object) ? 'held' : 'walking';
-    return { letter: one.letter, fate };
-  });
-  const letters = new Map<string, RoadLetter>();
-  for (const one of [...underWay, ...captured.map(({ letter }): RoadLetter => ({ letter, fate: 'captured' }))])
-    letters.set(keyOf(one), { ...one, copies: (letters.get(keyOf(one))?.copies ?? 0) + 1 });
-  return [...letters.values()];
+  // A record without messengers says nothing more of a letter that never arrives.
+  const mentioned = new Set(index.events.map((event) => 'letter' in event && event.letter));
+  const strays = [...index.drawing.posted.values()].filter(({ letter }) => !mentioned.has(letter.id)).slice(-STRAYS);
+  return (seq, since) => {
+    const letters = new Map<string, RoadLetter>();
+    function add(letter: Letter, fate: RoadLetter['fate']): void {
+      const key = keyOf({ letter, fate });
+      letters.set(key, { letter, fate, copies: (letters.get(key)?.copies ?? 0) + 1 });
+    }
+    for (const one of done.slice(endedBy(since - 1), endedBy(seq))) if (one.fate === 'captured') add(one.letter, 'captured');
+    // The newest come first, because a lane may have to scroll.
+    for (const one of [...valueAt(index.walkers, seq)].reverse())
+      add(one.letter, isHeld(one) && !isWaitingItsTurn(one, index.header as object) ? 'held' : 'walking');
+    for (const one of strays) if (one.seq <= seq) add(one.letter, 'walking');
+    return [...letters.values()];
+  };
 }
 
 export const keyOf = ({ letter, fate }: RoadLetter): string => `${letter.id} ${fate}`;

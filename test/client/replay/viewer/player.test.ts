@@ -160,14 +160,14 @@ describe('the board', () => {
     expect(letters()).toEqual([1, 2, 3].map((n) => `prepare #1 from officer 1 ↑ to general ${n}`));
     head.seek(8);
     flushSync();
-    expect(letters()).toContain('prepare #1 from officer 1 ↑ general 3 · captured');
+    expect(letters()).toContain('prepare #1 from officer 1 ↑ to general 3 captured');
   });
 
   test('shows the report that a correct officer never got, in the red army’s hands', async () => {
     const session = sessionOf(writeRecord(await playBattle({ seed: 'a', seats: ['P1', 'P2', 'A1'], sets: true })));
     const { seq } = session.index.events.find(({ letter }) => letter?.kind === 'accept' && letter.n === 2);
     openDesk(session, { at: seq });
-    expect(texts('.slip.held').join()).toMatch(/promise #2 \(#1, 0.:00\).*officer 2 · held/s);
+    expect(texts('.slip.held').join()).toMatch(/promise #2 \(#1, 0.:00\).*officer 2\s+held/s);
   });
 
   test('shows two-phase commit’s notebooks, doubts and raids', () => {
