@@ -2,9 +2,10 @@
  * npm run --silent bench -- replay
  *
  * Measures the replay of a game of 5,000 events in a real browser. Opens the game from the library. Then drags the
- * slider over its beginning, middle and end. Does the same with a night of the march and its first fort. Prints tables,
- * then one line of JSON.
+ * slider over its beginning, middle and end. Does the same with a night of the march and its first fort, and opens
+ * Past games with 200 games. Prints tables, then one line of JSON.
  */
+import { readFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
 import { arrayBuffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
@@ -95,7 +96,7 @@ async function longestNight(): Promise<string> {
 async function store(name: string, record: string): Promise<Locator> {
   await page.goto(library);
   await page.setInputFiles('input[type=file]', { name, mimeType: 'application/jsonl', buffer: Buffer.from(record) });
-  const link = page.locator('li h3 a', { hasText: name });
+  const link = page.getByRole('link', { name: `Replay: ${name}` });
   await link.waitFor();
   return link;
 }
@@ -167,6 +168,27 @@ async function openings(link: Locator, result: Locator, steps: readonly Locator[
   return rounded({ median: times[Math.floor(OPENINGS / 2)], worst: times.at(-1) });
 }
 
+/** Milliseconds until Past games shows its first table with this many games stored, and how many it judges. */
+async function list(count: number): Promise<object> {
+  const example = readFileSync('examples/story-stubborn.jsonl', 'utf8');
+  const files = Array.from({ length: count }, (_, i) => ({
+    name: `${i}.jsonl`,
+    mimeType: 'application/jsonl',
+    buffer: Buffer.from(example.replace('story-stubborn', `game-${i}`)),
+  }));
+  await page.goto(library);
+  await page.setInputFiles('input[type=file]', files);
+  await page.locator('li.game a:focus').waitFor({ timeout: 120_000 });
+  const tables = page.locator('li.game .rounds');
+  const begun = performance.now();
+  await page.goto(library);
+  await expect.poll(() => tables.count(), { intervals: [20], timeout: 30_000 }).toBeGreaterThan(0);
+  const opened = performance.now() - begun;
+  await page.getByRole('button', { name: /^Show earlier games/ }).evaluate((button: HTMLElement) => button.click());
+  await setTimeout(1000);
+  return rounded({ opened, cards: await page.locator('li.game').count(), judged: await tables.count() });
+}
+
 const opened = await openings(await store('long.jsonl', longRecord()), diagram);
 console.table({ opened });
 
@@ -188,7 +210,10 @@ const night = {
 };
 console.table(night);
 
+const pastGames = await list(200);
+console.table({ pastGames });
+
 await browser.close();
 await server.stop();
-console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night }));
+console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night, pastGames }));
 process.exit(0);

@@ -22,6 +22,7 @@ import type { ReplayPart } from './replay/viewer/replay-part.ts';
 import type { DawnPart, EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
 import type { DeskProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
+import type { ThumbnailProps } from './replay/viewer/story-of-game.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
 
 interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
@@ -79,6 +80,8 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps<V>>;
   readonly dawn?: DawnPart;
+  /** A game's small picture in Past games. */
+  readonly thumbnail?: Component<ThumbnailProps>;
   /** For a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
 }
@@ -124,7 +127,7 @@ export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzlePa
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
-  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn'>,
+  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn' | 'thumbnail'>,
 ): PageProtocol {
   return { ...protocol, ...table, ...(parts as PageParts) };
 }

@@ -1,71 +1,91 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import SureButton from '../ui/parts/SureButton.svelte';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
-  import type { SessionSummary } from '../replay/library/stored-session.ts';
-  import { ownOf } from '../replay/library/store-session.ts';
-  import { withLesson } from '../replay/library/lesson-title.ts';
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
-  import { NO_FILTER, filterSessions, type Filter } from '../replay/library/filter.ts';
-  import FilterFields from '../replay/library/FilterFields.svelte';
-  import { campaignTitle, sizeWords, titleOf } from '../replay/library/words.ts';
-  import CampaignCard from '../replay/library/CampaignCard.svelte';
-  import { campaignsIn, gamesIn, hasMistakes, idsOf, isNight, type Game } from '../replay/library/games.ts';
+  import { listClassGames } from '../replay/library/class-games.ts';
+  import { hasMistakes, idsOf, occasionsOf, withListed, type Game } from '../replay/library/games.ts';
+  import { occasionTitle, search, starsOf, storedGames } from '../replay/library/past-games.ts';
   import { wayBack } from '../replay/library/way-back.ts';
   import { awaitedGames } from '../replay/library/awaited-games.ts';
   import { fetchAwaited } from '../replay/library/fetch-game.ts';
+  import { examples } from '../replay/judge/examples.ts';
   import Fold from '../ui/parts/Fold.svelte';
+  import TextField from '../ui/parts/TextField.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { addressOf } from '../platform/net/recent-places.ts';
   import { backWords } from '../ui/words/places.ts';
-  import Icon from '../ui/parts/Icon.svelte';
   import ImportGames from './ImportGames.svelte';
 
   const protocols = playableProtocols();
 
-  /** Null until they are loaded. */
-  let cards = $state.raw<readonly SessionSummary[] | null>(null);
+  /** An occasion shows this many games at first: a set of battles, or a campaign. */
+  const FIRST = 5;
+  /** And this many more at each press. Thousands of cards at once would freeze the page. */
+  const MORE = 200;
+  /** A list this short needs no search. */
+  const FEW = 8;
+
+  /** Both are null until they are loaded. */
+  let stored = $state.raw<readonly Game[] | null>(null);
+  let ofClasses = $state.raw<Awaited<ReturnType<typeof listClassGames>> | null>(null);
   let trouble = $state.raw(library.trouble());
-  let filter = $state<Filter>({ ...NO_FILTER });
+  let text = $state('');
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
-  let importing = $state(location.pathname.startsWith(withBase('/judge')));
+  let importer = $state<{ take: (files: readonly File[]) => Promise<void> }>();
+  /** How many games each occasion shows, if more than at first. */
+  const shown = $state<Record<string, number>>({});
+  const empty = new SvelteSet<string>();
 
-  /** A page of cards: hundreds at once would make every keystroke of a search slow. */
-  const PAGE = 60;
-  /** Few enough that the other games are within reach below them. */
-  const CAMPAIGN_PAGE = 6;
-  /** A list this short needs no search. */
-  const FEW = 3;
-  let shown = $state(PAGE);
-  let campaignsShown = $state(CAMPAIGN_PAGE);
-
-  const games = $derived(gamesIn(cards ?? []));
-  const allCampaigns = $derived(campaignsIn(games));
-  const entries = $derived(allCampaigns.length + games.filter((game) => !isNight(game)).length);
-  const found = $derived(filterSessions(protocols, games, filter));
-  const singles = $derived(found.filter((game) => !isNight(game)));
-  /** A campaign is shown whole if any of its nights is found. */
-  const campaigns = $derived.by(() => {
-    const ids = new Set(found.map(({ night }) => night?.campaign));
-    return [...ids].flatMap((id) => allCampaigns.find((campaign) => campaign.id === id) ?? []);
-  });
+  const own = $derived((stored ?? []).filter(({ hasMove }) => hasMove !== false));
+  const games = $derived(withListed(own, ofClasses?.games.filter(({ id }) => !empty.has(id)) ?? []));
+  const occasions = $derived(
+    [...occasionsOf(games)]
+      .map(([key, all]) => ({ key, all, found: search(protocols, all, text) }))
+      .filter(({ found }) => found.length > 0),
+  );
+  const isLoading = $derived(stored === null || (ofClasses === null && games.length === 0));
   const mistaken = $derived(
-    ownOf(cards ?? []).some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
+    own.some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
   );
   const back = $derived(wayBack(games));
-  const size = $derived((cards ?? []).reduce((sum, { about }) => sum + (about?.size ?? 0), 0));
 
   async function load(): Promise<void> {
-    cards = await Promise.all((await library.list()).map((card) => withLesson(protocols, library, card)));
+    stored = await storedGames(protocols);
     trouble = library.trouble();
   }
-  void load().then(() => (importing ||= games.length === 0));
+  async function loadClasses(): Promise<void> {
+    ofClasses = await listClassGames(protocols);
+  }
+  void load();
+  void loadClasses();
   if (awaitedGames().length > 0) void fetchAwaited(protocols).then(load, load);
+
+  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+    void importer?.take([...(input.files ?? [])]);
+    // The same file may be chosen again after it was changed.
+    input.value = '';
+  }
+
+  async function focusOn(id: string | undefined): Promise<void> {
+    await tick();
+    (document.getElementById(`game-${id}`) ?? heading)?.focus();
+  }
+
+  /** An imported game may be one that the list has already, anywhere. */
+  async function reveal(ids: readonly string[]): Promise<void> {
+    text = '';
+    await load();
+    for (const { key, all } of occasions)
+      shown[key] = Math.max(shown[key] ?? FIRST, all.findLastIndex(({ id }) => ids.includes(id)) + 1);
+    await focusOn(ids[0]);
+  }
 
   async function remove(doomed: readonly Game[], done: () => string): Promise<void> {
     const gone = await Promise.all(idsOf(doomed).map((id) => library.remove(id)));
@@ -73,98 +93,93 @@
     said = gone.every(Boolean) ? done : m.library_not_deleted;
     await tick();
     // The button that was pressed is gone.
-    heading?.focus();
+    heading?.focus({ preventScroll: true });
   }
-
-  const removeNamed = (doomed: readonly Game[], name: string): void =>
-    void remove(doomed, () => m.library_deleted({ name }));
 </script>
 
 <!-- Another tab may have stored or deleted a session. -->
-<svelte:window onfocus={() => void load()} />
+<svelte:window onfocus={() => void load()} ononline={() => void loadClasses()} />
 
 <Page title={m.library_title()}>
-  <div class="page-body stack-5">
+  <div class="page page-body stack-5">
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
         {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
         {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_practise()}</a>{/if}
-        <a class="button" href={withBase('/board')}><Icon name="fork" />{m.empty_board_link()}</a>
+        <label class="button"><input class="hidden" type="file" multiple onchange={choose} />{m.library_add()}</label>
+        <a class="button" href={withBase('/board')}>{m.empty_board_link()}</a>
       </p>
     </header>
     {#if trouble !== null}
       <p class="notice" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
     {/if}
-    {#if cards === null}
-      <p class="quiet" role="status">{m.library_opening()}</p>
-    {:else if games.length === 0}
-      <div class="stack-3 readable large">
-        <p>{m.library_empty()}</p>
-        <p class="wrap-2">
-          <a class="button primary" href={withBase('/')}>{m.library_play()}</a>
-          <a class="button" href={withBase('/replay/story-crossing')}>{m.home_example()}</a>
-        </p>
-      </div>
+    {#if ofClasses?.isPartial}
+      <p class="notice spread wrap-2" role="status">
+        {m.library_classes_away()}
+        <button class="button" onclick={loadClasses}>{m.keep_again()}</button>
+      </p>
     {/if}
-    <ImportGames bind:open={importing} onstored={load} onsay={(words: () => string) => (said = words)} />
-    {#if games.length > 0}
-      {@const count = games.length}
-      {#if entries > FEW || found.length < count}
-        <Fold heading={m.library_search()} level={2}>
-          <div class="stack-2">
-            <FilterFields bind:filter cards={games} />
-            <p class="small quiet" role="status">{m.library_found({ found: found.length, count })}</p>
-          </div>
-        </Fold>
+    <ImportGames bind:this={importer} onstored={(ids: readonly string[]) => void reveal(ids)} />
+    {#if isLoading}
+      <p class="quiet" role="status">{m.library_opening()}</p>
+    {:else}
+      {#if games.length > FEW || text !== ''}
+        <TextField id="search" type="search" label={m.library_search()} bind:value={text} />
       {/if}
-      {#if found.length === 0}
-        <p>{m.library_none_found()}</p>
-        <p><button class="button" onclick={() => (filter = { ...NO_FILTER })}>{m.library_show_all()}</button></p>
-      {/if}
-      {#if campaigns.length > 0}
-        <section class="stack-3" aria-labelledby="campaigns-heading">
-          <h2 class="heading-5" id="campaigns-heading">{m.library_campaigns()}</h2>
-          <ul class="stack-4">
-            {#each campaigns.slice(0, campaignsShown) as campaign (campaign.id)}
-              <CampaignCard {campaign} ondelete={() => removeNamed(campaign.nights, campaignTitle(campaign))} />
+      {#each occasions as { key, all, found } (key)}
+        {@const stars = starsOf(all)}
+        {@const count = shown[key] ?? FIRST}
+        <section class="stack-2">
+          <header class="spread">
+            <h2 class="heading-4 breaks">{occasionTitle(all)}</h2>
+            {#if stars}<b role="img" aria-label={m.library_stars(stars)}>★&nbsp;{stars.stars}/{stars.most}</b>{/if}
+          </header>
+          <ul class="stack-2">
+            {#each found.slice(0, count) as card (card.id)}
+              {@const ondelete = (name: string) => void remove([card], () => m.library_deleted({ name }))}
+              <SessionCard {card} ondelete={card.isRemote ? undefined : ondelete} onempty={() => empty.add(card.id)} />
             {/each}
           </ul>
-          {#if campaigns.length > campaignsShown}
+          {#if found.length > count}
             <p>
-              <button class="button" onclick={() => (campaignsShown += 2 * CAMPAIGN_PAGE)}>
-                {m.library_more_campaigns({ count: campaigns.length - campaignsShown })}
+              <button
+                class="button plain"
+                onclick={() => {
+                  shown[key] = count + MORE;
+                  void focusOn(found[count]?.id);
+                }}
+              >
+                {m.keep_more({ count: found.length - count })}
               </button>
             </p>
           {/if}
         </section>
-      {/if}
-      {#if singles.length > 0}
-        <section class="stack-3" aria-labelledby="singles-heading">
-          <h2 class="heading-5" id="singles-heading">{m.library_singles()}</h2>
-          <ul class="stack-4">
-            {#each singles.slice(0, shown) as card (card.id)}
-              <SessionCard {card} ondelete={() => removeNamed([card], titleOf(protocols, card))} />
-            {/each}
-          </ul>
-          {#if singles.length > shown}
-            <p>
-              <button class="button" onclick={() => (shown += PAGE)}>
-                {m.keep_more({ count: singles.length - shown })}
-              </button>
-            </p>
-          {/if}
-        </section>
-      {/if}
+      {:else}
+        {#if games.length > 0}<p role="status">{m.library_none_found()}</p>
+        {:else}
+          <p class="large">{m.library_empty()}</p>
+          <p><a class="button primary" href={withBase('/')}>{m.library_play()}</a></p>
+        {/if}
+      {/each}
+      <Fold heading={m.examples_heading()} level={2} open={games.length === 0}>
+        <p class="wrap-0-3">
+          {#each examples as { name, title } (name)}
+            <a class="button plain" href={withBase(`/replay/${name}`)}>{title()}</a>
+          {/each}
+        </p>
+      </Fold>
       <div class="spread wrap-2">
-        <p class="small quiet">{m.library_count({ count, size: sizeWords(size) })}</p>
-        <SureButton
-          deletes
-          sure={m.library_delete_all_sure({ count })}
-          onsure={() => void remove(games, m.library_deleted_all)}
-        >
-          {m.library_delete_all()}
-        </SureButton>
+        <p class="small quiet">{m.library_privacy()}</p>
+        {#if own.length > 0}
+          <SureButton
+            deletes
+            sure={m.library_delete_all_sure({ count: own.length })}
+            onsure={() => void remove(stored ?? [], m.library_deleted_all)}
+          >
+            {m.library_delete_all()}
+          </SureButton>
+        {/if}
       </div>
     {/if}
     <p class="hidden" role="status">{said()}</p>
@@ -172,8 +187,15 @@
 </Page>
 
 <style>
-  ul {
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
+  .page {
+    max-width: 58rem;
+  }
+  label {
+    position: relative;
+  }
+  label:focus-within {
+    outline: 3px solid var(--focus);
+    outline-offset: 2px;
   }
   .notice {
     padding: var(--s-3) var(--s-4);

@@ -43,7 +43,7 @@
         ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
-    const game = { card, body: kept.body, opened };
+    const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
     // The dashboard may be hiding names, so those that a player left in this browser don't stand in for the class's.
     if (team === 'unreachable') return { ...game, team: null, names: namesOn({}), note: m.library_lack_names };
     return { ...game, team, names: team?.names ?? namesOn(card), note: kept.lack && LACK_WORDS[kept.lack] };
@@ -71,7 +71,6 @@
       <p>{m.replay_unknown_words()}</p>
       <p class="wrap-2">
         <a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a>
-        <a class="button" href={withBase('/judge')}>{m.library_add()}</a>
       </p>
     </ReplayNote>
   {:else if result.opened.ok}
@@ -79,7 +78,7 @@
     {#key result}
       <WithViewer of={settingOf(session)}>
         <OpenSession
-          id={result.card.id}
+          id={result.id}
           name={result.team?.title ?? titleOf(protocols, result.card)}
           {session}
           names={result.names}

@@ -2,11 +2,12 @@
 import type { GameEvent } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
+import type { Seat } from '../../shared/engine/game/seats.ts';
 import { findGame } from '../../shared/class/state/games.ts';
 import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
 import { memberWith } from '../../shared/engine/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
+import { SHARE_DAYS, type GameView, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '../../shared/host/room/catch-up.ts';
@@ -36,10 +37,20 @@ export interface Sharing {
 }
 
 /** Returns the views of the game that this member may share. People may share only the views that they may see. */
-export async function offerTo(
+export async function offerTo(request: ShareRequests['shares/offer'], sharing: Sharing): Promise<Offer | Refused> {
+  const access = await accessTo(request, sharing);
+  if ('ok' in access) return access;
+  const { everything, seats, sight } = access;
+  const days = SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays);
+  return { everything, seats: everything ? seats : seats.filter((seat) => seat === sight), days };
+}
+
+/** `sight`: where this member played. `isVoting`: the class is withholding earlier games too, as its rooms do. */
+export async function accessTo(
   { code, token, session }: ShareRequests['shares/offer'],
   sharing: Sharing,
-): Promise<Offer | Refused> {
+  isVoting = false,
+): Promise<{ readonly everything: boolean; readonly seats: readonly Seat[]; readonly sight: Seat | 'red' | null } | Refused> {
   const tokenHash = hashOf(token);
   const { game } = splitId(session);
   const place = await placeOf(code, tokenHash, game, sharing);
@@ -50,16 +61,13 @@ export async function offerTo(
 
   const header = JSON.parse(head) as GameHeader;
   const seats = protocolIn(sharing.protocols, header).outline.seats(header.armies);
-  const days = SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays);
   const sight = room.held.get(tokenHash) ?? null;
   // A player still belongs to the room after moving on to the next room.
   const belongs = sight !== null || memberWith(room, tokenHash) !== null;
   const opensItself = [room.nights, room.battles].some((games) => games?.at(-1)?.session === room.session);
-  const isOpenToPlayer = sight !== null && !room.withheld && opensItself;
-  if (room.phase === 'over' && (place.host || isOpenToPlayer || (room.released && belongs))) {
-    return { everything: true, seats, days };
-  }
-  return { everything: false, seats: sight === null || sight === 'red' ? [] : [sight], days };
+  const isOpenToPlayer = sight !== null && !room.withheld && !isVoting && opensItself;
+  const everything = room.phase === 'over' && (place.host || isOpenToPlayer || (room.released && belongs));
+  return { everything, seats, sight };
 }
 
 /** Creates a link, if the offer allows the requested view and duration. */
@@ -75,11 +83,17 @@ export async function makeLink(request: ShareRequests['shares'], sharing: Sharin
 
 /** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
 export async function openLink(link: string, sharing: Sharing): Promise<Shared | Refused> {
-  const { protocols, wallTime, clock, linkKey } = sharing;
-  const grant = grantIn(link, await linkKey());
+  const grant = grantIn(link, await sharing.linkKey());
   if (grant === null) return refused('bad-link');
   const { session, seat, until } = grant;
-  if (until <= wallTime()) return refused('link-expired');
+  if (until <= sharing.wallTime()) return refused('link-expired');
+  const view = await viewOf(session, seat, sharing);
+  return 'ok' in view ? view : { until, ...view };
+}
+
+/** A finished game as one seat saw it. With a null seat, its whole record. */
+export async function viewOf(session: string, seat: Seat | null, sharing: Sharing): Promise<GameView | Refused> {
+  const { protocols, clock } = sharing;
   const [head, ...lines] = await linesOf(session, sharing);
   if (head === undefined) return refused('session-gone');
   // Nobody may see another view while the game is running.
@@ -87,14 +101,14 @@ export async function openLink(link: string, sharing: Sharing): Promise<Shared |
   if (seat === null) {
     let text = `${head}\n`;
     await inSteps(lines, clock, (line) => (text += `${seatsOnly(line)}\n`));
-    return { until, text };
+    return { text };
   }
   const header = JSON.parse(head) as GameHeader;
   const protocol = protocolIn(protocols, header);
   const events: PlayerEvent[] = [];
   const seen = await replayFor(protocol, [{ lines: [head, ...lines] }], { role: 'player', seat }, clock);
   await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
-  return { until, log: { header: protocol.playerHeader(header, seat), seat, events } };
+  return { log: { header: protocol.playerHeader(header, seat), seat, events } };
 }
 
 /**

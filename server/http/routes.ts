@@ -15,6 +15,7 @@ import type { Limits } from '../limits/limits.ts';
 import type { RateLimits, Tally } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
+import { listGames, openGame } from './class-games.ts';
 import { makeLink, offerTo, openLink, type Sharing } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
 import { PICTURE_LIMITS } from '../../shared/files/picture.ts';
@@ -147,6 +148,8 @@ export function createRoutes(options: RoutesOptions): Router {
   };
   postShare('shares/offer', rateLimits.linksMade, (payload) => offerTo(payload, share));
   postShare('shares', rateLimits.linksMade, (payload) => makeLink(payload, share));
+  postShare('shares/games', rateLimits.linksOpened, (payload) => listGames(payload, share));
+  postShare('shares/game', rateLimits.linksOpened, (payload) => openGame(payload, share));
   postShare('shared', rateLimits.linksOpened, ({ link }) => openLink(link, share));
 
   const failed: ErrorRequestHandler = (

@@ -7,6 +7,7 @@ import { seat } from '../engine/game/schemas.ts';
 import type { PlayerHeader } from '../engine/game/header.ts';
 import type { PlayerEvent } from '../engine/game/redact.ts';
 import type { Seat } from '../engine/game/seats.ts';
+import type { PlayedGame } from './class-view.ts';
 import { code, session, token } from './schemas.ts';
 
 /** How many days a link may last. */
@@ -20,6 +21,9 @@ export const SHARES = {
   'shares/offer': v.strictObject(asking),
   /** Creates a link to this seat's view. With a null seat, the link shows everything. */
   shares: v.strictObject({ ...asking, seat: v.nullable(seat), days: v.picklist(SHARE_DAYS) }),
+  /** Lists the games of a class that this token may open, and opens one of them. */
+  'shares/games': v.strictObject({ code, token }),
+  'shares/game': v.strictObject(asking),
   /** Opens a link. All invalid links get the same response. */
   shared: v.strictObject({ link: v.string() }),
 } as const;
@@ -49,10 +53,22 @@ export interface SharedLog {
 }
 
 /** Either a whole record with players replaced by their seats, or one seat's log. */
-export type Shared = { readonly until: number } & ({ readonly text: string } | { readonly log: SharedLog });
+export type GameView = { readonly text: string } | { readonly log: SharedLog };
+export type Shared = { readonly until: number } & GameView;
+
+export interface ClassGames {
+  readonly name: string | null;
+  readonly rehearsal: boolean;
+  readonly games: readonly PlayedGame[];
+}
+
+/** `place`: where the asker played. */
+export type ClassGame = GameView & Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null };
 
 export interface ShareAnswers {
   readonly 'shares/offer': Offer;
   readonly shares: Link;
+  readonly 'shares/games': ClassGames;
+  readonly 'shares/game': ClassGame;
   readonly shared: Shared;
 }

@@ -95,7 +95,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await ann.atTable('A1');
   await expect(ann.page.getByText('The red army copies your letters.')).toBeInViewport();
   await bo.page.getByRole('link', { name: 'Past games' }).click();
-  await bo.page.getByRole('listitem').filter({ hasText: 'Ann' }).getByRole('link').first().click();
+  await bo.page.locator('section', { hasText: 'with Ann' }).getByRole('link').first().click();
   await bo.page.setViewportSize({ width: 1280, height: 800 });
   await expect(consensus(bo)).toBeInViewport();
   await bo.page.locator('.pane .diamond').first().click();

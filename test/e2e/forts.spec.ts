@@ -31,6 +31,7 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
     mimeType: 'text/plain',
     buffer: Buffer.from(playedNight('turncoat').text),
   });
+  await page.getByRole('link', { name: /^Replay/ }).click();
   await replay(page, 3);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Crow');
   await page.getByLabel('Fort', { exact: true }).selectOption('Birch');
@@ -65,6 +66,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
   const buffer = Buffer.from(playedNight('road', { forgetful: true }).text);
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', { name: 'night.jsonl', mimeType: 'text/plain', buffer });
+  await page.getByRole('link', { name: /^Replay/ }).click();
   await reader
     .button(/: split/)
     .first()
@@ -123,7 +125,7 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await guest.page.setViewportSize(size);
 
   await guest.page.goto('/replay');
-  await guest.page.getByRole('link', { name: /0 of 4 forts/ }).click();
+  await guest.page.locator('li.game', { hasText: '0 of 4 forts' }).getByRole('link').click();
   await guest.page.waitForURL(/replay\/./);
   const night = guest.page.url();
   await replay(guest.page, 2);

@@ -107,7 +107,7 @@ test('a language, a judge’s protocol and the socket’s library each outlast a
   await throughCut(/\/protocol-/, () =>
     page.locator('input[type=file]').first().setInputFiles('examples/two-phase-commit/break-t7.jsonl'),
   );
-  await expect(page.getByRole('button', { name: /replay/i }).first()).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Replay/ }).first()).toBeVisible();
 
   await throughCut(/\.zh\.json/, () => page.getByRole('button', { name: /中文/ }).click(), /^This will load/);
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

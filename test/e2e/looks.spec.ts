@@ -31,8 +31,7 @@ test('the judge, before and after: nothing sticks out, and axe finds nothing', a
     await check(page, looks.name);
   }
   await page.setInputFiles('input[type=file]', records);
-  await expect(page.locator('article.judged, article.flawed')).toHaveCount(records.length);
-  await page.getByText(/Paste a record instead|改为粘贴记录文本/).click();
+  await expect(page.locator('li.game, .card[role=alert]')).toHaveCount(records.length);
   for (const looks of variantsFor('judge with records', EVERY)) {
     await change(page, looks);
     await check(page, `${looks.name}, with records`);

@@ -126,10 +126,7 @@ async function room(browser: DrivenBrowser, origin: string): Promise<void> {
 
 async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/replay`);
-  // The examples move once the library has loaded.
-  await browser.see('p', /^No games yet/);
-  await browser.click('button', /^Two officers at once/);
-  await browser.click('article button', /^Replay/);
+  await browser.click('a', /^Two officers at once/);
   await browser.click('button', /^Filter and export$/);
   await browser.see(':popover-open');
   await check(browser, 'replay');

@@ -54,10 +54,10 @@ test('the judge, the library and a replay', async ({ page }) => {
   await page.goto('/judge');
   await fits(page, 'library, empty');
   await page.setInputFiles('input[type=file]', RECORDS);
-  await expect(page.locator('article.judged, article.flawed')).toHaveCount(RECORDS.length);
+  await expect(page.locator('li.game a').first()).toBeFocused();
   await unfold(page);
   await fits(page, 'library');
-  const opened = page.locator('li h3 a').first();
+  const opened = page.locator('li.game a').first();
   await expect(opened).toBeVisible();
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();

@@ -31,8 +31,8 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   const before = seat()?.seat;
 
   await page.goto('/replay');
-  await expect(page.getByRole('heading', { name: 'With Bartholomew' })).toBeVisible();
-  await page.getByRole('link', { name: /^Night 1: Rival plans/ }).click();
+  await expect(page.getByRole('heading', { name: 'Today, with Bartholomew' })).toBeVisible();
+  await page.getByRole('link', { name: /^Replay: Night 1: Rival plans/ }).click();
   await page.waitForURL(/\/replay\/./);
   await page.reload();
   await expect(page.getByLabel('View as')).toContainText('Bartholomew');

@@ -30,7 +30,7 @@ for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3'
   test(`the replay of ${name} needs no scrolling, upright or sideways`, async ({ page }) => {
     await page.goto('/replay');
     await page.setInputFiles('input[type=file]', path.join(import.meta.dirname, `../../examples/${name}.jsonl`));
-    await page.locator('li h3 a').first().click();
+    await page.locator('li.game a').first().click();
     await page.getByRole('slider').fill('0');
     await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
     await stepToTheEnd(page);

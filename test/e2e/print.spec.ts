@@ -102,7 +102,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       await page.goto('/replay');
       const file = { name: 'stubborn.jsonl', mimeType: 'application/jsonl', buffer: STUBBORN };
       await page.setInputFiles('input[type=file]', file);
-      await page.locator('li h3 a').first().click();
+      await page.locator('li.game a').first().click();
       await expect(page.getByRole('slider').last()).toBeVisible();
       await onPaper(page);
       for (const part of ['.result h2', '.board', '.pane ol', '#take-heading'])

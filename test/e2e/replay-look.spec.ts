@@ -18,7 +18,7 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
     mimeType: 'application/jsonl',
     buffer: STUBBORN,
   });
-  const opened = page.locator('li h3 a').first();
+  const opened = page.locator('li.game a').first();
   await expect(opened).toBeVisible();
   await lookAround(page, 'library');
   await opened.click();

@@ -14,10 +14,10 @@ const file = (name: string) => ({
 test('records of both protocols are judged together, and a blocked game is replayed and stored', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('two-phase-commit/blocked-after-commit'), file('story-stubborn')]);
-  await expect(page.getByRole('article').last()).toContainText('Consensus broken');
-  const blocked = page.getByRole('article').first();
+  await expect(page.locator('li.game', { hasText: 'stubborn' })).toContainText('Consensus broken');
+  const blocked = page.locator('li.game', { hasText: 'blocked-after' });
   await expect(blocked).toContainText('Two-phase commit');
-  await blocked.getByRole('button', { name: /Replay/ }).click();
+  await blocked.getByRole('link').click();
 
   await expect(page.getByRole('slider').last()).toBeVisible();
   await page.keyboard.press('Home');

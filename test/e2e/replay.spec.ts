@@ -11,7 +11,7 @@ const file = (name: string, text: string) => ({ name, mimeType: 'application/jso
 async function drop(page: Page, name: string): Promise<void> {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', file(`${name}.jsonl`, example(name)));
-  await page.locator('li h3 a').first().click();
+  await page.locator('li.game a').first().click();
   await expect(page.getByRole('slider').last()).toBeVisible();
 }
 

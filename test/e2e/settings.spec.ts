@@ -20,13 +20,11 @@ test.describe('language', () => {
     test.use({ locale: 'zh-CN' });
     test('is Chinese from the start, and verdicts on the table change with it', async ({ page }) => {
       await page.goto('/judge');
-      await page.getByRole('button', { name: '逞英雄的参谋' }).click();
-      const card = page.getByRole('article');
+      await page.setInputFiles('input[type=file]', 'examples/story-stubborn.jsonl');
+      const card = page.getByRole('listitem');
       await expect(card).toContainText('共识被破坏');
-      await expect(card).toContainText('参谋1');
       await page.getByRole('button', { name: 'English' }).click();
       await expect(card).toContainText('Consensus broken');
-      await expect(card).toContainText('officer 1');
     });
   });
 });

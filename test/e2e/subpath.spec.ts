@@ -47,8 +47,8 @@ test('under a path: links, a room, its address for others, a reload, a record, a
   await expect(link).toHaveValue(page.url());
 
   await page.goto(`${home}/judge`);
-  await page.getByRole('list').getByRole('button').first().click();
-  await expect(page.getByRole('heading', { level: 2 }).first()).toBeVisible();
+  await page.getByRole('link', { name: 'The duel' }).click();
+  await expect(page.getByLabel('View as')).toBeVisible();
 
   await page.goto(`${home}/room/K7Q4MX`);
   await expect(page.getByRole('main').getByRole('link').first()).toBeVisible();

@@ -13,7 +13,7 @@ const STUBBORN = path.join(import.meta.dirname, '../../examples/story-stubborn.j
 async function open(page: Page, search: string): Promise<void> {
   await page.goto('/replay');
   await page.setInputFiles('input[type=file]', STUBBORN);
-  await page.locator('li h3 a').first().click();
+  await page.locator('li.game a').first().click();
   await expect(page.getByRole('slider')).toBeVisible();
   const { pathname } = new URL(page.url());
   await page.goto(pathname + search);

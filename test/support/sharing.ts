@@ -21,7 +21,7 @@ export interface Said {
 
 export async function post(
   { origin }: Server,
-  path: '/shares' | '/shares/offer' | '/shared',
+  path: '/shares' | '/shares/offer' | '/shares/games' | '/shares/game' | '/shared',
   body: object,
   headers: Readonly<Record<string, string>> = {},
 ): Promise<Said> {

@@ -3,6 +3,7 @@ import { paxos } from '../../../shared/compat/paxos/index.ts';
 import { definePage } from '../../protocol.ts';
 import { faultWords } from '../../learning/puzzles/fault-words.ts';
 import state from './boards/state.ts';
+import thumbnail from './boards/Thumbnail.svelte';
 import dashboard from './class/dashboard.ts';
 import { lecture } from './class/lecture.ts';
 import slide from './class/SlidePicture.svelte';
@@ -30,5 +31,6 @@ export default definePage(paxos, table, {
   state,
   ending,
   dawn: { Board, Seat, Battle, Set: SetEnding },
+  thumbnail,
   settingsFields,
 });

@@ -6,30 +6,19 @@ const files = import.meta.glob<string>(
   { query: '?url', import: 'default', eager: true },
 );
 
-export interface Example {
-  readonly name: string;
-  readonly title: () => string;
-  readonly url: string;
-}
-
-const TITLES: readonly (readonly [string, () => string])[] = [
-  ['story-sequential', m.example_story_sequential],
-  ['story-crossing', m.example_story_crossing],
-  ['story-stubborn', m.example_story_stubborn],
-  ['minority-overtaken', m.example_minority_overtaken],
-  ['trap-moved-on', m.example_trap_moved_on],
-  ['duel', m.example_duel],
-  ['lucky-report', m.example_lucky_report],
-  ['battle-luck', m.example_battle_luck],
-  ['five-armies', m.example_five_armies],
-  ['blocked-after-commit', m.example_tpc_blocked],
-  ['break-t3', m.example_tpc_split],
+export const examples: readonly { readonly name: string; readonly title: () => string }[] = [
+  { name: 'story-sequential', title: m.example_story_sequential },
+  { name: 'story-crossing', title: m.example_story_crossing },
+  { name: 'story-stubborn', title: m.example_story_stubborn },
+  { name: 'minority-overtaken', title: m.example_minority_overtaken },
+  { name: 'trap-moved-on', title: m.example_trap_moved_on },
+  { name: 'duel', title: m.example_duel },
+  { name: 'lucky-report', title: m.example_lucky_report },
+  { name: 'battle-luck', title: m.example_battle_luck },
+  { name: 'five-armies', title: m.example_five_armies },
+  { name: 'blocked-after-commit', title: m.example_tpc_blocked },
+  { name: 'break-t3', title: m.example_tpc_split },
 ];
 
 export const exampleUrl = (name: string): string | undefined =>
   Object.entries(files).find(([path]) => path.endsWith(`/${name}.jsonl`))?.[1];
-
-export const examples: readonly Example[] = TITLES.flatMap(([name, title]) => {
-  const url = exampleUrl(name);
-  return url === undefined ? [] : [{ name, title, url }];
-});

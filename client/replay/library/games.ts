@@ -1,26 +1,24 @@
-/** Arranges stored sessions as the reader thinks of them: one entry for each game, and nights together in campaigns. */
+/** Arranges sessions as the reader thinks of them: one entry for each game, grouped by occasion. */
 import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import { countStars } from '../../../shared/engine/game/verdict.ts';
+import type { PlayedGame } from '../../../shared/wire/class-view.ts';
+import type { ClassGames } from '../../../shared/wire/shares.ts';
+import { isAlone } from '../../platform/net/alone-room-code.ts';
 import { sessionOf } from './session-summary.ts';
-import type { Night, SessionSummary } from './stored-session.ts';
+import type { SessionSummary } from './stored-session.ts';
 
 /** A game's whole record if there is one, and otherwise a player's own log. */
 export interface Game extends SessionSummary {
   /** The own logs that the whole record stands for. They stay stored, because mistakes are retried from them. */
   readonly ownLogs?: readonly SessionSummary[];
+  /** What its class says of it now. */
+  readonly listed?: PlayedGame & Pick<ClassGames, 'name' | 'rehearsal'> & { readonly code: string };
+  /** Only its class has it. */
+  readonly isRemote?: true;
 }
 
-export type NightGame = Game & { readonly night: Night };
-
-export interface Campaign {
-  readonly id: string;
-  /** In the order of play. */
-  readonly nights: readonly [NightGame, ...NightGame[]];
-  readonly stars: number;
-  /** When its last night was saved. */
-  readonly savedAt: number;
-}
+/** A meeting, a piece of homework, a campaign, or a day's games with the same company. The newest game comes first. */
+export type Occasion = readonly [Game, ...Game[]];
 
 /** Equal for the records and logs of one game in one room. An imported file can claim any id, so it has none. */
 const gameKey = (card: SessionSummary): string | null =>
@@ -52,32 +50,33 @@ export function hasMistakes(protocols: readonly { readonly outline: Outline }[],
 export const idsOf = (games: readonly Game[]): readonly string[] =>
   games.flatMap(({ id, ownLogs = [] }) => [id, ...ownLogs.map((log) => log.id)]);
 
-export const isNight = (game: Game): game is NightGame => game.night !== undefined;
-
-/** Newest first. */
-export function campaignsIn(games: readonly Game[]): readonly Campaign[] {
-  return [...groupBy(games.filter(isNight), ({ night }) => night.campaign)]
-    .map(([id, all]): Campaign => {
-      const nights = all.sort((a, b) => a.night.number - b.night.number || a.savedAt - b.savedAt);
-      const counted = nights.filter(({ night }) => !night.replaced);
-      // Two people who share this browser may each have their own log of one night.
-      const stars = new Map(counted.map(({ night }) => [night.number, night.stars ? countStars(night.stars) : 0]));
-      return {
-        id,
-        nights,
-        stars: [...stars.values()].reduce((sum, count) => sum + count, 0),
-        savedAt: Math.max(...nights.map(({ savedAt }) => savedAt)),
-      };
-    })
-    .sort((a, b) => b.savedAt - a.savedAt);
+/** One entry for each game. A game that is both stored and listed by its class opens from this browser. */
+export function withListed(stored: readonly Game[], ofClasses: readonly Game[]): readonly Game[] {
+  const remote = new Map(ofClasses.map((game) => [game.id, game]));
+  const idOf = (game: Game): string => (game.seat === null ? game.id : sessionOf(game));
+  const merged = stored.map((game) => {
+    const { listed } = remote.get(idOf(game)) ?? {};
+    return listed ? { ...game, listed, savedAt: listed.at ?? game.savedAt } : game;
+  });
+  for (const game of stored) remote.delete(idOf(game));
+  return [...merged, ...remote.values()];
 }
 
-/** The other people in these games, each once. Null if there were some but none is known by name. */
-export function friendsIn(games: readonly SessionSummary[]): readonly string[] | null {
-  if (games.every(({ players }) => players === undefined)) return null;
-  const others = games.flatMap(({ players = [], place }) => players.filter((player) => player.place !== place));
-  const names = new Set(others.flatMap(({ name }) => name ?? []));
-  return names.size === 0 && others.length > 0 ? null : [...names];
+/** Newest first. */
+export function occasionsOf(games: readonly Game[]): ReadonlyMap<string, Occasion> {
+  return groupBy(
+    [...games].sort((a, b) => b.savedAt - a.savedAt),
+    (game) => occasionKey(game).join('/'),
+  );
+}
+
+function occasionKey({ origin, name, savedAt, night, listed, about }: Game): readonly unknown[] {
+  if (listed) return [listed.code, listed.meeting, listed.assignment, listed.section];
+  if (night) return [night.campaign];
+  const day = new Date(savedAt).toDateString();
+  if (origin === 'class') return [day, about?.codes[1]];
+  if (origin === 'puzzle' || isAlone(name)) return [day];
+  return [day, origin === 'room' || origin === 'fork' ? name : origin];
 }
 
 function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, [Item, ...Item[]]> {

@@ -43,7 +43,7 @@ export async function withLesson(
   }
 }
 
-async function builtInTitle(protocols: LessonSources, id: string): Promise<Text | null> {
+export async function builtInTitle(protocols: LessonSources, id: string): Promise<Text | null> {
   const { lessons } = await protocolIn(protocols, protocolOfLesson(id)).table.load();
   return lessons?.builtIn.find((lesson) => lesson.id === id)?.title ?? null;
 }

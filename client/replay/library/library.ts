@@ -89,9 +89,6 @@ export function browserLibrary(): Library {
 
 const idOf = (session: string): string => `library/${session}`;
 
-/** True if this session exists only in this page. */
-export const isUnsaved = (id: string): boolean => unsaved.has(idOf(id));
-
 export function downloadSession(
   { card: { name, lesson, seat, night }, body }: StoredSession,
   fort: number | null = null,

@@ -1,11 +1,13 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
 import type { Extent } from '../../../shared/engine/judge/judge.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
+import { hasMove } from '../../../shared/engine/game/record.ts';
 import { armyOf } from '../../../shared/engine/game/seats.ts';
 import type { Named } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import { TRICKS } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import type { Company, SessionSummary, StoredSession, Origin } from './stored-session.ts';
+import type { Company, Glance, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
@@ -30,10 +32,8 @@ export function keptRecord(id: string, text: string, { verdict, extent }: Judgem
     size: text.length,
   };
   const { outcome, quadrant } = verdict;
-  return {
-    card: { id, ...from, ...protocolIn(verdict), seat: null, ...extent, outcome, quadrant, about },
-    body: { kind: 'record', text },
-  };
+  const body = { kind: 'record', text } as const;
+  return { card: { id, ...from, ...glanceAt(body), seat: null, ...extent, outcome, quadrant, about }, body };
 }
 
 /** `mistakes`: the rules that the log itself shows the player to have broken. */
@@ -46,6 +46,7 @@ export function keptOwn(
   const { codes, ...from } = source;
   const { header, seat, events } = log;
   const text = JSON.stringify(events);
+  const body = { kind: 'own', log, verdict } as const;
   const own = (verdict?.verdict.violations ?? []).filter(
     ({ by, world }) => world !== true && (by === seat || by === `army ${armyOf(seat)}`),
   );
@@ -53,7 +54,7 @@ export function keptOwn(
     card: {
       id: ownId(log),
       ...from,
-      ...protocolIn(header),
+      ...glanceAt(body),
       seat,
       armies: header.armies,
       events: events.length,
@@ -67,7 +68,7 @@ export function keptOwn(
         size: text.length,
       },
     },
-    body: { kind: 'own', log, verdict },
+    body,
   };
 }
 
@@ -90,7 +91,21 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
 
 const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
 
-const protocolIn = ({ protocol }: Named): Named => (protocol === undefined ? {} : { protocol });
+type Titled = Named & Pick<Glance, 'trick'> & { readonly story?: unknown; readonly ambush?: Pick<Glance, 'trick'> };
+
+/** Throws if the record's header is damaged. */
+export function glanceAt(body: StoredBody): Glance & Named {
+  const text = body.kind === 'own' ? JSON.stringify(body.log.events) : body.text;
+  const header = (body.kind === 'own' ? body.log.header : JSON.parse(text.trimStart().split('\n', 1).join())) as Titled;
+  const { protocol, story, ambush, trick = ambush?.trick } = header;
+  return {
+    ...(protocol !== undefined && { protocol }),
+    hasMove: hasMove(text),
+    // A file may say anything here.
+    trick: TRICKS.find((one) => one === trick),
+    scene: typeof story === 'string' ? story : undefined,
+  };
+}
 
 const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
 const LOOKED_AT = 1 << 20;

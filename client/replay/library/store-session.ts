@@ -1,9 +1,7 @@
 /** Stores judged sessions and returns their ids. Different sessions with the same name are all kept. */
-import { readText } from '../../platform/browser/read-file.ts';
-import type { JudgedFile } from '../judge/judged-files.svelte.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from './session-summary.ts';
+import { keptOwn, keptRecord, nameFor, ownId, sessionOf, type Judgement, type Source } from './session-summary.ts';
 import type { Company, SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
 
@@ -21,7 +19,7 @@ export async function keepRecord(library: Library, text: string, judged: Judgeme
   const name = nameFor(judged.verdict.record);
   const id = await freeId(library, name, (kept) => isSame(kept, text, from));
   const before = await library.find(id);
-  // A game that was played here keeps its names and its date, even if it is downloaded and imported again.
+  // A game that was played here keeps its names and its date when it arrives again.
   if (before?.card.players !== undefined && before.card.ended) await annotate(library, id, from);
   else await library.keep(keptRecord(id, text, judged, { savedAt: Date.now(), ...from }));
   if (from.unopened === true) await evictUnopened(library, id);
@@ -63,13 +61,30 @@ function combined(stored: Company, news: Company): Company {
   return { ...(place && { place }), ...(players && { players }), ...(night && { night }) };
 }
 
-/** Keeps files that were judged. */
-export function keeperOf(library: Library, origin: From['origin'] = 'file') {
-  return async ({ name, content }: JudgedFile, judged: Judgement): Promise<string> => {
-    const file = await readText(content, 'record');
-    if (!file.ok) throw new Error(`${name} has changed since it was judged`);
-    return keepRecord(library, file.text, judged, { origin, name, codes: [] });
-  };
+/** Stores a judged file, unless this browser has its game already. Returns the game's id. */
+export async function keepFile(library: Library, name: string, text: string, judged: Judgement): Promise<string> {
+  const from = { origin: 'file', name, codes: [] } as const;
+  const session = nameFor(judged.verdict.record);
+  const known = await openStored(library, await freeId(library, session, (kept) => isSame(kept, text, from)));
+  if (known !== null) return known.card.id;
+  for (const card of ownOf(await library.list()).filter((one) => sessionOf(one) === session)) {
+    const { body } = (await library.find(card.id)) ?? {};
+    // A file can claim any id. It is the game of which this browser has one seat's view only if it has the same letters.
+    const isPlayedHere =
+      body?.kind === 'own' &&
+      judged.extent.ended &&
+      (await library.find(session)) === null &&
+      body.log.events.every((event) => !('letter' in event) || text.includes(JSON.stringify(event.letter)));
+    if (isPlayedHere) return keepRecord(library, text, judged, sourceOf(card));
+  }
+  return keepRecord(library, text, judged, from);
+}
+
+/** Where the whole record of an own log's game belongs. */
+export function sourceOf(own: SessionSummary): Source {
+  const { origin, name, savedAt, lesson, about, place = own.seat } = own;
+  const company = combined(own, place === null ? {} : { place });
+  return { origin, name, savedAt, codes: about?.codes ?? [name], ...(lesson && { lesson }), ...company };
 }
 
 /** Stores a game that this browser played. A log that arrives again after a reload is not stored twice. */
@@ -109,5 +124,8 @@ async function freeId(library: Library, name: string, mayReplace: (kept: StoredS
 /** A game's record only grows. So a record that the server sends again replaces the earlier one. */
 function isSame({ card, body }: StoredSession, text: string, { origin }: From): boolean {
   if (body.kind !== 'record') return false;
-  return body.text === text || (card.origin === origin && (origin === 'room' || origin === 'class'));
+  return (card.origin === origin && (origin === 'room' || origin === 'class')) || plain(body.text) === plain(text);
 }
+
+/** Copies of one record may differ in their line endings, and a shared one has no pseudonyms. */
+const plain = (text: string): string => text.replaceAll(/"player":"[^"]*"|[\r\n]/g, '').trim();

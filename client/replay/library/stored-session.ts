@@ -3,11 +3,11 @@ import type { Progress, Quadrant, Stars } from '../../../shared/engine/game/verd
 import type { Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
+import type { Trick } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
 /** The source of a session. */
-export const ORIGINS = ['room', 'class', 'file', 'example', 'link', 'fork', 'puzzle'] as const;
-export type Origin = (typeof ORIGINS)[number];
+export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
 
 /** A session's search terms and size. */
 export interface About {
@@ -58,8 +58,16 @@ export interface Company {
   readonly night?: Night;
 }
 
+/** What a game's text says without being judged. Older entries have none of it. */
+export interface Glance {
+  readonly hasMove: boolean;
+  /** The battle's trick, or its scene of the story. */
+  readonly trick?: Trick | undefined;
+  readonly scene?: string | undefined;
+}
+
 /** The data that the list of sessions shows. */
-export interface SessionSummary extends Company {
+export interface SessionSummary extends Company, Partial<Glance> {
   /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;
   /** Left out for Paxos. */

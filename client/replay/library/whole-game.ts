@@ -5,7 +5,7 @@ import { gamesIn } from './games.ts';
 import { library } from './library.ts';
 import type { RoomProtocols } from './room-games.ts';
 import { sessionOf } from './session-summary.ts';
-import { openStored } from './store-session.ts';
+import { openStored, sourceOf } from './store-session.ts';
 import type { SessionSummary, StoredSession } from './stored-session.ts';
 
 export interface Found extends StoredSession {
@@ -13,6 +13,8 @@ export interface Found extends StoredSession {
   readonly insteadOf?: Seat;
   /** Why there is only one seat's log. */
   readonly lack?: Lack;
+  /** It comes from its class, and isn't in the library. */
+  readonly isFetched?: true;
 }
 
 /** After this, the own log opens. A record that still arrives is stored for next time. */
@@ -22,24 +24,30 @@ export async function findWhole(protocols: RoomProtocols, id: string): Promise<F
   const kept = await openStored(library, id);
   if (kept === null) {
     const example = await (await import('./fetch-game.ts')).fetchExample(id);
-    return example === null ? null : openStored(library, example);
+    return example === null ? fromClass(protocols, id) : openStored(library, example);
   }
   const { seat } = kept.card;
   if (seat === null) return kept;
   const stored = gamesIn(await library.list()).find((game) => game.ended && game.ownLogs?.some((log) => log.id === id));
   const found = stored ?? (await fetchFor(protocols, kept.card));
-  if ('lack' in found) return { ...kept, lack: found.lack };
+  if ('lack' in found) {
+    // The room may have closed or gone on to another game, while its class still has this one.
+    const asksClass = kept.card.origin === 'class' && found.lack !== 'unreachable';
+    const other = asksClass ? await fromClass(protocols, sessionOf(kept.card)).catch(() => null) : null;
+    if (other?.body.kind !== 'record') return { ...kept, lack: found.lack };
+    return { ...other, card: { ...kept.card, ...other.card }, insteadOf: seat };
+  }
   const whole = await openStored(library, found.id);
   return whole === null ? kept : { card: { ...kept.card, ...whole.card }, body: whole.body, insteadOf: seat };
 }
 
+async function fromClass(protocols: RoomProtocols, session: string): Promise<Found | null> {
+  const game = await (await import('./class-games.ts')).fetchClassGame(protocols, session);
+  return game && { ...game, isFetched: true };
+}
+
 function fetchFor(protocols: RoomProtocols, own: SessionSummary) {
-  const { origin, name, savedAt, lesson, players, night, about } = own;
-  const place = own.place ?? own.seat;
-  const game = {
-    ...{ session: sessionOf(own), origin, name, savedAt, codes: about?.codes ?? [name] },
-    ...{ ...(lesson && { lesson }), ...(players && { players }), ...(night && { night }), ...(place && { place }) },
-  };
+  const game = { session: sessionOf(own), ...sourceOf(own) };
   const unreachable = { lack: 'unreachable' } as const;
   return Promise.race([
     import('./fetch-game.ts').then(({ fetchFromRoom }) => fetchFromRoom(protocols, game)).catch(() => unreachable),

@@ -6,53 +6,30 @@ import { formatCode } from '../../platform/net/credentials.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
 import type { Offered } from '../../protocol.ts';
 import { isFirstEdition, nightTitle } from '../../ui/words/nights.ts';
-import { listed } from '../../ui/words/text.ts';
-import { friendsIn, type Campaign } from './games.ts';
-import type { SessionSummary, Origin } from './stored-session.ts';
+import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
+import type { SessionSummary } from './stored-session.ts';
 
-export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
-  room: m.library_origin_room,
-  class: m.library_origin_class,
-  file: m.library_origin_file,
-  example: m.library_origin_example,
-  link: m.library_origin_link,
-  fork: m.library_origin_fork,
-  puzzle: m.library_origin_puzzle,
-};
+/** The night, lesson, scene or battle that was played. Null for a free game. */
+export function subjectOf(protocols: readonly Offered[], card: SessionSummary): string | null {
+  const { lesson, night, scene, trick } = card;
+  if (night !== undefined) return nightTitle(protocolIn(protocols, card).cast, night.number, isFirstEdition(night));
+  if (lesson) return localized(lesson);
+  if (scene !== undefined) return sceneTitle(scene);
+  return trick === undefined ? null : battleTitle(trick);
+}
 
-export function titleOf(protocols: readonly Offered[], card: SessionSummary): string {
-  const { origin, name, lesson, seat, about, night } = card;
-  const { cast } = protocolIn(protocols, card);
-  if (night !== undefined) return nightTitle(cast, night.number, isFirstEdition(night));
+/** A file goes by its own name, by which its reader knows it. */
+export function nameOf(protocols: readonly Offered[], card: SessionSummary): string {
+  const { origin, name, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
-  const place = about?.codes.includes(name) === true ? m.room_title({ code: formatCode(name) }) : name;
-  const played = lesson ? localized(lesson) : place !== name && isAlone(name) ? m.library_solo() : place;
-  return seat === null ? played : m.library_own_title({ room: played, who: cast.label(seat) });
+  if (origin === 'file') return name;
+  const room = isAlone(name) ? m.library_solo() : m.room_title({ code: formatCode(name) });
+  return subjectOf(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
 }
 
-/** "With Ann and Bo". Null if the games don't say who played. */
-export function friendsWords(games: readonly SessionSummary[]): string | null {
-  const friends = friendsIn(games);
-  if (friends === null) return null;
-  return friends.length === 0 ? m.library_with_bots() : m.library_with({ names: listed(friends) });
-}
-
-export function campaignTitle({ nights }: Campaign): string {
-  return friendsWords(nights) ?? m.room_title({ code: formatCode(nights[0].name) });
-}
-
-/** "as general 2". Empty if the reader didn't play. */
-export function placeWords(protocols: readonly Offered[], card: SessionSummary): string {
-  const { place, seat } = card;
-  if (place === undefined) return '';
-  if (place === 'red') return m.library_as_red();
-  return (seat === null ? m.library_as : m.library_as_only)({ who: protocolIn(protocols, card).cast.label(place) });
-}
-
-/** Characters, as kilobytes or megabytes. */
-export function sizeWords(size: number): string {
-  const kilobytes = Math.max(1, Math.round(size / 1024));
-  return kilobytes < 1024
-    ? m.library_kb({ size: kilobytes })
-    : m.library_mb({ size: Math.round(kilobytes / 102.4) / 10 });
+/** Also says whose view it is, if it is only one seat's. */
+export function titleOf(protocols: readonly Offered[], card: SessionSummary): string {
+  const room = nameOf(protocols, card);
+  if (card.seat === null || card.night !== undefined) return room;
+  return m.library_own_title({ room, who: protocolIn(protocols, card).cast.label(card.seat) });
 }

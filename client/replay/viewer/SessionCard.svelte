@@ -4,137 +4,152 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { formatCode } from '../../platform/net/credentials.ts';
-  import { dateWords } from '../../ui/words/dates.ts';
-  import { listed } from '../../ui/words/text.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
-  import { countMistakes, type Story } from './story.ts';
+  import { countMistakes } from './story.ts';
+  import { fetchClassGame } from '../library/class-games.ts';
   import type { Game } from '../library/games.ts';
-  import { storyOfGame } from './story-of-game.ts';
-  import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from '../library/words.ts';
+  import { library } from '../library/library.ts';
+  import NightStars from '../library/NightStars.svelte';
+  import { gameTitle } from '../library/past-games.ts';
+  import type { SessionSummary } from '../library/stored-session.ts';
+  import { storyOfGame, type Told } from './story-of-game.ts';
 
+  /** A past game. It is read and judged only when it comes near the screen. */
   interface Props {
     card: Game;
-    ondelete?: () => void;
+    ondelete?: ((title: string) => void) | undefined;
+    /** Its class turns out to have nothing to replay. */
+    onempty?: () => void;
   }
-  let { card, ondelete }: Props = $props();
+  let { card, ondelete, onempty }: Props = $props();
 
   const protocols = playableProtocols();
-  const title = $derived(titleOf(protocols, card));
-  const friends = $derived(friendsWords([card]));
-  const saved = $derived(dateWords(card.savedAt));
 
-  /** Null until the game has been read. The list hands over a new card each time that it loads, even for the same game. */
-  let tell = $state.raw<(() => Story) | null>(null);
-  const version = $derived([card.id, card.events, card.outcome].join());
+  let isNear = $state(false);
+  let fetched = $state.raw<SessionSummary>();
+  let told = $state.raw<Told>({});
+
+  const game = $derived({ ...card, ...fetched });
+  const { cast, full } = $derived(protocolIn(protocols, game));
+  const title = $derived(gameTitle(protocols, game));
+  const story = $derived(told.story?.());
+  // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
+  const result = $derived(story?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)));
+  const details = $derived.by(() => {
+    const { place = game.seat, seat, ended, night } = game;
+    const count = countMistakes(story?.charges ?? []);
+    const own = countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []);
+    const as = seat === null ? m.library_as : m.library_as_only;
+    return [
+      night?.progress && m.fort_progress(night.progress),
+      night?.replaced && m.campaign_replaced(),
+      place === 'red' ? m.library_as_red() : place && as({ who: cast.label(place) }),
+      own > 0 ? m.library_mistakes_own({ count, own }) : count > 0 && m.verdict_mistakes({ count }),
+      !ended && m.library_unended(),
+    ].filter(Boolean);
+  });
+
+  /** The list hands over a new card each time that it loads, even for the same game. */
+  const version = $derived([card.id, card.events, card.outcome, card.seat && card.listed?.code].join());
   $effect(() => {
     void version;
-    let isWanted = true;
-    void untrack(() => storyOfGame(protocols, card))
-      .catch(() => null)
-      .then((told) => isWanted && (tell = told));
-    return () => (isWanted = false);
+    if (isNear) void untrack(read).catch(() => null);
   });
-  const story = $derived(tell?.());
-  const count = $derived(countMistakes(story?.charges ?? []));
-  const owned = $derived(countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []));
-  const mistakes = $derived.by(() => {
-    if (owned === count) return m.library_mistakes_all_own({ count });
-    const others = story?.charges.filter(({ kind, isOwn }) => kind === 'mistake' && !isOwn) ?? [];
-    const who = listed([...new Set(others.map((charge) => charge.who))]);
-    return owned === 0 ? m.library_mistakes_by({ count, who }) : m.library_mistakes_own({ count, own: owned, who });
-  });
-  const result = $derived.by(() => {
-    if (card.quadrant === null) return null;
-    if (story !== undefined) return story.headline.words;
-    // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
-    return card.origin === 'puzzle' ? null : protocolIn(protocols, card).cast.quadrant(card.quadrant);
-  });
+
+  async function read(): Promise<void> {
+    const { id, seat, isRemote, listed } = card;
+    // The class may have released a game of which this browser has only one seat's view.
+    const asking = listed && (isRemote || seat !== null) ? fetchClassGame(protocols, listed.session, listed.code) : null;
+    const given = await (isRemote ? asking : asking?.catch(() => null));
+    if (isRemote && given?.card.hasMove !== true) return onempty?.();
+    const best = isRemote || given?.body.kind === 'record' ? given : null;
+    fetched = best ? { ...best.card, lesson: card.lesson ?? null } : undefined;
+    const kept = best ?? (await library.find(id));
+    if (kept !== null) told = await storyOfGame(protocols, { card: game, body: kept.body });
+  }
+
+  function watch(element: HTMLElement): () => void {
+    const onseen = (seen: IntersectionObserverEntry[]) => (isNear ||= seen.some((one) => one.isIntersecting));
+    const observer = new IntersectionObserver(onseen, { rootMargin: '300px' });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
 </script>
 
-<li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
-  <h3>
-    <a href={withBase(`/replay/${encodeURIComponent(card.id)}`)}>
-      {#if result !== null}<b>{result}</b>{/if} <span>{title}</span>
-    </a>
-  </h3>
-  {#if friends !== null}<p class="breaks">{friends}</p>{/if}
-  <p class="chips line-1-2">
-    {#if card.protocol !== undefined}<span class="chip">{protocolIn(protocols, card).cast.title()}</span>{/if}
-    {#if card.origin !== 'room'}<span class="chip">{ORIGIN_WORDS[card.origin]()}</span>{/if}
-    {#if card.lesson && card.origin === 'class'}<span class="chip">
-        {m.room_title({ code: formatCode(card.name) })}
-      </span>{/if}
-    {#if !card.ended}<span class="chip"><Icon name="wait" />{m.library_unended()}</span>{/if}
-  </p>
-  <p class="small quiet">
-    {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(protocols, card)}{/if}
-  </p>
-  {#if count > 0}
-    <p class="small rules line-1-2">
-      <Icon name="warn" /><span class="breaks">{mistakes}</span>
+<li class="game card" {@attach watch}>
+  <div class="picture small" aria-hidden="true">
+    {#if told.game && full.value?.thumbnail}<full.value.thumbnail game={told.game} />
+    {:else if game.protocol !== undefined}<p>{cast.title()}</p>{/if}
+  </div>
+  <div class="words breaks">
+    <h3 class="heading-4">{title}</h3>
+    {#if result}<p class:fault-text={story?.headline.tone === 'broken'}>{result}</p>{/if}
+    <p class="small quiet">
+      {#if game.night?.stars && !game.night.replaced}<NightStars stars={game.night.stars} />{/if}
+      {details.join(' · ')}
     </p>
-  {/if}
-  {#if ondelete}<div class="delete">
+  </div>
+  <p class="acts">
+    <a
+      class="button"
+      id="game-{card.id}"
+      href={withBase(`/replay/${encodeURIComponent(card.id)}`)}
+      aria-label={m.keep_named({ what: m.library_replay(), game: title })}
+    >
+      <Icon name="play" />{m.library_replay()}
+    </a>
+    {#if ondelete}
       <SureButton
         deletes
         icon
         sure={m.keep_delete_sure()}
         label={m.keep_named({ what: m.keep_delete(), game: title })}
-        onsure={ondelete}
+        onsure={() => ondelete(title)}
       >
         <Icon name="close" />
       </SureButton>
-    </div>{/if}
+    {/if}
+  </p>
 </li>
 
 <style>
   li {
-    position: relative;
-    align-content: start;
-    padding: var(--s-3) calc(var(--touch) + var(--s-2)) var(--s-4) var(--s-4);
-    border-left: 4px solid transparent;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s-2) var(--s-3);
+    padding: var(--s-2);
   }
-  .fatal {
-    border-left-color: var(--violation);
+  .picture {
+    display: grid;
+    align-content: center;
+    width: 10.5rem;
+    height: 5.75rem;
+    overflow: hidden;
+    border-radius: var(--r-control);
+    background: var(--valley);
+    color: var(--on-valley-2);
+    text-align: center;
   }
-  h3 {
-    font: 700 var(--text-4) / 1.25 var(--font-display);
-    overflow-wrap: anywhere;
+  .words {
+    flex: 1 1 14rem;
+    min-width: 0;
   }
-  h3 a {
-    color: inherit;
-    text-decoration: none;
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: flex-end;
+    gap: var(--s-1);
+    margin-left: auto;
   }
-  /* The whole card is the link. */
-  h3 a::after {
-    content: '';
-    position: absolute;
-    inset: 0;
-  }
-  h3 a:hover {
-    text-decoration: underline;
-  }
-  h3 b + span {
-    display: block;
-    margin-top: var(--s-1);
-    color: var(--ink-2);
-    font: 600 1rem / 1.3 var(--font-body);
-  }
-  .chips:not(:has(*)) {
-    display: none;
-  }
-  .delete {
-    position: absolute;
-    right: var(--s-1);
-    bottom: var(--s-1);
-    background: inherit;
-  }
-  .rules {
-    flex-wrap: nowrap;
-  }
-  .rules :global(.icon) {
-    color: var(--violation);
+  @media (max-width: 36rem) {
+    .words {
+      order: -1;
+      flex-basis: 100%;
+    }
+    .picture {
+      width: 9.25rem;
+    }
   }
 </style>

@@ -51,7 +51,7 @@ export class RoomsWithPolls extends ClassRooms {
     return super.isPaused(state, room) || (ask !== null && !ask.closed && ask.rooms.includes(room));
   }
 
-  protected override hidesReplays(state: ClassState): boolean {
+  override hidesReplays(state: ClassState): boolean {
     return super.hidesReplays(state) || askThatIsOn(state)?.shown === false;
   }
 

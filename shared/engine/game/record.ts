@@ -140,3 +140,6 @@ function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): Fa
 function refuse(line: number, { code, params }: Fault): ReadResult {
   return { ok: false, flaw: { line, code, params } };
 }
+
+/** Whether anything was played in a record, or in the JSON of a seat's events. It doesn't parse them, so it is cheap. */
+export const hasMove = (text: string): boolean => /"type":\s*"(?:sent|delivered|wrote|claimed|ordered)"/.test(text);

@@ -175,7 +175,7 @@ export class ClassRooms {
   }
 
   /** Whether a replay could give away the answer to an open question. */
-  protected hidesReplays(state: ClassState): boolean {
+  hidesReplays(state: ClassState): boolean {
     return isAnswerSecret(state);
   }
 

@@ -196,7 +196,7 @@ function activityOf(plan: ShownPlan): StepView {
 }
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
-function playedGames(state: ClassState, names: ClassNames): DeskView['played'] {
+export function playedGames(state: ClassState, names: ClassNames): DeskView['played'] {
   return state.played
     .filter(({ room }) => !state.unscored.has(room))
     .map((game) => {

@@ -193,6 +193,10 @@ export class Classroom implements Running {
     return teacherWith(this.state, tokenHash) ? INSTRUCTOR : studentWith(this.state, tokenHash);
   }
 
+  get hidesReplays(): boolean {
+    return this.rooms.hidesReplays(this.state) || this.rooms.hidesReplays(this.decided);
+  }
+
   /** Whether the token with this hash belongs to a current or pending student. */
   expects(tokenHash: string): boolean {
     return studentWith(this.decided, tokenHash) !== null;

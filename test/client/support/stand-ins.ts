@@ -89,3 +89,12 @@ export function fakeJudge(answers: 'at once' | 'never', protocols = PROTOCOLS): 
     Object.assign(globalThis, { Worker: JudgeWorker });
   });
 }
+
+/** The first `count` elements that are watched come into view. */
+export function inView(count = Infinity): void {
+  let left = count;
+  vi.spyOn(globalThis, 'IntersectionObserver').mockImplementation(function (onseen) {
+    const observe = (): void => queueMicrotask(() => onseen([{ isIntersecting: (left -= 1) >= 0 }]));
+    return { observe, disconnect: () => undefined };
+  });
+}

@@ -5,7 +5,7 @@ import { reviewOf } from '../../../../client/class/rooms/review.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
 import { follow, newTrace } from '../../../../client/class/rooms/room-summary.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { filterSessions, NO_FILTER } from '../../../../client/replay/library/filter.ts';
+import { hasMistakes } from '../../../../client/replay/library/games.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 import { keptOwn, keptRecord } from '../../../../client/replay/library/session-summary.ts';
 import SessionCard from '../../../../client/replay/viewer/SessionCard.svelte';
@@ -24,6 +24,7 @@ import { exampleText } from '../../../support/example-text.ts';
 import { headerFor } from '../../../support/play.ts';
 import { deskRoom, fakeClass, hostedRoom } from '../../support/board.ts';
 import { PLAYING } from '../../support/plan.ts';
+import { inView } from '../../support/stand-ins.ts';
 import { gameOf, sessionOf } from '../../support/replays.ts';
 import { answerAll, begin, desk, end, open, played, settled, student } from '../../support/sessions-board.ts';
 
@@ -73,6 +74,7 @@ const SOURCE = { origin: 'file', name: 'game', codes: [], savedAt: 0 };
 
 async function libraryCard(kept, headline) {
   await library.keep(kept);
+  inView();
   render(SessionCard, { card: kept.card });
   await screen.findByText(headline);
   return screen.getByRole('listitem').textContent;
@@ -154,17 +156,17 @@ describe('a player’s own game', () => {
     expect(await libraryCard(keptBy(game), game.story.headline.words)).toContain('1 mistake, yours');
   });
 
-  test('says who made a mistake that wasn’t theirs', async () => {
+  test('doesn’t call another’s mistake theirs', async () => {
     const game = finished('story-stubborn');
     const kept = keptOwn(perspectiveOf(game.index, 'A2'), { verdict: game.verdict }, [], SOURCE);
-    expect(await libraryCard(kept, game.story.headline.words)).toMatch(/mistakes?, by officer 1/);
+    expect(await libraryCard(kept, game.story.headline.words)).toMatch(/mistakes?\s*Replay/);
   });
 
-  test('is found by the filter for mistakes only if it has one', () => {
+  test('has something to practise only if it has a mistake', () => {
     const cards = ['break-o3', 'reject-wrong-number', 'value-unconventional'].map(
       (name) => keptBy(finished(name)).card,
     );
-    expect(filterSessions(OFFERED, cards, { ...NO_FILTER, mistaken: true })).toEqual([cards[0]]);
+    expect(cards.filter((card) => hasMistakes(OFFERED, card))).toEqual([cards[0]]);
   });
 });
 

@@ -1,16 +1,10 @@
-import { render, screen, waitFor } from '../../support/render.ts';
-import { afterEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
-import { JudgedFiles } from '../../../../client/replay/judge/judged-files.svelte.ts';
-import { keeperOf, keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../../../client/replay/library/store-session.ts';
-import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
+import { keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../../../client/replay/library/store-session.ts';
 import { browserLibrary } from '../../../../client/replay/library/library.ts';
-import CaseCard from '../../../../client/pages/CaseCard.svelte';
-import SessionCard from '../../../../client/replay/viewer/SessionCard.svelte';
-import { NO_FILTER, filterSessions } from '../../../../client/replay/library/filter.ts';
 import { withLesson } from '../../../../client/replay/library/lesson-title.ts';
 import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
 import { titleOf } from '../../../../client/replay/library/words.ts';
@@ -29,7 +23,6 @@ const ENDED = { seq: 2, at: 9, type: 'ended' };
 
 const record = (head: object, ...events: readonly object[]): string =>
   [{ ...HEAD, ...head }, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
-const judgeHere = (content: Blob | string) => Promise.resolve(judge(PROTOCOLS, readRecord(content as string)));
 
 const FROM = { origin: 'file', name: 'a.jsonl', codes: [] } as const;
 
@@ -46,11 +39,6 @@ function keepText(
 function ownLog(session: string, ...events: readonly PlayerEvent[]): PlayerLog {
   return { header: gameView(session, 'P1').header, seat: 'P1', events };
 }
-
-const cards: SessionSummary[] = [];
-afterEach(() => {
-  cards.length = 0;
-});
 
 describe('keeping', () => {
   test('where a browser keeps nothing, what is taken in is there as long as the page, and the library says so', async () => {
@@ -134,117 +122,5 @@ describe('keeping', () => {
     const all = await shelf.list();
     expect(ownOf(all)).toHaveLength(OWN_LIMIT);
     expect(all).toHaveLength(OWN_LIMIT + 1);
-  });
-});
-
-describe('taking files in', () => {
-  test('a damaged file stops no other, and is told with line and reason', async () => {
-    const shelf = browserLibrary();
-    const intake = new JudgedFiles(judgeHere);
-    await intake.submit(
-      [
-        { name: 'good.jsonl', content: record({}, ASKED) },
-        { name: 'bad.jsonl', content: record({}, { ...ASKED, seq: 7 }) },
-        { name: 'also-good.jsonl', content: record({ id: 's2' }, ASKED) },
-      ],
-      keeperOf(shelf),
-    );
-    expect((await shelf.list()).map(({ name }) => name).sort()).toEqual(['also-good.jsonl', 'good.jsonl']);
-    const { unmount } = render(CaseCard, { one: intake.cases[1] });
-    const bad = screen.getByRole('article', { name: 'bad.jsonl' });
-    expect(bad.textContent).toMatch(/line 2/i);
-    expect(bad.textContent).toContain('seq 7, but 1 was expected');
-    unmount();
-  });
-
-  test('a judge that breaks down keeps nothing, and the next file is read all the same', async () => {
-    const shelf = browserLibrary();
-    let asked = 0;
-    const intake = new JudgedFiles((content) => {
-      asked += 1;
-      return asked === 1 ? Promise.reject(new Error('died')) : judgeHere(content);
-    });
-    const cases = await intake.submit(
-      [
-        { name: 'one', content: record({}, ASKED) },
-        { name: 'two', content: record({}, ASKED) },
-      ],
-      keeperOf(shelf),
-    );
-    expect(cases.map(({ finding }) => finding.state)).toEqual(['failed', 'judged']);
-  });
-});
-
-describe('finding', () => {
-  const card = (rest: Partial<SessionSummary>): SessionSummary => ({
-    id: 'x',
-    origin: 'file',
-    name: 'x.jsonl',
-    savedAt: 0,
-    seat: null,
-    armies: 3,
-    events: 1,
-    ended: true,
-    outcome: null,
-    quadrant: null,
-    ...rest,
-  });
-  const about = { codes: [], times: [], rules: [], size: 1 } as const;
-  const all = [
-    card({
-      id: 'mine',
-      origin: 'room',
-      name: 'K7Q4MX',
-      seat: 'P1',
-      savedAt: 3,
-      quadrant: 'lucky',
-      about: { ...about, codes: ['K7Q4MX'], rules: ['G10'], times: ['06:30'] },
-    }),
-    card({
-      id: 'clean',
-      origin: 'room',
-      name: 'K7Q4MX',
-      seat: 'A1',
-      savedAt: 2,
-      quadrant: 'sound',
-      about: { ...about, codes: ['K7Q4MX'] },
-    }),
-    card({
-      id: 'file',
-      name: 'lesson.jsonl',
-      savedAt: 1,
-      events: 9,
-      quadrant: 'fatal',
-      about: { ...about, rules: ['G1'] },
-    }),
-  ];
-  const ids = (rest: Partial<typeof NO_FILTER>): readonly string[] =>
-    filterSessions(OFFERED, all, { ...NO_FILTER, ...rest }).map(({ id }) => id);
-
-  test.each([
-    [{}, ['mine', 'clean', 'file']],
-    [{ text: 'k7q4mx' }, ['mine', 'clean']],
-    [{ text: 'K7Q 4MX officer' }, ['mine']],
-    [{ text: '06:30' }, ['mine']],
-    [{ text: 'g1' }, ['file']],
-    [{ text: 'lesson nowhere' }, []],
-    [{ quadrant: 'fatal' }, ['file']],
-    [{ origin: 'room' }, ['mine', 'clean']],
-    [{ mistaken: true }, ['mine']],
-    [{ sort: 'longest' }, ['file', 'mine', 'clean']],
-    [{ sort: 'outcome' }, ['file', 'mine', 'clean']],
-  ] as const)('%j finds %j', (sieve, found) => {
-    expect(ids(sieve)).toEqual(found);
-  });
-
-  test('a card leads to its replay, and asks twice before it is deleted', async () => {
-    let deleted = 0;
-    render(SessionCard, { card: card({ id: 's1~2' }), ondelete: () => (deleted += 1) });
-    expect(screen.getByRole('link').getAttribute('href')).toBe('/replay/s1~2');
-    screen.getByRole('button').click();
-    await waitFor(() => screen.getByRole('button', { name: 'Yes, delete permanently' }));
-    expect(deleted).toBe(0);
-    screen.getByRole('button', { name: 'Yes, delete permanently' }).click();
-    expect(deleted).toBe(1);
   });
 });

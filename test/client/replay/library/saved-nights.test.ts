@@ -4,7 +4,9 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
 import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
 import * as files from '../../../../client/platform/browser/save-file.ts';
-import { campaignsIn, gamesIn } from '../../../../client/replay/library/games.ts';
+import { gamesIn, occasionsOf } from '../../../../client/replay/library/games.ts';
+import { starsOf } from '../../../../client/replay/library/past-games.ts';
+import * as http from '../../../../client/platform/net/http.ts';
 import { awaitedGames } from '../../../../client/replay/library/awaited-games.ts';
 import { fetchAwaited } from '../../../../client/replay/library/fetch-game.ts';
 import { findWhole } from '../../../../client/replay/library/whole-game.ts';
@@ -63,6 +65,7 @@ beforeEach(async () => {
   for (const { id } of await library.list()) await library.remove(id);
   fetched = [];
   isDown = false;
+  vi.spyOn(http, 'post').mockResolvedValue({ ok: false, code: 'bad-token', params: {} });
   rememberPlace(PLACE);
 });
 afterEach(() => {
@@ -269,22 +272,21 @@ describe('a single game', () => {
 });
 
 describe('Past games', () => {
-  test('a campaign is one card, with friends, stars, its nights in order and the way back', async () => {
+  test('a campaign is one occasion, with friends, stars, its nights and the way back', async () => {
     await enter(viewOf([night(1), night(2)]), []);
     render(LibraryPage);
-    const heading = await screen.findByRole('heading', { name: 'With Bo and <b>Cy</b>' });
-    const card = within(heading.closest('li') as HTMLElement);
-    expect(card.getByRole('img', { name: '4 of 15 stars' })).toBeTruthy();
-    expect(card.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(['/replay/g1', '/replay/g2']);
+    const heading = await screen.findByRole('heading', { name: 'Today, with Bo and <b>Cy</b>' });
+    const campaign = within(heading.closest('section') as HTMLElement);
+    expect(campaign.getByRole('img', { name: '4 of 15 stars' })).toBeTruthy();
+    expect(campaign.getAllByRole('link', { name: /^Replay: Night/ })).toHaveLength(2);
     expect(screen.getByRole('link', { name: /^Back to room/ }).getAttribute('href')).toBe('/room/K7Q4MX');
-    expect(card.getByRole('link', { name: /^Night 1: .* as officer 1/ })).toBeTruthy();
   });
 
-  test('a solo campaign is played with bots, and deleting it deletes its nights and own logs', async () => {
-    await enter(viewOf([night(1), night(2)], { code: '0ALONE2' }, 'g2'), ENDED);
-    expect(await library.list()).toHaveLength(3);
+  test('deleting a night deletes its own log too', async () => {
+    await enter(viewOf([night(1)], { code: '0ALONE2' }, 'g1'), ENDED);
+    expect(await library.list()).toHaveLength(2);
     render(LibraryPage);
-    await fireEvent.click(await screen.findByRole('button', { name: 'Delete: With bots' }));
+    await fireEvent.click(await screen.findByRole('button', { name: /^Delete: Night 1/ }));
     await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete permanently' }));
     expect(await screen.findByText(/^No games yet/)).toBeTruthy();
     expect(await library.list()).toEqual([]);
@@ -304,11 +306,8 @@ describe('Past games', () => {
   test('campaigns of one room are told apart, and the newest comes first', () => {
     const card = (campaign: string, number: number, savedAt: number) =>
       ({ id: `${campaign}${number}`, seat: null, savedAt, night: { campaign, number, stars: TWO_STARS } }) as never;
-    const found = campaignsIn([card('a', 2, 2), card('b', 1, 3), card('a', 1, 1)]);
-    expect(found.map(({ nights, stars }) => [nights.map(({ id }) => id), stars])).toEqual([
-      [['b1'], 2],
-      [['a1', 'a2'], 4],
-    ]);
+    const found = occasionsOf([card('a', 2, 2), card('b', 1, 3), card('a', 1, 1)]);
+    expect([...found.values()].map((nights) => nights.map(({ id }) => id))).toEqual([['b1'], ['a2', 'a1']]);
   });
 
   test('entries of earlier releases are listed, each game once and without rule ids', async () => {
@@ -323,14 +322,9 @@ describe('Past games', () => {
     ];
     for (const card of old) await library.keep({ card, body: { kind: 'record', text: recordOf(card.id) } });
     render(LibraryPage);
-    const list = await screen.findByRole('region', { name: 'Games and lessons' });
-    const titles = within(list).getAllByRole('heading', { level: 3 });
-    expect(titles.map((title) => title.querySelector('span')?.textContent).sort()).toEqual([
-      'Room ABC 234',
-      'The duel, as officer 1',
-      'a.jsonl',
-    ]);
-    expect(list.textContent).not.toContain('G2');
+    const titles = await screen.findAllByRole('heading', { level: 3 });
+    expect(titles.map((title) => title.textContent).sort()).toEqual(['Room ABC 234', 'The duel', 'a.jsonl']);
+    expect(document.body.textContent).not.toContain('G2');
     expect(document.querySelector('a[href="/retry"]')).not.toBeNull();
   });
 });
@@ -360,6 +354,5 @@ test('a first night that was played again stays in its campaign, and its stars n
   const again = night(4, { session: 'again', stars: { ...TWO_STARS, together: false } });
   const view = viewOf([again]);
   await show({ ...view, campaign: { ...view.campaign, replaced: [night(4)] } });
-  const campaigns = campaignsIn(await games());
-  expect(campaigns).toMatchObject([{ stars: 1, nights: [{ night: { first: 4 } }, { night: { first: 4 } }] }]);
+  expect([...occasionsOf(await games()).values()].map(starsOf)).toEqual([{ stars: 1, most: 6 }]);
 });

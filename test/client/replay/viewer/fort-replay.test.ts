@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
-import { NO_FILTER, filterSessions, protocolsIn } from '../../../../client/replay/library/filter.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../client/replay/viewer/forts.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
@@ -133,10 +132,4 @@ test('an event of the night is found in its fort', async () => {
   expect((await fortSession(OFFERED, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
   expect(placeOfEvent(session, session.record.events.length)).toBeNull();
   expect(await fortSession(OFFERED, session, 13)).toBeNull();
-});
-
-test('Past games lists a night under Paxos', () => {
-  const cards = [{ id: 'night', protocol: 'march' }];
-  expect(protocolsIn(OFFERED, cards)).toEqual([OFFERED[0]]);
-  expect(filterSessions(OFFERED, cards, { ...NO_FILTER, protocol: 'paxos' })).toEqual(cards);
 });

@@ -37,7 +37,6 @@ test('one that is not says so, and leads to the library and to a file', async ()
   render(ReplayPage);
   expect((await screen.findByRole('alert')).textContent).toBe('This game isn’t saved in this browser.');
   expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
-  expect(screen.getByRole('link', { name: 'Import games' }).getAttribute('href')).toBe('/judge');
 });
 
 test('a flawed record is not shown but explained, by its line', async () => {

@@ -4,9 +4,7 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { filterSessions, NO_FILTER, protocolsIn } from '../../../../client/replay/library/filter.ts';
 import { library } from '../../../../client/replay/library/library.ts';
-import { keptRecord } from '../../../../client/replay/library/session-summary.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import SideBySide from '../../../../client/replay/viewer/SideBySide.svelte';
 import { seatsIn } from '../../../../client/replay/viewer/open-session.ts';
@@ -69,18 +67,6 @@ test('a number that two officers used is told with both of them, and with whose 
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header))))).toContain(
     'officer 2 used #1 after officer 1 had. Only officer 1 may use that number.',
   );
-});
-
-describe('the library', () => {
-  const source = { origin: 'file', name: 'game', codes: [], savedAt: 0 };
-  const cardOf = (name: string) => keptRecord(name, exampleText(name), judged(exampleSession(name)), source).card;
-
-  test('filters by protocol, and counts a card without one as Paxos', () => {
-    const cards = [cardOf(BLOCKED), cardOf('duel')];
-    const found = (protocol) => filterSessions(OFFERED, cards, { ...NO_FILTER, protocol }).map(({ id }) => id);
-    expect(cards[1]).not.toHaveProperty('protocol');
-    expect(protocolsIn(OFFERED, cards).map(({ outline }) => found(outline.id))).toEqual([['duel'], [BLOCKED]]);
-  });
 });
 
 test('two games side by side step independently, and each opens its full replay', async () => {

@@ -4,15 +4,14 @@
   import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { dateWords } from '../../../../ui/words/dates.ts';
-  import type { JudgedFile } from '../../../../replay/judge/judged-files.svelte.ts';
-  import DropZone from '../../../../replay/judge/DropZone.svelte';
+  import DropZone from './DropZone.svelte';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import Page from '../../../../ui/parts/Page.svelte';
   import SureButton from '../../../../ui/parts/SureButton.svelte';
   import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { localized } from '../../../../ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
-  import { LessonIntake, type Brought, parseLesson } from './lesson-intake.svelte.ts';
+  import { LessonIntake, type Brought, type LessonFile, parseLesson } from './lesson-intake.svelte.ts';
   import { copyText, emptyText, nameOf } from './new-lesson.ts';
   import NotLasting from './NotLasting.svelte';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
@@ -89,18 +88,7 @@
         </p>
       </section>
       <section class="stack-4" aria-label={m.own_lesson_bring()}>
-        <DropZone
-          onrecords={(submissions: readonly JudgedFile[]) => void intake.take(submissions)}
-          words={{
-            privacy: m.own_lesson_privacy(),
-            label: m.own_lesson_bring(),
-            invite: m.own_lesson_drop(),
-            hint: m.own_lesson_drop_hint(),
-            paste: m.own_lesson_paste(),
-            text: m.own_lesson_paste_label(),
-            empty: m.own_lesson_paste_empty(),
-          }}
-        />
+        <DropZone onfiles={(files: readonly LessonFile[]) => void intake.take(files)} />
       </section>
     </div>
     {#if intake.brought.length > 0}

@@ -3,12 +3,16 @@ import type { FileFault } from '../../../../../shared/files/text-file.ts';
 import { parseLesson } from '../../../../../shared/compat/lessons/files.ts';
 import type { LessonFault } from '../../../../../shared/learning/lessons/fault.ts';
 import { readText } from '../../../../platform/browser/read-file.ts';
-import type { JudgedFile } from '../../../../replay/judge/judged-files.svelte.ts';
 import { withFreeId } from './new-lesson.ts';
 import type { OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
 
 /** The page reads lesson files of every released version. */
 export { parseLesson };
+
+export interface LessonFile {
+  readonly name: string;
+  readonly content: Blob | string;
+}
 
 export type Fate =
   | { readonly state: 'kept'; readonly key: string }
@@ -33,7 +37,7 @@ export class LessonIntake {
     this.#own = own;
   }
 
-  async take(submissions: readonly JudgedFile[]): Promise<void> {
+  async take(submissions: readonly LessonFile[]): Promise<void> {
     const brought: Brought[] = [];
     for (const { name, content } of submissions) {
       const file = await readText(content, 'lesson').catch(() => null);

@@ -1,34 +1,20 @@
 <script lang="ts">
-  import { m } from '../../platform/i18n/generated/messages.js';
-  import Icon from '../../ui/parts/Icon.svelte';
-  import type { JudgedFile } from './judged-files.svelte.ts';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import type { LessonFile } from './lesson-intake.svelte.ts';
 
-  /** The texts for files that are not records. */
-  interface Words {
-    readonly privacy: string;
-    readonly label: string;
-    readonly invite: string;
-    readonly hint: string;
-    readonly paste: string;
-    readonly text: string;
-    readonly empty: string;
-  }
-  interface Props {
-    onrecords: (submissions: readonly JudgedFile[]) => void;
-    words?: Words;
-  }
-  let { onrecords, words }: Props = $props();
+  let { onfiles }: { onfiles: (files: readonly LessonFile[]) => void } = $props();
 
   let over = $state(false);
   let text = $state('');
   let empty = $state(false);
 
-  const asSubmissions = (files: Iterable<File>): JudgedFile[] =>
+  const asSubmissions = (files: Iterable<File>): LessonFile[] =>
     [...files].map((file) => ({ name: file.name, content: file }));
 
   function choose(event: Event & { currentTarget: HTMLInputElement }): void {
     const input = event.currentTarget;
-    onrecords(asSubmissions(input.files ?? []));
+    onfiles(asSubmissions(input.files ?? []));
     // The same file may be chosen again after it was changed.
     input.value = '';
   }
@@ -37,14 +23,14 @@
   function drop(event: DragEvent): void {
     event.preventDefault();
     over = false;
-    onrecords(asSubmissions(event.dataTransfer?.files ?? []));
+    onfiles(asSubmissions(event.dataTransfer?.files ?? []));
   }
 
-  function judgeText(event: SubmitEvent): void {
+  function takeText(event: SubmitEvent): void {
     event.preventDefault();
     empty = text.trim() === '';
     if (empty) return;
-    onrecords([{ name: m.pasted_name(), content: text }]);
+    onfiles([{ name: m.pasted_name(), content: text }]);
     text = '';
   }
 </script>
@@ -62,26 +48,26 @@
 
 <div class="slip stack-2">
   <label class="zone" class:over>
-    <input class="hidden" type="file" multiple aria-label={words?.label ?? m.drop_label()} onchange={choose} />
+    <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
     <Icon name="slip" />
-    <strong>{over ? m.library_drop_now() : (words?.invite ?? m.drop_invite())}</strong>
-    <span class="muted">{words?.hint ?? m.drop_hint()}</span>
+    <strong>{over ? m.library_drop_now() : (m.own_lesson_drop())}</strong>
+    <span class="muted">{m.own_lesson_drop_hint()}</span>
   </label>
   <details>
-    <summary class="tap-line">{words?.paste ?? m.paste_open()}</summary>
-    <form class="stack-2" onsubmit={judgeText}>
+    <summary class="tap-line">{m.own_lesson_paste()}</summary>
+    <form class="stack-2" onsubmit={takeText}>
       <textarea
         bind:value={text}
         rows="5"
         spellcheck="false"
-        aria-label={words?.text ?? m.paste_label()}
+        aria-label={m.own_lesson_paste_label()}
         aria-invalid={empty}
         aria-describedby={empty ? 'paste-empty' : null}></textarea>
-      {#if empty}<p id="paste-empty" class="small" role="alert">{words?.empty ?? m.paste_empty()}</p>{/if}
+      {#if empty}<p id="paste-empty" class="small" role="alert">{m.own_lesson_paste_empty()}</p>{/if}
       <button class="button primary">{m.library_paste_keep()}</button>
     </form>
   </details>
-  <p class="small quiet">{words?.privacy ?? m.library_privacy()}</p>
+  <p class="small quiet">{m.own_lesson_privacy()}</p>
 </div>
 
 <style>

@@ -1,0 +1,75 @@
+/** The games of the classes that this browser teaches or attends. They are fetched each time, and never stored. */
+import type { ClassGame, ClassGames } from '../../../shared/wire/shares.ts';
+import { HAS_SERVER } from '../../platform/browser/base.ts';
+import { keysUnder } from '../../platform/browser/storage.ts';
+import { homeOf } from '../../platform/net/balancer-key.ts';
+import type { Credential } from '../../platform/net/credentials.ts';
+import { post } from '../../platform/net/http.ts';
+import { ownClasses, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
+import { classCredentials } from '../../platform/net/student-credentials.ts';
+import type { Game } from './games.ts';
+import { builtInTitle } from './lesson-title.ts';
+import { TEMPORARY, type RoomProtocols } from './room-games.ts';
+import { glanceAt } from './session-summary.ts';
+import type { SessionSummary, StoredBody, StoredSession } from './stored-session.ts';
+
+function credentials(): readonly Credential[] {
+  if (!HAS_SERVER) return [];
+  const attended = keysUnder('class/').map((key) => classCredentials.recall(key.slice('class/'.length)));
+  return [...ownClasses().map(recallOwnClass), ...attended].filter((one) => one !== null);
+}
+
+/** `isPartial`: a class couldn't be reached. One that is gone, or has withdrawn its key, simply has no games. */
+export async function listClassGames(
+  protocols: RoomProtocols,
+): Promise<{ readonly games: readonly Game[]; readonly isPartial: boolean }> {
+  let isPartial = false;
+  const lists = credentials().map(async ({ code, token }) => {
+    const reply = await post<ClassGames>(`/shares/games?home=${homeOf(code)}`, { code, token });
+    if (!reply.ok) isPartial ||= TEMPORARY.has(reply.code);
+    if (!reply.ok) return [];
+    const { name, rehearsal } = reply;
+    return Promise.all(
+      reply.games.map(async (game): Promise<Game> => {
+        const card = await cardOf(protocols, code, game.session, game);
+        return { ...card, savedAt: game.at ?? 0, listed: { ...game, code, name, rehearsal }, isRemote: true };
+      }),
+    );
+  });
+  const games = (await Promise.all(lists)).flat();
+  return { games, isPartial };
+}
+
+/** Asks the class with this code, or else each one. Null if none gives the game. Throws if one that might is unreachable. */
+export async function fetchClassGame(
+  protocols: RoomProtocols,
+  session: string,
+  only?: string,
+): Promise<StoredSession | null> {
+  let isPartial = false;
+  for (const { code, token } of credentials().filter((one) => one.code === (only ?? one.code))) {
+    const reply = await post<ClassGame>(`/shares/game?home=${homeOf(code)}`, { code, token, session });
+    if (reply.ok) {
+      const body: StoredBody =
+        'text' in reply ? { kind: 'record', text: reply.text } : { kind: 'own', log: reply.log, verdict: null };
+      const own = 'log' in reply && { id: `${session}.${reply.log.seat}`, seat: reply.log.seat };
+      const card = { ...(await cardOf(protocols, code, session, reply)), ...glanceAt(body), ...own };
+      return { card: { ...card, ...(reply.place !== null && { place: reply.place }) }, body };
+    }
+    isPartial ||= TEMPORARY.has(reply.code);
+  }
+  if (isPartial) throw new Error(`The class of ${session} can't be reached`);
+  return null;
+}
+
+async function cardOf(
+  protocols: RoomProtocols,
+  code: string,
+  id: string,
+  { room, lesson }: Pick<ClassGame, 'room' | 'lesson'>,
+): Promise<SessionSummary> {
+  const title = lesson === null ? null : await builtInTitle(protocols, lesson).catch(() => null);
+  const about = { codes: [room, code], times: [], rules: [], size: 0 };
+  const unjudged = { seat: null, armies: 0, events: 0, ended: true, outcome: null, quadrant: null };
+  return { id, origin: 'class', name: room, lesson: title, savedAt: 0, about, ...unjudged };
+}

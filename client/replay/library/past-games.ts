@@ -1,0 +1,104 @@
+/** Lists, names and searches the games of Past games. None of it judges a game. */
+import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
+import { countStars } from '../../../shared/engine/game/verdict.ts';
+import { plainText } from '../../../shared/engine/room/typed-text.ts';
+import { language } from '../../platform/i18n/language.svelte.ts';
+import { m } from '../../platform/i18n/generated/messages.js';
+import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { formatCode } from '../../platform/net/credentials.ts';
+import type { Offered, Playable } from '../../protocol.ts';
+import { listed } from '../../ui/words/text.ts';
+import { gamesIn, type Game, type Occasion } from './games.ts';
+import { withLesson } from './lesson-title.ts';
+import { library } from './library.ts';
+import { glanceAt } from './session-summary.ts';
+import type { SessionSummary } from './stored-session.ts';
+import { nameOf, subjectOf } from './words.ts';
+
+/** Every stored game, including those without a move. */
+export async function storedGames(protocols: readonly Playable[]): Promise<readonly Game[]> {
+  const cards = (await library.list()).map(async (card) => withGlance(await withLesson(protocols, library, card)));
+  return gamesIn(await Promise.all(cards));
+}
+
+async function withGlance(card: SessionSummary): Promise<SessionSummary> {
+  const body = card.hasMove === undefined ? (await library.find(card.id))?.body : undefined;
+  try {
+    return { ...card, ...(body && glanceAt(body)) };
+  } catch {
+    // Its replay says where the record is damaged.
+    return card;
+  }
+}
+
+/** In a class's meeting, "Room 2: The slow road". */
+export function gameTitle(protocols: readonly Offered[], game: Game): string {
+  const { roomNumber: number, battle, night } = game.listed ?? {};
+  if (number === undefined) return nameOf(protocols, game);
+  const [room, subject] = [m.board_room({ number }), subjectOf(protocols, game)];
+  if (subject !== null) return m.library_in_room({ room, subject });
+  if (battle !== undefined) return m.discuss_battle({ room, battle });
+  return night === undefined ? room : m.keep_night({ room, night });
+}
+
+/** "Today, with Bo and Eve", or "Jan 4, Distributed Systems, Meeting 1". */
+export function occasionTitle(games: Occasion): string {
+  const [{ savedAt }] = games;
+  const title = [savedAt > 0 && dayWords(savedAt), ...companyWords(games)].filter(Boolean).join(m.library_comma());
+  return title.charAt(0).toUpperCase() + title.slice(1);
+}
+
+function dayWords(at: number): string {
+  const [day, today] = [new Date(at), new Date()];
+  if (day.toDateString() === today.toDateString()) return m.library_today();
+  const year = day.getFullYear() === today.getFullYear() ? undefined : 'numeric';
+  return day.toLocaleDateString(language.regional, { weekday: 'short', month: 'short', day: 'numeric', year });
+}
+
+function companyWords(games: Occasion): readonly (string | undefined)[] {
+  const [{ origin, name, about, listed: inClass }] = games;
+  const code = inClass?.code ?? about?.codes[1];
+  const ofClass = inClass?.name ?? (code && m.desk_title({ code: formatCode(code) }));
+  if (inClass) {
+    const { meeting = 1, assignment, section, rehearsal } = inClass;
+    const part = assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
+    return [ofClass, rehearsal ? m.rehearsal_label() : part, section];
+  }
+  if (origin === 'class') return [ofClass];
+  if (origin === 'example') return [m.library_examples()];
+  if (origin === 'file' || origin === 'link') return [m.library_imported()];
+  if (origin === 'puzzle' || isAlone(name)) return [m.library_alone()];
+  const others = games.flatMap(({ players = [], place }) => players.filter((player) => player.place !== place));
+  const names = [...new Set(others.flatMap((player) => player.name ?? []))];
+  return [names.length > 0 ? m.library_with({ names: listed(names) }) : m.room_title({ code: formatCode(name) })];
+}
+
+const STARS_A_NIGHT = 3;
+
+/** Null unless the occasion is one campaign. */
+export function starsOf(games: Occasion): { readonly stars: number; readonly most: number } | null {
+  const [{ night: last }] = games;
+  if (last === undefined || games.some(({ night }) => night?.campaign !== last.campaign)) return null;
+  const counted = games.flatMap(({ night }) => (night?.stars && !night.replaced ? [{ ...night, ...night.stars }] : []));
+  // Two people who share this browser may each have their own log of one night.
+  const byNight = new Map(counted.map((night) => [night.number, countStars(night)]));
+  const stars = [...byNight.values()].reduce((sum, count) => sum + count, 0);
+  return { stars, most: STARS_A_NIGHT * (last.length - (last.first ?? 1) + 1) };
+}
+
+const searchable = (text: string): string => plainText(text).toLowerCase();
+
+/** The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id. */
+export function search(protocols: readonly Offered[], games: Occasion, text: string): readonly Game[] {
+  const words = searchable(text).split(/\s+/).filter(Boolean);
+  if (words.length === 0) return games;
+  const occasion = occasionTitle(games);
+  return games.filter((game) => {
+    const { id, name, quadrant, players = [], about } = game;
+    const { cast } = protocolIn(protocols, game);
+    const told = [occasion, gameTitle(protocols, game), cast.title(), quadrant && cast.quadrant(quadrant)];
+    const kept = [id, name, about?.codes, about?.times, players.map((player) => player.name)];
+    const all = searchable([...told, ...kept.flat()].join(' '));
+    return words.every((word) => all.includes(word) || about?.rules.some((rule) => rule.toLowerCase() === word));
+  });
+}

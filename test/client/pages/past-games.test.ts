@@ -1,0 +1,180 @@
+/** Past games: what it lists, how it groups it, and how little it judges. */
+import { cleanup, fireEvent, OFFERED, render, screen, waitFor, within } from '../support/render.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import LibraryPage from '../../../client/pages/LibraryPage.svelte';
+import * as http from '../../../client/platform/net/http.ts';
+import { rememberOwnClass } from '../../../client/platform/net/instructor-credentials.ts';
+import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
+import * as worker from '../../../client/replay/judge/judge-in-worker.ts';
+import { library } from '../../../client/replay/library/library.ts';
+import { keepOwn, keepRecord } from '../../../client/replay/library/store-session.ts';
+import { findWhole } from '../../../client/replay/library/whole-game.ts';
+import { judgeText } from '../../../shared/engine/judge/judge.ts';
+import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { exampleText } from '../../support/example-text.ts';
+import { sessionOf } from '../support/replays.ts';
+import { inView } from '../support/stand-ins.ts';
+
+const CLASS = { code: 'CLASS2', token: 't'.repeat(32) };
+const ROOM = { origin: 'room', name: 'K7Q4MX', codes: ['K7Q4MX'], lesson: null } as const;
+const refusal = (code: string) => ({ ok: false, code, params: {} });
+
+function recordOf(id: string, header: object = {}, example = 'story-stubborn'): string {
+  const [first = '', ...events] = exampleText(example).split('\n');
+  return [JSON.stringify({ ...JSON.parse(first), id, ...header }), ...events].join('\n');
+}
+const unplayed = (id: string): string => `${recordOf(id).split('\n')[0]}\n{"seq":1,"at":0,"type":"ended"}\n`;
+const keep = (text: string, from: object = ROOM) => keepRecord(library, text, judgeText(PROTOCOLS, text), from);
+const keepSeat = (id: string, seat: string, from: object = ROOM) =>
+  keepOwn(library, perspectiveOf(sessionOf(recordOf(id)).index, seat), null, [], from);
+
+const links = () => screen.queryAllByRole('link', { name: /^Replay/ }).map((link) => link.getAttribute('href'));
+const headings = (level: number) => screen.getAllByRole('heading', { level }).map(({ textContent }) => textContent);
+const rows = () => [...document.querySelectorAll('[data-round]')].map((row) => row.className.includes('chosen'));
+
+async function open(): Promise<void> {
+  render(LibraryPage);
+  await screen.findByText('Example games');
+}
+
+async function bring(...files: readonly (readonly [name: string, text: string])[]): Promise<void> {
+  const dataTransfer = { files: files.map(([name, text]) => new File([text], name)) };
+  await fireEvent(window, Object.assign(new Event('drop'), { dataTransfer }));
+  await waitFor(() => expect(screen.queryByText(/^Judging/)).toBeNull());
+}
+
+beforeEach(async () => {
+  localStorage.clear();
+  for (const { id } of await library.list()) await library.remove(id);
+  vi.spyOn(worker, 'judgeInWorker').mockReturnValue(async (file) => judgeText(PROTOCOLS, await file.text()));
+});
+afterEach(cleanup);
+
+test('of 200 games, only those that come into view are judged', async () => {
+  for (let day = 0; day < 200; day += 1) await keep(recordOf(`g${day}`), { ...ROOM, savedAt: Date.now() - day * 864e5 });
+  const judge = vi.spyOn(await OFFERED[0].full.load(), 'judge');
+  inView(6);
+  await open();
+  await waitFor(() => expect(document.querySelectorAll('.rounds')).toHaveLength(6));
+  expect([document.querySelectorAll('li.game').length, judge.mock.calls.length]).toEqual([200, 6]);
+});
+
+test('games are named and grouped by occasion, and one without a move isn’t listed', async () => {
+  const players = [
+    { place: 'P1', name: 'Ada' },
+    { place: 'A2', name: '<b>Bo</b>' },
+  ];
+  await keep(recordOf('g1', { story: 'crossing' }), { ...ROOM, players, place: 'P1', savedAt: Date.now() - 2 });
+  await keep(recordOf('g2'), { ...ROOM, players, place: 'P1', savedAt: Date.now() - 1 });
+  await keep(recordOf('g3'), { ...ROOM, name: '0ALONE2', codes: ['0ALONE2'] });
+  await keep(unplayed('g4'));
+  // An earlier release's card doesn't say whether its game has a move.
+  const { card, body } = await library.find('g4');
+  await library.keep({ card: { ...card, id: 'g5', hasMove: undefined }, body });
+  await open();
+  expect(headings(2).slice(0, -1)).toEqual(['Today, on your own', 'Today, with <b>Bo</b>']);
+  expect(links()).toEqual(['/replay/g3', '/replay/g2', '/replay/g1']);
+  expect(headings(3)).toEqual(['Solo game', 'Room K7Q 4MX', 'Two officers at once']);
+});
+
+test('the table of one seat’s view shows only what that seat knows', async () => {
+  inView();
+  await keepSeat('g1', 'A3');
+  await open();
+  await waitFor(() => expect(rows()).not.toEqual([]));
+  expect(rows()).not.toContain(true);
+  expect(document.body.textContent).not.toContain('06:00');
+  cleanup();
+  await keep(recordOf('g1'));
+  await open();
+  await waitFor(() => expect(rows()).toContain(true));
+});
+
+test.each([
+  ['k7q 4mx', 1],
+  ['o3', 9],
+  ['two-phase', 1],
+  ['f3.jsonl 06:00', 1],
+  ['nowhere', 0],
+])('a search for %s finds %i', async (value, count) => {
+  await keep(recordOf('g'));
+  await keep(recordOf('c', {}, 'two-phase-commit/all-ready'), { origin: 'file', name: 'c', codes: [] });
+  for (let i = 0; i < 8; i += 1) await keep(recordOf(`f${i}`), { origin: 'file', name: `f${i}.jsonl`, codes: [] });
+  await open();
+  await fireEvent.click(screen.getByRole('button', { name: 'Show earlier games (4)' }));
+  await fireEvent.input(screen.getByLabelText('Search'), { target: { value } });
+  expect(links()).toHaveLength(count);
+});
+
+describe('an imported game', () => {
+  test('has one card, however often and with whatever line endings it comes', async () => {
+    await open();
+    await bring(['a.jsonl', recordOf('g1')], ['b.jsonl', recordOf('g1').replaceAll('\n', '\r\n')]);
+    await waitFor(() => expect(document.activeElement?.getAttribute('href')).toBe('/replay/g1'));
+    expect(headings(3)).toEqual(['a.jsonl']);
+  });
+
+  test('joins the game that this browser has, whole or from one seat, but not one that only shares its id', async () => {
+    await keep(recordOf('g1'));
+    for (const id of ['g2', 'g3']) await keepSeat(id, 'A1');
+    await open();
+    await bring(['1', recordOf('g1')], ['2', recordOf('g2')], ['3', recordOf('g3', {}, 'duel')]);
+    await waitFor(() => expect(links().sort()).toEqual(['/replay/g1', '/replay/g2', '/replay/g3', '/replay/g3.A1']));
+    expect(headings(3).sort()).toEqual(['3', 'Room K7Q 4MX', 'Room K7Q 4MX', 'Room K7Q 4MX']);
+  });
+
+  test('that is damaged or has no move says so, and stops no other', async () => {
+    await open();
+    await bring(['bad', recordOf('g1').replace('"seq":1,', '"seq":7,')], ['idle', unplayed('g2')], ['ok', recordOf('g3')]);
+    await waitFor(() => expect(links()).toEqual(['/replay/g3']));
+    expect(document.body.textContent).toMatch(/bad.*Line 2.*seq 7, but 1 was expected.*idle.*Nobody moved/s);
+  });
+});
+
+describe('a class', () => {
+  const game = (session: string, rest: object) => ({ session, room: 'ROOM22', at: Date.now(), lesson: null, ...rest });
+  const games = [game('g1', { assignment: 1 }), game('g2', { meeting: 3, roomNumber: 2, battle: 1 })];
+
+  function serve(open = (session: string): object => ({ text: recordOf(session) })) {
+    return vi.spyOn(http, 'post').mockImplementation(async (path, { session }) => {
+      if (path.startsWith('/shares/games')) return { ok: true, name: 'Systems', rehearsal: false, games };
+      return { ok: true, room: 'ROOM22', lesson: null, place: null, ...open(session) };
+    });
+  }
+
+  test('that is taught has its games listed and opened, and none is stored', async () => {
+    rememberOwnClass(CLASS);
+    serve();
+    inView();
+    await open();
+    await waitFor(() => expect(document.querySelectorAll('.rounds')).toHaveLength(2));
+    expect(headings(2).slice(0, -1).sort()).toEqual(['Today, Systems, Homework 1', 'Today, Systems, Meeting 3']);
+    expect(headings(3)).toContain('Room 2, battle 1');
+    expect(await findWhole(OFFERED, 'g2')).toMatchObject({ body: { text: recordOf('g2') }, isFetched: true });
+    expect(await library.list()).toEqual([]);
+  });
+
+  test('that is attended adds no second card for a stored game, and drops one that it can’t show', async () => {
+    classCredentials.remember(CLASS);
+    await keepSeat('g2', 'A3', { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] });
+    serve(() => refusal('record-closed'));
+    inView();
+    await open();
+    await screen.findByText('Today, Systems, Meeting 3');
+    await waitFor(() => expect(links()).toEqual(['/replay/g2.A3']));
+    expect(within(screen.getByRole('listitem')).getByText(/only that view/)).toBeTruthy();
+  });
+
+  test.each([
+    ['bad-token', false],
+    ['offline', true],
+  ])('that answers %s leaves the stored games', async (code, isTold) => {
+    rememberOwnClass(CLASS);
+    await keep(recordOf('g2'), { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] });
+    vi.spyOn(http, 'post').mockResolvedValue(refusal(code));
+    await open();
+    expect([links(), headings(2)[0]]).toEqual([['/replay/g2'], 'Today, Class CLA SS2']);
+    expect(screen.queryByText(/can’t be reached/) !== null).toBe(isTold);
+  });
+});

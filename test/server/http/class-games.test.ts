@@ -1,0 +1,66 @@
+/** What Past games may list and open of a class. */
+import { expect, test } from 'vitest';
+import { listGames, openGame } from '../../../server/http/class-games.ts';
+import { newToken } from '../../../server/system/random-ids.ts';
+import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
+import { BattleClass } from '../../support/battle-class.ts';
+import { post } from '../../support/sharing.ts';
+import { teamClass } from '../../support/team-class.ts';
+
+test('students get their own room’s finished games, and only their own seat during a vote', async () => {
+  const live = await BattleClass.open('past', { sets: true });
+  const [ada] = await live.arrive(7);
+  await live.next();
+  await live.play(2);
+  const { code, server } = live;
+  const { rooms, classes } = server.host;
+  const sharing = { protocols: PROTOCOLS, store: server.store, rooms, classes, clock: { soon: setImmediate } };
+  const list = async (token: string) => (await listGames({ code, token }, sharing)).games;
+  const open = (token: string, { session }) => openGame({ code, token, session }, sharing);
+
+  await live.pass(60, () => live.rooms[0].state.series === 3);
+  const [all, own] = [await list(live.token), await list(ada.token)];
+  expect(all.map(({ session }) => session)).not.toContain(live.rooms[0].state.session);
+  expect(own.map(({ meeting, roomNumber, battle }) => [meeting, roomNumber, battle])).toEqual([
+    [1, 1, 1],
+    [1, 1, 2],
+  ]);
+  const other = all.find(({ roomNumber }) => roomNumber === 2);
+  expect(await open(ada.token, other)).toMatchObject({ code: 'record-closed' });
+  expect(await open(ada.token, own[0])).toMatchObject({ text: expect.any(String), place: 'P1' });
+  expect(await open(ada.token, live.rooms[0].state)).toMatchObject({ code: 'game-on' });
+
+  await live.next();
+  await live.pass(5);
+  if (!live.classroom.hidesReplays) await live.teach({ type: 'discuss' });
+  expect(live.classroom.hidesReplays).toBe(true);
+  for (const game of await list(ada.token)) expect(await open(ada.token, game)).not.toHaveProperty('text');
+  expect(await open(ada.token, own[0])).toMatchObject({ log: { seat: 'P1' } });
+  expect(JSON.stringify([all, await open(live.token, own[0])])).toMatch(/^(?!.*Student s).*"text"/);
+});
+
+test('an assistant gets only their sections’ games, and a withdrawn key gets none', async () => {
+  const { term, owner, session, invite, team } = await teamClass();
+  const open = async ({ token }) => (await post(term, '/shares/game', { code: term.code, token, session })).body;
+  const list = async ({ token }) => (await post(term, '/shares/games', { code: term.code, token })).body;
+  await term.teach({ type: 'add-section', section: 'Wed' });
+  const [mon, wed] = [await invite('Mo', 'assistant', ['Mon']), await invite('We', 'assistant', ['Wed'])];
+  expect([await open(mon), await open(wed)]).toMatchObject([{ ok: true }, { code: 'record-closed' }]);
+  expect(await list(wed)).toMatchObject({ games: [] });
+  await team({ type: 'revoke', colleague: mon.desk.you.id });
+  for (const asker of [mon, { token: newToken() }])
+    expect([await open(asker), await list(asker)]).toMatchObject([{ code: 'bad-token' }, { code: 'bad-token' }]);
+  expect(await open(owner)).toMatchObject({ ok: true });
+});
+
+test('a game that ended before anybody moved isn’t listed', async () => {
+  const live = await BattleClass.open('unplayed');
+  await live.arrive(6, 'correct', { pace: [60_000, 60_000] });
+  await live.next();
+  await live.next();
+  await live.pass(5);
+  const { code, token, server } = live;
+  const sharing = { protocols: PROTOCOLS, store: server.store, ...server.host, clock: { soon: setImmediate } };
+  expect([live.desk.view.played.length, live.rooms[0].state.phase]).toEqual([1, 'over']);
+  expect(await listGames({ code, token }, sharing)).toMatchObject({ games: [] });
+});
