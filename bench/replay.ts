@@ -184,7 +184,7 @@ async function list(count: number): Promise<object> {
   await page.goto(library);
   await expect.poll(() => tables.count(), { intervals: [20], timeout: 30_000 }).toBeGreaterThan(0);
   const opened = performance.now() - begun;
-  await page.getByRole('button', { name: /^Show earlier games/ }).evaluate((button: HTMLElement) => button.click());
+  await page.getByRole('button', { name: /^Show earlier games/ }).click();
   await setTimeout(1000);
   return rounded({ opened, cards: await page.locator('li.game').count(), judged: await tables.count() });
 }
@@ -215,5 +215,7 @@ console.table({ pastGames });
 
 await browser.close();
 await server.stop();
-console.log(JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night, pastGames }));
+console.log(
+  JSON.stringify({ bench: 'replay', events: EVENTS, opened, drags, workPerBeginning, kilobytes, night, pastGames }),
+);
 process.exit(0);

@@ -12,6 +12,8 @@ import type { PlayerView } from '../shared/engine/game/view.ts';
 import type { Lesson } from '../shared/learning/lessons/lesson.ts';
 import type { Lessons } from '../shared/learning/lessons/part.ts';
 import type { PlayerLog } from '../shared/engine/replay/perspective.ts';
+import type { Account } from '../shared/engine/replay/account.ts';
+import type { SessionIndex } from '../shared/engine/replay/session-index.ts';
 import type { Lazy } from './platform/browser/lazy.svelte.ts';
 import type { ClassWords, DashboardPart, Lecture } from './class/model/protocol-parts.ts';
 import type { DiagramPart } from './ui/diagram/diagram-part.ts';
@@ -22,7 +24,6 @@ import type { ReplayPart } from './replay/viewer/replay-part.ts';
 import type { DawnPart, EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
 import type { DeskProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
-import type { ThumbnailProps } from './replay/viewer/story-of-game.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
 
 interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
@@ -53,6 +54,11 @@ export interface WorkshopProps {
         readonly leave: Snippet;
       }
     | undefined;
+}
+
+export interface ThumbnailProps<I = SessionIndex, V = Verdict, A = Account, Log = PlayerLog> {
+  /** The whole game, or only one seat's log. */
+  game: { readonly index: I; readonly verdict: V; readonly account: A } | { readonly log: Log };
 }
 
 /** The parts that need no game. */
@@ -127,7 +133,10 @@ export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzlePa
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
-  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn' | 'thumbnail'>,
+  parts: Erased<
+    PageParts<V, R, Settings>,
+    'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn' | 'thumbnail'
+  >,
 ): PageProtocol {
   return { ...protocol, ...table, ...(parts as PageParts) };
 }

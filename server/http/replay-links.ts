@@ -7,7 +7,14 @@ import { findGame } from '../../shared/class/state/games.ts';
 import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
 import { memberWith } from '../../shared/engine/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { SHARE_DAYS, type GameView, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
+import {
+  SHARE_DAYS,
+  type GameView,
+  type Link,
+  type Offer,
+  type Shared,
+  type ShareRequests,
+} from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '../../shared/host/room/catch-up.ts';
@@ -50,7 +57,9 @@ export async function accessTo(
   { code, token, session }: ShareRequests['shares/offer'],
   sharing: Sharing,
   isVoting = false,
-): Promise<{ readonly everything: boolean; readonly seats: readonly Seat[]; readonly sight: Seat | 'red' | null } | Refused> {
+): Promise<
+  { readonly everything: boolean; readonly seats: readonly Seat[]; readonly sight: Seat | 'red' | null } | Refused
+> {
   const tokenHash = hashOf(token);
   const { game } = splitId(session);
   const place = await placeOf(code, tokenHash, game, sharing);

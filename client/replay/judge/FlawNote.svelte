@@ -28,7 +28,7 @@
     background: var(--violation-soft);
     color: var(--violation);
   }
-  @media (max-width: 600px) {
+  @media (max-width: 36rem) {
     .reason {
       grid-template-columns: minmax(0, 1fr);
       justify-items: start;

@@ -81,7 +81,7 @@ export function starsOf(games: Occasion): { readonly stars: number; readonly mos
   if (last === undefined || games.some(({ night }) => night?.campaign !== last.campaign)) return null;
   const counted = games.flatMap(({ night }) => (night?.stars && !night.replaced ? [{ ...night, ...night.stars }] : []));
   // Two people who share this browser may each have their own log of one night.
-  const byNight = new Map(counted.map((night) => [night.number, countStars(night)]));
+  const byNight = new Map(counted.reverse().map((night) => [night.number, countStars(night)]));
   const stars = [...byNight.values()].reduce((sum, count) => sum + count, 0);
   return { stars, most: STARS_A_NIGHT * (last.length - (last.first ?? 1) + 1) };
 }

@@ -55,7 +55,7 @@ export async function annotate(library: Library, id: string, company: Company): 
 /** What is stored comes first, because a room forgets the names of those who have left. */
 function combined(stored: Company, news: Company): Company {
   const place = stored.place ?? news.place;
-  const night = stored.night?.stars ? stored.night : (news.night ?? stored.night);
+  const night = stored.night?.stars && !news.night?.replaced ? stored.night : (news.night ?? stored.night);
   const added = news.players?.filter((player) => !stored.players?.some((other) => other.place === player.place));
   const players = stored.players ? [...stored.players, ...(added ?? [])] : added;
   return { ...(place && { place }), ...(players && { players }), ...(night && { night }) };

@@ -35,7 +35,9 @@
   const title = $derived(gameTitle(protocols, game));
   const story = $derived(told.story?.());
   // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
-  const result = $derived(story?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)));
+  const result = $derived(
+    story?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)),
+  );
   const details = $derived.by(() => {
     const { place = game.seat, seat, ended, night } = game;
     const count = countMistakes(story?.charges ?? []);
@@ -60,7 +62,8 @@
   async function read(): Promise<void> {
     const { id, seat, isRemote, listed } = card;
     // The class may have released a game of which this browser has only one seat's view.
-    const asking = listed && (isRemote || seat !== null) ? fetchClassGame(protocols, listed.session, listed.code) : null;
+    const asking =
+      listed && (isRemote || seat !== null) ? fetchClassGame(protocols, listed.session, listed.code) : null;
     const given = await (isRemote ? asking : asking?.catch(() => null));
     if (isRemote && given?.card.hasMove !== true) return onempty?.();
     const best = isRemote || given?.body.kind === 'record' ? given : null;

@@ -1,21 +1,12 @@
 /** Tells a past game as its dawn did. A card stores no words, so the game is read again. */
 import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import type { Account } from '../../../shared/engine/replay/account.ts';
-import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import type { Playable } from '../../protocol.ts';
+import type { Playable, ThumbnailProps } from '../../protocol.ts';
 import { sessionFrom } from './open-session.ts';
 import { replayFor } from './plan-game.ts';
 import type { Story } from './story.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import type { StoredSession } from '../library/stored-session.ts';
-
-export interface ThumbnailProps<I = SessionIndex, V = Verdict, A = Account, Log = PlayerLog> {
-  /** The whole game, or only one seat's log. */
-  game: { readonly index: I; readonly verdict: V; readonly account: A } | { readonly log: Log };
-}
 
 export interface Told extends Partial<ThumbnailProps> {
   /** Reads the current language. Missing if the game has no verdict. */

@@ -52,7 +52,8 @@ beforeEach(async () => {
 afterEach(cleanup);
 
 test('of 200 games, only those that come into view are judged', async () => {
-  for (let day = 0; day < 200; day += 1) await keep(recordOf(`g${day}`), { ...ROOM, savedAt: Date.now() - day * 864e5 });
+  for (let day = 0; day < 200; day += 1)
+    await keep(recordOf(`g${day}`), { ...ROOM, savedAt: Date.now() - day * 864e5 });
   const judge = vi.spyOn(await OFFERED[0].full.load(), 'judge');
   inView(6);
   await open();
@@ -75,7 +76,7 @@ test('games are named and grouped by occasion, and one without a move isn’t li
   await open();
   expect(headings(2).slice(0, -1)).toEqual(['Today, on your own', 'Today, with <b>Bo</b>']);
   expect(links()).toEqual(['/replay/g3', '/replay/g2', '/replay/g1']);
-  expect(headings(3)).toEqual(['Solo game', 'Room K7Q 4MX', 'Two officers at once']);
+  expect(headings(3)).toEqual(['Solo game', 'Room K7Q 4MX', 'Crossing proposals']);
 });
 
 test('the table of one seat’s view shows only what that seat knows', async () => {
@@ -93,7 +94,7 @@ test('the table of one seat’s view shows only what that seat knows', async () 
 
 test.each([
   ['k7q 4mx', 1],
-  ['o3', 9],
+  ['o4', 9],
   ['two-phase', 1],
   ['f3.jsonl 06:00', 1],
   ['nowhere', 0],
@@ -126,7 +127,11 @@ describe('an imported game', () => {
 
   test('that is damaged or has no move says so, and stops no other', async () => {
     await open();
-    await bring(['bad', recordOf('g1').replace('"seq":1,', '"seq":7,')], ['idle', unplayed('g2')], ['ok', recordOf('g3')]);
+    await bring(
+      ['bad', recordOf('g1').replace('"seq":1,', '"seq":7,')],
+      ['idle', unplayed('g2')],
+      ['ok', recordOf('g3')],
+    );
     await waitFor(() => expect(links()).toEqual(['/replay/g3']));
     expect(document.body.textContent).toMatch(/bad.*Line 2.*seq 7, but 1 was expected.*idle.*Nobody moved/s);
   });
@@ -137,10 +142,13 @@ describe('a class', () => {
   const games = [game('g1', { assignment: 1 }), game('g2', { meeting: 3, roomNumber: 2, battle: 1 })];
 
   function serve(open = (session: string): object => ({ text: recordOf(session) })) {
-    return vi.spyOn(http, 'post').mockImplementation(async (path, { session }) => {
-      if (path.startsWith('/shares/games')) return { ok: true, name: 'Systems', rehearsal: false, games };
-      return { ok: true, room: 'ROOM22', lesson: null, place: null, ...open(session) };
-    });
+    const answer = (path: string, session: string): object =>
+      path.startsWith('/shares/games')
+        ? { name: 'Systems', rehearsal: false, games }
+        : { room: 'ROOM22', lesson: null, place: null, ...open(session) };
+    vi.spyOn(http, 'post').mockImplementation((path, { session }) =>
+      Promise.resolve({ ok: true, ...answer(path, session) }),
+    );
   }
 
   test('that is taught has its games listed and opened, and none is stored', async () => {

@@ -32,7 +32,7 @@ test('students get their own room’s finished games, and only their own seat du
 
   await live.next();
   await live.pass(5);
-  if (!live.classroom.hidesReplays) await live.teach({ type: 'discuss' });
+  await live.teach({ type: 'open-moment', ask: true });
   expect(live.classroom.hidesReplays).toBe(true);
   for (const game of await list(ada.token)) expect(await open(ada.token, game)).not.toHaveProperty('text');
   expect(await open(ada.token, own[0])).toMatchObject({ log: { seat: 'P1' } });

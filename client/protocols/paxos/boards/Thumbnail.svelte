@@ -9,7 +9,7 @@
   import { seenTable } from '../../../../shared/protocols/paxos/table/seen.ts';
   import { countIn, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
   import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
-  import type { ThumbnailProps } from '../../../replay/viewer/story-of-game.ts';
+  import type { ThumbnailProps } from '../../../protocol.ts';
   import RoundTable from './RoundTable.svelte';
 
   /** The few rounds that say most about a finished game. */

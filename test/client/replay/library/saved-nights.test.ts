@@ -104,7 +104,10 @@ async function show(room: RoomView): Promise<void> {
 /** Saving is done in order, so everything is saved once a withheld night has been refused. */
 const saved = () => model?.games.keepNight(viewOf([]), night(9, { open: false }));
 const games = async () => gamesIn(await library.list());
-const ENDED = [{ at: 2, type: 'ended' }];
+const ENDED = [
+  { at: 1, type: 'sent', letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } },
+  { at: 2, type: 'ended' },
+];
 
 describe('saving', () => {
   test('a night is saved whole and once, with its campaign, stars, place and names', async () => {
@@ -152,7 +155,7 @@ describe('saving', () => {
     expect(fetched).toEqual([]);
     expect(await games()).toMatchObject([{ id: 'g1.P1', night: { number: 1 } }]);
     render(LibraryPage);
-    expect(await screen.findByText(/class may be holding replays back/)).toBeTruthy();
+    expect(await screen.findByText(/have only that view/)).toBeTruthy();
     await show(viewOf([night(1)], { class: 'CLASS2' }, 'g1'));
     expect(await games()).toMatchObject([{ id: 'g1', seat: null, ownLogs: [{ id: 'g1.P1' }] }]);
   });
@@ -264,7 +267,7 @@ describe('a single game', () => {
     const { verdict, extent } = judgeText(PROTOCOLS, RECORD.text);
     for (let savedAt = 0; savedAt < OWN_LIMIT + 2; savedAt += 1) {
       const from = { origin: 'room', name: PLACE.code, codes: [], unopened: true, savedAt } as const;
-      await keepRecord(library, '', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
+      await keepRecord(library, '{}', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
       if (savedAt === 0) await findWhole(OFFERED, 'g0');
     }
     expect((await games()).slice(-2).map(({ id }) => id)).toEqual(['g2', 'g0']);

@@ -50,7 +50,7 @@
   <label class="zone" class:over>
     <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
     <Icon name="slip" />
-    <strong>{over ? m.library_drop_now() : (m.own_lesson_drop())}</strong>
+    <strong>{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
     <span class="muted">{m.own_lesson_drop_hint()}</span>
   </label>
   <details>
