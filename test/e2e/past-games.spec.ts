@@ -21,6 +21,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   await expect(page.locator('.desk')).toBeVisible();
 
   await page.goto('/');
+  await host.do({ type: 'prepare', to: ['A1'], n: 1 });
   await host.do({ type: 'end' });
   await host.until(() => host.room?.mission?.finished === true, 'dawn');
   await host.arrange({ type: 'start' });
