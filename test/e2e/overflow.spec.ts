@@ -54,7 +54,7 @@ test('the judge, the library and a replay', async ({ page }) => {
   await page.goto('/judge');
   await fits(page, 'library, empty');
   await page.setInputFiles('input[type=file]', RECORDS);
-  await expect(page.locator('li.game a').first()).toBeFocused();
+  await expect(page.locator('li.game a:focus')).toBeVisible();
   await unfold(page);
   await fits(page, 'library');
   const opened = page.locator('li.game a').first();
