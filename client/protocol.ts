@@ -12,6 +12,8 @@ import type { PlayerView } from '../shared/engine/game/view.ts';
 import type { Lesson } from '../shared/learning/lessons/lesson.ts';
 import type { Lessons } from '../shared/learning/lessons/part.ts';
 import type { PlayerLog } from '../shared/engine/replay/perspective.ts';
+import type { Account } from '../shared/engine/replay/account.ts';
+import type { SessionIndex } from '../shared/engine/replay/session-index.ts';
 import type { Lazy } from './platform/browser/lazy.svelte.ts';
 import type { ClassWords, DashboardPart, Lecture } from './class/model/protocol-parts.ts';
 import type { DiagramPart } from './ui/diagram/diagram-part.ts';
@@ -54,6 +56,11 @@ export interface WorkshopProps {
     | undefined;
 }
 
+export interface ThumbnailProps<I = SessionIndex, V = Verdict, A = Account, Log = PlayerLog> {
+  /** The whole game, or only one seat's log. */
+  game: { readonly index: I; readonly verdict: V; readonly account: A } | { readonly log: Log };
+}
+
 /** The parts that need no game. */
 interface BaseParts {
   /** For a protocol with `questions`. */
@@ -79,6 +86,8 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   /** For a protocol with `lessons`. */
   readonly ending?: Component<EndingProps<V>>;
   readonly dawn?: DawnPart;
+  /** A game's small picture in Past games. */
+  readonly thumbnail?: Component<ThumbnailProps>;
   /** For a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
 }
@@ -124,7 +133,10 @@ export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzlePa
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
   table: TableProtocol,
-  parts: Erased<PageParts<V, R, Settings>, 'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn'>,
+  parts: Erased<
+    PageParts<V, R, Settings>,
+    'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn' | 'thumbnail'
+  >,
 ): PageProtocol {
   return { ...protocol, ...table, ...(parts as PageParts) };
 }

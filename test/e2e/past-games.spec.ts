@@ -21,6 +21,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   await expect(page.locator('.desk')).toBeVisible();
 
   await page.goto('/');
+  await host.do({ type: 'prepare', to: ['A1'], n: 1 });
   await host.do({ type: 'end' });
   await host.until(() => host.room?.mission?.finished === true, 'dawn');
   await host.arrange({ type: 'start' });
@@ -31,8 +32,8 @@ test('a night that ended while a guest was away is saved, and its replay leads b
   const before = seat()?.seat;
 
   await page.goto('/replay');
-  await expect(page.getByRole('heading', { name: 'With Bartholomew' })).toBeVisible();
-  await page.getByRole('link', { name: /^Night 1: Rival plans/ }).click();
+  await expect(page.getByRole('heading', { name: 'Today, with Bartholomew' })).toBeVisible();
+  await page.getByRole('link', { name: /^Replay: Night 1: Rival plans/ }).click();
   await page.waitForURL(/\/replay\/./);
   await page.reload();
   await expect(page.getByLabel('View as')).toContainText('Bartholomew');
