@@ -1,6 +1,7 @@
 /** Replay links: checks share rights, creates links and opens them. */
 import type { GameEvent } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
+import { seatsOnly, type RecordEvent } from '../../shared/engine/game/record.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { findGame } from '../../shared/class/state/games.ts';
 import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
@@ -86,7 +87,7 @@ export async function openLink(link: string, sharing: Sharing): Promise<Shared |
   if ((JSON.parse(lines.at(-1) ?? '{}') as Partial<GameEvent>).type !== 'ended') return refused('game-on');
   if (seat === null) {
     let text = `${head}\n`;
-    await inSteps(lines, clock, (line) => (text += `${seatsOnly(line)}\n`));
+    await inSteps(lines, clock, (line) => (text += `${JSON.stringify(seatsOnly(JSON.parse(line) as RecordEvent))}\n`));
     return { until, text };
   }
   const header = JSON.parse(head) as GameHeader;
@@ -122,10 +123,4 @@ async function placeOf(
 
 async function linesOf(session: string, { protocols, store }: Sharing): Promise<readonly string[]> {
   return (await storedRecord(protocols, store, session)).split('\n').slice(0, -1);
-}
-
-/** Replaces the player's pseudonym with the seat. Members of the room could map the pseudonym to a name. */
-function seatsOnly(line: string): string {
-  const event = JSON.parse(line) as GameEvent;
-  return event.type === 'seated' && event.player !== null ? JSON.stringify({ ...event, player: event.seat }) : line;
 }

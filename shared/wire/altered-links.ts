@@ -73,7 +73,8 @@ export function repairAddress(address: string, base = ''): string | null {
   const fields = query.includes('=') ? query : encodeURI(decodeLink(query)).replaceAll('#', '%23');
   const search = queryInPath === '' ? fields : encodeURI(queryInPath) + fields.replace('?', '&');
   const hash = fragmentInPath || decodeLink(fragmentInQuery || fragment);
-  const meant = FRAGMENT.exec(/^\/(board|embed)/i.test(page) ? repairGameFragment(hash) : hash)?.[0] ?? fragment;
+  const isPacked = /^\/(board|embed)/i.test(page) || /\w~1/.test(hash);
+  const meant = FRAGMENT.exec(isPacked ? repairGameFragment(hash) : hash)?.[0] ?? fragment;
   return encodeURI(page) + withoutPunctuation(search.replaceAll(/&amp;|(?!^)\?/g, '&')) + meant;
 }
 

@@ -21,7 +21,7 @@ function forbidStorageInFrames(): void {
 async function share(page: Page): Promise<{ link: string; code: string }> {
   for (const name of ['Share and more', 'Share']) await page.getByRole('button', { name, exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
-  await page.getByText('Embed', { exact: true }).click();
+  for (const text of ['Other ways to share', 'Embed']) await page.getByText(text, { exact: true }).click();
   return { link, code: await page.getByRole('textbox', { name: 'HTML code' }).inputValue() };
 }
 

@@ -4,6 +4,7 @@ import { expect, test } from './fixtures.ts';
 import { skipDawn } from './table/dawn.ts';
 import { lookAround, NARROW } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { expiringLink } from './table/replay.ts';
 
 /** A host who watches, a general, bots on all other seats, and a game that is over. */
 async function played(browser: Browser, host: Person): Promise<Person> {
@@ -23,18 +24,6 @@ async function played(browser: Browser, host: Person): Promise<Person> {
 const shareButton = (page: Page): Locator => page.locator('button', { has: page.locator('[href="#i-share"]') });
 
 const openMenu = (page: Page) => page.getByRole('button', { name: /^(Share and more|分享与更多)$/ }).click();
-
-/** From the replay page, as somebody does who wants to show it. */
-async function linkFrom(page: Page, what: string): Promise<string> {
-  await openMenu(page);
-  await shareButton(page).click();
-  const dialog = page.getByRole('dialog', { name: 'Share this replay' });
-  await dialog.getByText('Expiring link', { exact: true }).click();
-  await dialog.getByText(what, { exact: true }).click();
-  await dialog.getByText('1 day', { exact: true }).click();
-  await dialog.getByRole('button', { name: 'Create link' }).click();
-  return dialog.getByRole('textbox', { name: 'Link' }).inputValue();
-}
 
 /** Somebody who was never here. Everything that goes over the line on the way is kept. */
 async function stranger(browser: Browser, address: string): Promise<{ page: Page; urls: string[]; answers: string[] }> {
@@ -63,9 +52,9 @@ test('a host shares everything and a player the own view: a stranger sees that, 
 
   await test.step('everything', async () => {
     await host.button('Replay the game').click();
-    const link = await linkFrom(page, 'Everything');
+    const link = await expiringLink(page);
     await host.button('Copy link').click();
-    await expect(page.getByText('Link copied. Send it to anyone you want to see the game.')).toBeVisible();
+    await expect(page.getByText('Link copied.')).toBeVisible();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     const { page: theirs, urls, answers } = await stranger(browser, link);
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toBeVisible();
@@ -88,7 +77,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await own.getByRole('heading', { name: 'Game record' }).click();
     await own.getByRole('link', { name: 'Replay my game' }).click();
     await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
-    const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
+    const { page: theirs, answers } = await stranger(browser, await expiringLink(own, 'What general 1 saw'));
     await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toHaveCount(0);
     await expect(theirs.getByRole('tab', { name: 'Analysis' })).toHaveCount(0);
@@ -161,11 +150,8 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   await openMenu(seen);
   await shareButton(seen).click();
   await expect(seen.locator('dialog input[readonly]')).toBeVisible();
-  await lookAround(seen, 'share-lasting');
-  await seen.getByText(/^(Expiring link|限时链接)$/).click();
-  await expect(seen.getByText(/^(Expires after|有效期)$/)).toBeVisible();
   await lookAround(seen, 'share-dialog');
-  await seen.locator('dialog[open] .button.primary').click();
+  await seen.locator('dialog summary').click();
   const link = await seen.locator('dialog input[readonly]').inputValue();
   await lookAround(seen, 'share-link');
   await seen.goto(link);

@@ -1,8 +1,7 @@
 /** Replay links. The link is in the URL fragment (after #), which browsers do not send to servers. */
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
-import { BASE } from '../browser/base.ts';
+import type { Offer, ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
 import { homeOf } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
@@ -12,20 +11,29 @@ export type ShareReply<Name extends keyof ShareAnswers> =
   | Refused
   | Offline;
 
-export function askOffer(asking: ShareRequests['shares/offer']): Promise<ShareReply<'shares/offer'>> {
-  return post(`/shares/offer?home=${homeOf(asking.code)}`, asking);
-}
+/** How long an answer is used again. A whole class may share one address's allowance, but a host may release a game. */
+const FRESH_MS = { 'shares/offer': 60_000, shares: 3_600_000 };
 
-export function makeLink(wish: ShareRequests['shares']): Promise<ShareReply<'shares'>> {
-  return post(`/shares?home=${homeOf(wish.code)}`, wish);
+const answers = new Map<string, { readonly at: number; readonly reply: Promise<{ ok: boolean } & Partial<Offer>> }>();
+
+/** Asks what may be shared, or for a link. Only an answer that leads to a link is remembered. */
+export async function askShare<Name extends keyof typeof FRESH_MS>(
+  name: Name,
+  request: ShareRequests[Name],
+): Promise<ShareReply<Name>> {
+  const key = JSON.stringify(request);
+  let answer = answers.get(key);
+  if (answer === undefined || Date.now() - answer.at > FRESH_MS[name]) {
+    answer = { at: Date.now(), reply: post(`/${name}?home=${homeOf(request.code)}`, request) };
+    answers.set(key, answer);
+  }
+  const reply = await answer.reply;
+  if (!reply.ok || reply.seats?.length === 0 || reply.days?.length === 0) answers.delete(key);
+  return reply as ShareReply<Name>;
 }
 
 /** Ignores punctuation or words that were copied along with the link. */
 export function openLink(fragment: string): Promise<ShareReply<'shared'>> {
   const link = /^[\w-]+(?:\.[\w-]*[a-z\d])?/i.exec(decodeLink(fragment))?.[0] ?? fragment;
   return post('/shared', { link });
-}
-
-export function addressOf(link: string): string {
-  return `${location.origin}${BASE}/replay/shared#${link}`;
 }

@@ -21,6 +21,7 @@ export interface OnScreen {
 type Read = () => OnScreen | null;
 
 const ON_SCREEN = Symbol('on screen');
+const MOMENT = Symbol('moment');
 
 export function provideOnScreen(read: Read): void {
   setContext(ON_SCREEN, read);
@@ -28,3 +29,12 @@ export function provideOnScreen(read: Read): void {
 
 /** Call it during component initialisation. */
 export const onScreenHere = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);
+
+/** What a reader who has only their own log still knows. Its `seq` counts that seat's events. */
+export type Moment = Partial<Pick<OnScreen, 'seq' | 'hidesFuture'>>;
+
+export function provideMoment(read: () => Moment): void {
+  setContext(MOMENT, read);
+}
+
+export const momentHere = (): (() => Moment) => getContext<(() => Moment) | undefined>(MOMENT) ?? (() => ({}));

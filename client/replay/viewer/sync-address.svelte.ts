@@ -5,6 +5,7 @@
 import { untrack } from 'svelte';
 import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
+import { provideMoment } from '../library/on-screen.ts';
 import { gameAt, hashWith, linesIn, placeIn, searchWith } from './address.ts';
 import type { Analysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
@@ -73,6 +74,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   /** Without the network, the packer may not load. The next change tries again. */
   const save = (): void => void write().catch(() => undefined);
 
+  provideMoment(() => ({ seq: analysis.head.seq, hidesFuture: analysis.hidesFuture }));
   untrack(() => void read());
   $effect(() => {
     void [analysis.head.seq, analysis.hidesFuture, view.as];

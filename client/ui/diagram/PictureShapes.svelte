@@ -4,7 +4,6 @@
   import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
   import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
   import type { DiagramWithWords } from './diagram-part.ts';
@@ -26,10 +25,8 @@
     cursor?: Cursor | null;
     /** False where the names of the lanes are drawn apart. */
     heads?: boolean;
-    /** Draws marks and labels after the letters, in a separate frame. */
-    gradual?: boolean;
   }
-  let { part, picture, cursor = null, heads = true, gradual = false }: Props = $props();
+  let { part, picture, cursor = null, heads = true }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -143,7 +140,6 @@
           {#if turned}<path class="wax" d={disc(point, 4)} />{:else}{@render slip(point)}{/if}
         </g>{/each}
     {/if}
-    <Soon now={!gradual}>
       {#each picture.labels as { key, seq, leader } (key)}
         {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
       {/each}
@@ -179,6 +175,5 @@
             </tspan>{/each}
         </text>
       {/each}
-    </Soon>
   </svg>
 </g>

@@ -6,6 +6,7 @@
   import { pictureOf, sheetOf } from '../../../shared/engine/diagram/picture.ts';
   import { inRows, lookAtRows, PER_UNIT, playheadTime } from '../../../shared/engine/diagram/rows.ts';
   import { wholeOf, within, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
+  import type { Setting } from '../../../shared/engine/game/header.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
@@ -17,19 +18,19 @@
   import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
 
-  /** A recorded game, with time running down. It fills its container, scrolls inside it, and follows the playhead. */
+  /** A game, with time running down. It fills its container, scrolls inside it, and follows the playhead. */
   interface Props {
-    index: SessionIndex;
-    /** The playhead's event and game time. Everything after it is pale. */
-    seq: number;
-    moment: number;
+    index: Pick<SessionIndex, 'drawing' | 'seen'> & { readonly header: Setting };
+    /** The playhead's event and game time. Everything after it is pale. A running game has none, and its end is followed. */
+    seq?: number;
+    moment?: number;
     /** The playhead is being dragged. Parts that come into view are drawn roughly until it stops. */
     scrubbing?: boolean;
     filter?: Filter;
     /** Called with the event of a letter or mark that the user picked. */
-    onpick: (seq: number) => void;
+    onpick?: (seq: number) => void;
   }
-  let { index, seq, moment, scrubbing = false, filter = EVERYTHING, onpick }: Props = $props();
+  let { index, seq = Infinity, moment = 0, scrubbing = false, filter = EVERYTHING, onpick }: Props = $props();
 
   /** In units. A game up to `SHORT` is drawn whole. Of a longer one, only the pages around the visible part are. */
   const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
@@ -39,6 +40,8 @@
   const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
   /** A click picks an item within this many units. */
   const REACH = 12;
+  /** A reader who has scrolled further than this many pixels from a running game's end is left there. */
+  const NEAR_END = 40;
 
   const id = $props.id();
   const protocol = viewerProtocol();
@@ -53,7 +56,9 @@
   /** Nothing is drawn until the box is measured and scrolled, which happens before the first paint. */
   let placed = $state(false);
   let rough = $state(false);
+  let isAtEnd = true;
 
+  const isLive = $derived(seq === Infinity);
   const part = $derived(diagramOf(protocol, here.names));
   const rows = $derived(inRows(index.drawing, index.header, index.seen));
   const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / ZOOM.most));
@@ -84,7 +89,9 @@
   function follow(): void {
     const room = visible - sheet.edge;
     const where = (playhead - top - sheet.edge) / room;
-    if (!placed || where < (scrubbing ? 0 : FOLLOW.from) || where > (scrubbing ? 1 : FOLLOW.to)) {
+    if (isLive) {
+      if (isAtEnd) jump(Infinity);
+    } else if (!placed || where < (scrubbing ? 0 : FOLLOW.from) || where > (scrubbing ? 1 : FOLLOW.to)) {
       // A dragged playhead gets the whole box to cross before the next jump.
       const rest = !scrubbing ? FOLLOW.rest : where > FOLLOW.to ? FOLLOW.from : FOLLOW.to;
       const goal = playhead - sheet.edge - room * rest;
@@ -112,10 +119,10 @@
   function picks(svg: SVGSVGElement): () => void {
     const pick = ({ target, clientX, clientY }: MouseEvent) => {
       const hit = target instanceof Element ? target.closest('[data-seq]') : null;
-      if (hit !== null) return onpick(Number(hit.getAttribute('data-seq')));
+      if (hit !== null) return onpick?.(Number(hit.getAttribute('data-seq')));
       const { x, y } = svg.getBoundingClientRect();
       const near = itemNear(items, { x: (clientX - x) / zoom, y: (clientY - y) / zoom }, REACH);
-      if (near !== null) onpick(near.seq);
+      if (near !== null) onpick?.(near.seq);
     };
     svg.addEventListener('click', pick);
     return () => svg.removeEventListener('click', pick);
@@ -137,8 +144,9 @@
   bind:this={box}
   bind:clientWidth={width}
   bind:clientHeight={height}
-  onscroll={({ currentTarget }) => {
-    if (!rough) top = currentTarget.scrollTop / zoom;
+  onscroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
+    if (!rough) top = scrollTop / zoom;
+    isAtEnd = scrollHeight - clientHeight - scrollTop < NEAR_END;
   }}
 >
   {#if width !== undefined}
@@ -151,6 +159,7 @@
       {#if placed}
         <svg
           class="rows"
+          class:picks={onpick}
           style:top="{from * zoom}px"
           viewBox="0 0 {picture.width} {picture.height}"
           role="group"
@@ -162,7 +171,7 @@
           <PictureShapes
             {part}
             {picture}
-            cursor={rows.posted.size > 0 ? { seq, place: playhead - from } : null}
+            cursor={!isLive && rows.posted.size > 0 ? { seq, place: playhead - from } : null}
             heads={false}
           />
           {#if !scrubbing}<Spots {items} from={seq} {onpick} {turnpage} />{/if}
@@ -198,7 +207,7 @@
   .rows {
     position: absolute;
   }
-  .rows :global([data-seq]) {
+  .picks :global([data-seq]) {
     cursor: pointer;
   }
   .heads {

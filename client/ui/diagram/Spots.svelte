@@ -10,8 +10,8 @@
     items: readonly Item[];
     /** The event that the keys start from. */
     from: number;
-    onpick?: (seq: number) => void;
-    /** Pans past the last item, or before the first. Returns false if there is nothing more. */
+    onpick: ((seq: number) => void) | undefined;
+    /** Scrolls past the last item, or before the first. Returns false if there is nothing more. */
     turnpage: (forward: boolean) => boolean;
   }
   let { items, from, onpick, turnpage }: Props = $props();

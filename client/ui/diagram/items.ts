@@ -14,9 +14,9 @@ export interface Item {
   readonly words: () => string;
 }
 
-/** The items that pass the filter and begin within the picture. */
-export function itemsOf(part: DiagramWithWords, { letters, marks, edge, turned }: Picture): readonly Item[] {
-  const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
+/** The items that pass the filter and begin within the picture, in which time runs down. */
+export function itemsOf(part: DiagramWithWords, { letters, marks, edge }: Picture): readonly Item[] {
+  const inside = (point: Point) => point.y >= edge;
   const items = [
     ...letters
       .filter(({ pale, start }) => !pale && inside(start))

@@ -1,5 +1,5 @@
 /**
- * Lays a recorded game out for scrolling. Time runs down, and each event gets the room that its marks and labels need,
+ * Lays a game out for scrolling. Time runs down, and each event gets the room that its marks and labels need,
  * however long it took. An event's place depends only on the events before it.
  */
 import type { Setting } from '../game/header.ts';

@@ -140,3 +140,7 @@ function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): Fa
 function refuse(line: number, { code, params }: Fault): ReadResult {
   return { ok: false, flaw: { line, code, params } };
 }
+
+/** For a shared game: replaces a player's pseudonym with the seat. Members of the room could map it to a name. */
+export const seatsOnly = (event: RecordEvent): RecordEvent =>
+  event.type === 'seated' && event['player'] !== null ? { ...event, player: event['seat'] } : event;

@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 
 /** Presses an item of a replay's menu, which stays open after some of them. */
 export async function fromMenu(page: Page, name: string): Promise<void> {
@@ -9,8 +9,11 @@ export async function fromMenu(page: Page, name: string): Promise<void> {
 
 export async function expiringLink(page: Page, view?: string): Promise<string> {
   await fromMenu(page, 'Share');
-  await page.getByText('Expiring link', { exact: true }).click();
-  if (view !== undefined) await page.getByText(view).click();
-  await page.getByRole('button', { name: 'Create link' }).click();
-  return page.getByRole('textbox', { name: 'Link' }).inputValue();
+  if (view !== undefined) {
+    await page.getByText('Other ways to share').click();
+    await page.getByLabel('What the link shows').selectOption(view);
+  }
+  const field = page.getByRole('textbox', { name: 'Link' });
+  await expect(field).toHaveValue(/\/replay\/shared/);
+  return field.inputValue();
 }

@@ -20,7 +20,9 @@
   import { redGoalOf } from '../../red-army/red-goal.ts';
   import RedBar from '../../red-army/RedBar.svelte';
   import SeatStanding from '../../../replay/viewer/SeatStanding.svelte';
-  import Diagram from '../../../ui/diagram/Diagram.svelte';
+  import { Drawing } from '../../../ui/diagram/drawing.ts';
+  import ScrollingDiagram from '../../../ui/diagram/ScrollingDiagram.svelte';
+  import Soon from '../../../ui/parts/Soon.svelte';
   import EventList from './EventList.svelte';
   import HostControls from '../HostControls.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
@@ -46,7 +48,9 @@
     () => watch.header,
     () => (view.phase === 'playing' ? namesAt(view) : new Map()),
   );
-  const { words, state: statePart } = pageProtocol();
+  const protocol = pageProtocol();
+  const { words, state: statePart } = protocol;
+  const drawing = new Drawing(protocol);
   const cast = castHere();
   const clock = new Ticking(() => model.now());
 
@@ -56,6 +60,11 @@
   /** With a goal, the host commands the red army, and everything but the board is in a dialog. */
   const goal = $derived(redGoalOf(model.lesson, view));
 
+  const session = $derived(view.game?.session ?? null);
+  const index = $derived.by(() => {
+    const [{ header }, { seen }] = [watch, watch.game];
+    return { header, seen, drawing: drawing.upTo(session ?? '', header, seen) };
+  });
   const events = $derived(watch.game.seen.map(({ event }) => event));
   const raided = $derived(
     new Map(
@@ -125,10 +134,11 @@
   </div>
 {/snippet}
 {#snippet history()}
-  {#if view.game !== null}
-    {@const { session } = view.game}
+  {#if session !== null}
     <div class="card diagram">
-      <Diagram setting={watch.header} {session} seen={watch.game.seen} now={clock.now} />
+      <Soon>
+        {#key session}<ScrollingDiagram {index} />{/key}
+      </Soon>
     </div>
   {/if}
   <EventList {watch} {words} />
@@ -179,7 +189,8 @@
   }
   .diagram {
     min-width: 0;
-    padding: var(--s-3) var(--s-4);
+    height: min(34rem, 70svh);
+    overflow: hidden;
   }
   @media not all and (min-width: 62rem) {
     .watch {

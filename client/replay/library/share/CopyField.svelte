@@ -9,10 +9,9 @@
     note: string;
     /** The text is HTML, and not a link. */
     isCode?: boolean;
-    /** For a field that replaces the button that was pressed. */
-    takesFocus?: boolean;
+    takesFocus: boolean;
   }
-  let { text, note, isCode = false, takesFocus = false }: Props = $props();
+  let { text, note, isCode = false, takesFocus }: Props = $props();
 
   const uid = $props.id();
   const copying = new Copying();
@@ -26,18 +25,18 @@
 </script>
 
 <div class="stack-1">
-  <label class="bold" for="{uid}-text">{isCode ? m.share_code() : m.share_link()}</label>
+  <label class="hidden" for="{uid}-text">{isCode ? m.share_code() : m.share_link()}</label>
   <div class="wrap-2">
     <input class="link-text" id="{uid}-text" bind:this={field} readonly value={text} aria-describedby="{uid}-note" />
     <button class="button primary" onclick={() => void copying.copy(text, () => field)}>
       <Icon name="copy" />{isCode ? m.share_code_copy() : m.room_copy()}
     </button>
   </div>
-  <p class="said small" role="status">
+  <p id="{uid}-note" class="small">{note}</p>
+  <p class="said small bold" role="status">
     {#if copying.done === 'yes'}{isCode ? m.share_code_copied() : m.share_copied()}
     {:else if copying.done === 'no'}{isCode ? m.share_code_by_hand() : m.room_copy_by_hand()}{/if}
   </p>
-  <p id="{uid}-note" class="small">{note}</p>
   {#if alone}<p class="small notice">{m.share_alone({ host: location.host })}</p>{/if}
 </div>
 

@@ -18,7 +18,13 @@
   const onScreen = onScreenHere();
   const whole = $derived(onScreen() ?? (card?.seat === null ? card.id : null));
 
+  const dialog = () => import('./ShareDialog.svelte');
   let asked = $state(false);
+
+  // The server may be out of reach by the time of the press, and a permanent link doesn't need it.
+  $effect(() => {
+    if (place !== null) dialog().catch(() => undefined);
+  });
 
   /**
    * Null for a game that ran only in this browser, because no server has it. `codes`: the room's code, then the class's.
@@ -39,9 +45,10 @@
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <Later part={() => import('./ShareDialog.svelte')}>
+    <Later part={dialog}>
       {#snippet children(ShareDialog)}<ShareDialog
           {whole}
+          ownSeat={card?.seat ?? null}
           asking={card && place ? { ...place, session: instanceId(sessionOf(card), fort) } : null}
           onclose={() => (asked = false)}
         />{/snippet}

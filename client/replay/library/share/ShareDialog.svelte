@@ -1,42 +1,203 @@
 <script lang="ts">
-  import type { ShareRequests } from '../../../../shared/wire/shares.ts';
+  import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
+  import { writeRecord } from '../../../../shared/engine/game/record.ts';
+  import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import { protocolOfRecord, readRecord } from '../../../../shared/engine/judge/judge.ts';
+  import type { Offer, ShareDays, ShareRequests } from '../../../../shared/wire/shares.ts';
+  import { HAS_SERVER, withBase } from '../../../platform/browser/base.ts';
+  import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
+  import { saveFile } from '../../../platform/browser/save-file.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import { terms } from '../../../platform/i18n/terms.svelte.ts';
+  import { askShare } from '../../../platform/net/replay-links.ts';
+  import { playableProtocols, type ViewerProtocol } from '../../../protocol.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
-  import type { OnScreen } from '../on-screen.ts';
-  import ExpiringLink from './ExpiringLink.svelte';
-  import LastingLink from './LastingLink.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import { seatLabel } from '../../../ui/words/seats.ts';
+  import { sentences } from '../../../ui/words/text.ts';
+  import { library } from '../library.ts';
+  import { momentHere, type OnScreen } from '../on-screen.ts';
+  import CopyField from './CopyField.svelte';
+  import { expiringLinkTo } from './expiring-link.ts';
+  import { addressEnd, linkTo, withoutMarkup } from './lasting-link.ts';
 
+  /** Opens on one link. The other ways to share are folded away. */
   interface Props {
-    /** The game on screen, or its id in the library. Null for a reader who lacks the whole record. */
+    /** The game on screen, or its id in the library. Null for a reader who has only the log of `ownSeat`. */
     whole: OnScreen | string | null;
+    ownSeat: Seat | null;
     /** The requester's credential, and the game to share. Null if no server has it. */
     asking: ShareRequests['shares/offer'] | null;
     onclose: () => void;
   }
-  let { whole, asking, onclose }: Props = $props();
+  let { whole, ownSeat, asking, onclose }: Props = $props();
 
-  type Way = 'lasting' | 'embed' | 'expiring';
-  let way = $state<Way>('lasting');
+  type Way = ShareDays | 'lasting' | 'embed';
+  /** Only an expiring link can be limited to one `seat`. */
+  type Chosen = Readonly<{ way: Way; seat: Seat | null }>;
+  /** `text` is null if the game doesn't fit in a link. */
+  type Made = Chosen & (
+    | { readonly text: string | null; readonly note: readonly string[] }
+    | { readonly fault: string }
+  );
+
+  const USUAL: ShareDays = 7;
+  /** A slower server isn't waited for, if there is a permanent link to give instead. */
+  const PATIENCE_MS = 3000;
+
+  const protocols = playableProtocols();
+  // Both are read once, so the link holds still while the replay plays on behind the dialog.
+  const moment = momentHere()();
+  const opening = open();
+
+  let offer = $state.raw<Offer | null>(null);
+  let chosen = $state.raw<Chosen | null>(null);
+  /** Null while the chosen link is being made. */
+  let made = $state.raw<Made | null>(null);
+  let making: Promise<Made>;
+  let isUnfolded = $state(false);
+
+  const lifetimes = $derived(offer?.everything === true || offer?.seats.length ? offer.days : []);
+  const ways = $derived([
+    ...lifetimes.map((days) => [days, m.keep_long_days({ days })] as const),
+    ...(whole === null ? [] : [['lasting', m.share_lasting()] as const, ['embed', m.share_embed()] as const]),
+  ]);
+
+  async function open() {
+    if (whole === null) return null;
+    const game = typeof whole === 'string' ? await stored(whole) : whole;
+    return { ...game, protocol: await viewerOf<ViewerProtocol>(protocolIn(protocols, game.played.header)).load() };
+  }
+
+  async function stored(id: string) {
+    const body = (await library.find(id))?.body;
+    const text = body?.kind === 'record' ? body.text : '';
+    const named = protocolOfRecord(protocols, text);
+    const read = readRecord(named ? [await viewerOf<ViewerProtocol>(named).load()] : [], text);
+    if (!read.ok) throw new Error(read.flaw.code);
+    return { played: read.record, record: read.record, lines: [], line: null };
+  }
+
+  /** The link that shows what is on screen: the expiring one if the server gives it, and otherwise the permanent one. */
+  async function usual(): Promise<Made> {
+    const game = await opening;
+    if (game === null) return fromServer();
+    const late = new Promise<null>((resolve) => void setTimeout(resolve, PATIENCE_MS, null));
+    const link = await Promise.race([fromServer(), late]);
+    return link === null || 'fault' in link ? make('lasting', null) : link;
+  }
+
+  async function fromServer(): Promise<Made> {
+    const reply = asking && (await askShare('shares/offer', asking));
+    const failed = (fault: string): Made => ({ way: USUAL, seat: ownSeat, fault });
+    if (reply?.ok !== true) return failed(reply ? refusalWords(reply) : m.share_nothing());
+    offer = reply;
+    const days = reply.days.findLast((one) => one <= USUAL);
+    if (days === undefined) return failed(m.share_off());
+    const seat = whole === null ? (reply.seats.find((one) => one === ownSeat) ?? reply.seats[0] ?? null) : null;
+    return seat === null && !reply.everything ? failed(m.share_nothing()) : make(days, seat);
+  }
+
+  async function make(way: Way, seat: Seat | null): Promise<Made> {
+    const game = await opening;
+    if (typeof way === 'number' && asking !== null) {
+      const reply = await askShare('shares', { ...asking, seat, days: way });
+      if (!reply.ok) return { way, seat, fault: refusalWords(reply) };
+      const end = game
+        ? expiringLinkTo(game.protocol, game, reply.link, seat)
+        : addressEnd(seat === ownSeat ? moment : {}, [reply.link]);
+      const shows = seat ? m.share_shows_seat({ who: seatLabel(seat) }) : m.share_shows({ count: game?.line ? 1 : 0 });
+      const note = [shows, m.share_until({ time: deadlineWords(reply.until) })];
+      return { way, seat, note, text: end && addressOf('/replay/shared', withoutMarkup(end)) };
+    }
+    if (game === null) return { way, seat, fault: m.share_nothing() };
+    const { lines, ...alone } = game;
+    const withAll = linkTo(game.protocol, game);
+    const end = withAll ?? linkTo(game.protocol, alone);
+    const shows = withAll === null ? m.share_one_line() : m.share_shows({ count: lines.length });
+    const text = end && (way === 'embed' ? frameOf(end) : addressOf('/board', withoutMarkup(end)));
+    return { way, seat: null, note: [shows, m.share_for_good()], text };
+  }
+
+  /** An answer is dropped if the reader has chosen something else since. */
+  async function show(link: Promise<Made>): Promise<void> {
+    making = link;
+    const result = await link.catch((): Made => ({ way: 'lasting', seat: null, fault: m.replay_failed() }));
+    if (making === link) [made, chosen] = [result, result];
+  }
+
+  function choose(way: Way, wanted: Seat | null): void {
+    const seat = wanted ?? (offer?.everything === false ? (offer.seats[0] ?? null) : null);
+    [made, chosen] = [null, { way, seat }];
+    void show(make(way, seat));
+  }
+
+  function again(): void {
+    if (isUnfolded && chosen !== null) return choose(chosen.way, chosen.seat);
+    made = null;
+    void show(usual());
+  }
+  again();
+
+  /** A static site's page is a folder, and not every host redirects to it. */
+  function addressOf(page: string, end: string): string {
+    const url = new URL(withBase(HAS_SERVER ? page : `${page}/`) + end, location.origin);
+    if (terms.textbook) url.searchParams.set('terms', 'textbook');
+    return url.href;
+  }
+
+  function frameOf(end: string): string {
+    const attributes = { title: m.embed_title(), width: '100%', height: '620', src: addressOf('/embed', end) };
+    return Object.assign(document.createElement('iframe'), attributes).outerHTML;
+  }
+
+  async function save(): Promise<void> {
+    const { record } = (await opening) ?? {};
+    if (record) saveFile(`${record.header.id}.jsonl`, writeRecord(record), 'application/jsonl');
+  }
 </script>
 
 <Dialog title={m.share_title()} {onclose}>
-  {#if whole !== null}
-    <Choice
-      legend={m.share_way()}
-      options={[
-        ['lasting', m.share_lasting()],
-        ['embed', m.share_embed()],
-        ...(asking === null ? [] : [['expiring', m.share_expiring()] as const]),
-      ]}
-      value={way}
-      onchange={(one: Way) => (way = one)}
-    />
-  {/if}
-  {#if whole !== null && way !== 'expiring'}
-    <LastingLink {whole} embeds={way === 'embed'} />
-  {:else if asking !== null}
-    {#if typeof whole !== 'string' && whole?.line}<p class="bold">{m.share_as_played()}</p>{/if}
-    <ExpiringLink {asking} />
+  <div class="result stack-2">
+    {#if made === null}
+      <p role="status">{m.share_asking()}</p>
+    {:else if 'fault' in made}
+      <p role="alert">{made.fault}</p>
+      <p><button class="button" onclick={again}>{m.share_again()}</button></p>
+    {:else if made.text === null}
+      <p role="status">{m.share_too_long()}</p>
+      <p><button class="button primary" onclick={save}><Icon name="save" />{m.library_save()}</button></p>
+    {:else}
+      <CopyField text={made.text} note={sentences(made.note)} isCode={made.way === 'embed'} takesFocus={!isUnfolded} />
+    {/if}
+  </div>
+  {#if chosen !== null && ways.length > 0}
+    {@const { way, seat } = chosen}
+    <details bind:open={isUnfolded}>
+      <summary>{m.share_more()}</summary>
+      <div class="stack-3">
+        <Choice legend={m.share_way()} options={ways} value={way} onchange={(one: Way) => choose(one, seat)} />
+        {#if typeof way === 'number' && offer !== null}
+          <label class="spread">
+            {m.share_what()}
+            <select class="select" bind:value={() => seat, (one) => choose(way, one)}>
+              {#if offer.everything}<option value={null}>{m.share_everything()}</option>{/if}
+              {#each offer.seats as one (one)}<option value={one}>{m.share_view({ who: seatLabel(one) })}</option>{/each}
+            </select>
+          </label>
+        {/if}
+      </div>
+    </details>
   {/if}
 </Dialog>
+
+<style>
+  /* The choices below stay in place while a link is made. */
+  .result {
+    align-content: start;
+    min-height: 9rem;
+  }
+</style>

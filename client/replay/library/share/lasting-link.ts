@@ -13,19 +13,31 @@ export type Linked = Pick<OnScreen, 'played' | 'line'> &
   Partial<Pick<OnScreen, 'lines' | 'seq' | 'as' | 'hidesFuture'>>;
 
 /** The query and the fragment that follow `/board` or `/embed`. Null if the game is too long. */
-export function linkTo(protocol: Protocol, { seq, as = 'all', line, ...game }: Linked): string | null {
+export function linkTo(protocol: Protocol, game: Linked): string | null {
+  const { line } = game;
   const all = game.lines ?? (line === null ? [] : [line]);
   const { played, lines } = anonymise(protocol, { played: game.played, lines: all });
   // Seqs compress badly, and follow from the order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
   const parts = lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
+  return addressEnd({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
+}
+
+/** `line` counts the link's side lines from 1. */
+type Place = Pick<Linked, 'seq' | 'as' | 'hidesFuture'> & { readonly line?: number };
+
+/** The query and the fragment of either kind of link. Null if a part is missing, or they are too long. */
+export function addressEnd(
+  { seq, as = 'all', line = 0, hidesFuture }: Place,
+  parts: readonly (string | null)[],
+): string | null {
   const fragment = parts.join('~');
   if (parts.includes(null) || fragment.length > LONGEST_FRAGMENT) return null;
   const query = new URLSearchParams({
     ...(seq !== undefined && { at: String(seq) }),
     ...(as !== 'all' && { as }),
-    ...(line !== null && { line: String(all.indexOf(line) + 1) }),
-    ...(game.hidesFuture === true && { hide: '1' }),
+    ...(line > 0 && { line: String(line) }),
+    ...(hidesFuture === true && { hide: '1' }),
   }).toString();
   return `${query === '' ? '' : '?'}${query}#${fragment}`;
 }

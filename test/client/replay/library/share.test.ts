@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
@@ -9,7 +9,16 @@ import type { SessionSummary } from '../../../../client/replay/library/stored-se
 import { forgetPlace, rememberPlace } from '../../../../client/platform/net/credentials.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { exampleText } from '../../../support/example-text.ts';
-import { ownSession } from '../../support/replays.ts';
+import { exampleSession, openDesk, ownSession, sessionOf as sessionIn } from '../../support/replays.ts';
+import { playedNight } from '../../../support/played-night.ts';
+import { packLines, unpack } from '../../../../client/replay/library/packing.ts';
+import { expiringLinkTo } from '../../../../client/replay/library/share/expiring-link.ts';
+import { instanceText } from '../../../../shared/engine/judge/instances.ts';
+import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
+import { replayFor } from '../../../../shared/host/room/catch-up.ts';
+import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
+import { repairAddress } from '../../../../shared/wire/altered-links.ts';
 import ShareButton from '../../../../client/replay/library/share/ShareButton.svelte';
 import SharedPage from '../../../../client/pages/SharedReplayPage.svelte';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
@@ -36,7 +45,11 @@ function answering(answers: Answers): void {
 const sent = (path: string): unknown =>
   JSON.parse(fetched.mock.calls.findLast(([to]) => placeOf(to) === path)?.[1].body ?? '{}');
 
+let hours = 0;
+
 beforeEach(() => {
+  // An earlier test's answers have gone stale.
+  vi.useFakeTimers({ toFake: ['Date'], now: (hours += 2) * 3_600_000 });
   vi.stubGlobal('fetch', fetched);
   localStorage.clear();
   for (const code of ['K7Q4MX', 'C22222']) {
@@ -46,9 +59,11 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
+  vi.useRealTimers();
+  vi.restoreAllMocks();
   vi.unstubAllGlobals();
   fetched.mockReset();
-  location.hash = '';
+  history.replaceState(null, '', '/');
   language.choose('en');
 });
 
@@ -75,6 +90,12 @@ const LINK = { ok: true, link: 'pay.load', until: new Date(2030, 4, 5, 12).getTi
 const press = (name: RegExp | string) => fireEvent.click(screen.getByRole('button', { name }));
 const choose = (name: RegExp | string) => fireEvent.click(screen.getByRole('radio', { name }));
 
+const link = async () => (await screen.findByRole('textbox', { name: 'Link' }, { timeout: 5000 })).value;
+const share = () => press('Share').then(link);
+const close = () => fireEvent(screen.getByRole('dialog'), new Event('close'));
+const serve = (offer = {}) =>
+  answering({ '/shares/offer': { status: 200, body: { ...OFFER, ...offer } }, '/shares': { status: 200, body: LINK } });
+
 describe('who may ask for a link', () => {
   test('nobody without the whole record, or a place in the room or the class of the game', () => {
     rememberPlace({ code: 'OTHER2', token: TOKEN });
@@ -97,10 +118,9 @@ describe('who may ask for a link', () => {
     ['an instructor', ['K7Q4MX', 'C22222'], () => rememberOwnClass({ code: 'C22222', token: TOKEN }), 'C22222'],
   ])('%s', async (_who, codes, remember, code) => {
     remember();
-    answering({ '/shares/offer': { status: 200, body: OFFER } });
+    serve();
     render(ShareButton, { card: cardOf(codes, 'A1') });
-    await press('Share');
-    await screen.findByText('What the link shows');
+    await share();
     expect(sent('/shares/offer')).toEqual({ code, token: TOKEN, session: 'Ab-_9' });
   });
 
@@ -111,55 +131,107 @@ describe('who may ask for a link', () => {
   });
 });
 
+/** A side line in which the first letter is lost. */
+function lineOf(record) {
+  const { seq, letter } = record.events.find(({ type }) => type === 'departed');
+  return sideLineOf(record, playOn(record, seq, { type: 'capture', letter }));
+}
+
 describe('the dialog', () => {
-  async function opened(offer: object = OFFER): Promise<void> {
+  const game = exampleSession('story-crossing');
+  const SHARED = `${location.origin}/replay/shared`;
+
+  /** Opens a replay of a room's game at an address, with Share among its actions. */
+  async function replay(session, address: string): Promise<void> {
     rememberPlace({ code: 'K7Q4MX', token: TOKEN });
-    answering({ '/shares/offer': { status: 200, body: offer }, '/shares': { status: 200, body: LINK } });
-    render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
-    await press('Share');
-    await screen.findByRole('dialog', { name: 'Share this replay' });
-    await waitFor(() => {
-      expect(screen.queryByText(/Checking what you can share/)).toBeNull();
-    });
+    history.replaceState(null, '', `/replay/Ab-_9${address}`);
+    const card = cardOf(['K7Q4MX'], session.log?.seat);
+    openDesk(session, { addressed: true, actions: (anchor) => ShareButton(anchor, { card }) });
+    await screen.findByRole('button', { name: 'Share' });
   }
 
-  test('a link is made of what is chosen; another choice needs another one', async () => {
-    await opened();
-    expect(screen.getByRole<HTMLInputElement>('radio', { name: 'Everything' }).checked).toBe(true);
-    expect(screen.getByRole<HTMLInputElement>('radio', { name: '7 days' }).checked).toBe(true);
-    await choose('What general 1 saw');
+  test('one press gives the expiring link, with the moment, the seat viewed and the side line', async () => {
+    serve();
+    const line = lineOf(game.record);
+    const place = `?at=${line.from + 1}&as=A2&line=1`;
+    await replay(game, `${place}#~${packLines([line])}`);
+    expect(decodeURI(await share())).toBe(`${SHARED}${place}#pay.load~${packLines([line])}`);
+    expect(sent('/shares')).toEqual({ code: 'K7Q4MX', token: TOKEN, session: 'Ab-_9', seat: null, days: 7 });
+    screen.getByText(/your side line.*expires on May 5, 2030/);
+
+    const select = screen.getByRole('combobox', { name: 'What the link shows' });
+    await fireEvent.change(select, { target: { value: 'A1' } });
     await choose('1 day');
-    await press('Create link');
-    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' });
-    expect(sent('/shares')).toEqual({ code: 'K7Q4MX', token: TOKEN, session: 'Ab-_9', seat: 'A1', days: 1 });
-    expect(field.value).toBe(`${location.origin}/replay/shared#pay.load`);
-    expect(screen.getByText(/^The link works until May 5, 2030/)).toBeTruthy();
-    await choose('Everything');
-    expect(screen.queryByRole('textbox')).toBeNull();
-    await press('Create link');
-    await screen.findByRole('textbox');
-    expect(sent('/shares')).toMatchObject({ seat: null });
+    expect(await link()).toMatch(/shared\?at=\d+#pay\.load$/);
+    expect(sent('/shares')).toMatchObject({ seat: 'A1', days: 1 });
+    await choose('Permanent link');
+    expect(await link()).toContain(`/board${place}#1`);
+    await choose('Embed');
+    expect((await screen.findByRole('textbox', { name: 'HTML code' })).value).toContain('/embed?at=');
+  });
+
+  test('reopening it asks the server nothing, until the answers are stale', async () => {
+    serve();
+    await replay(game, '?at=20');
+    for (const [minutes, requests] of [[0, 2], [0, 2], [5, 3], [60, 5]]) {
+      vi.setSystemTime(Date.now() + minutes * 60_000);
+      expect(await share()).toBe(`${SHARED}?at=20#pay.load`);
+      expect(fetched).toHaveBeenCalledTimes(requests);
+      await close();
+    }
+  });
+
+  test.each([
+    ['is unreachable', () => fetched.mockRejectedValue(new TypeError('no network'))],
+    ['never answers', () => fetched.mockReturnValue(new Promise(() => undefined))],
+    ['has expiring links turned off', () => serve({ days: [] })],
+    ['withholds the record', () => serve({ everything: false, seats: ['A1'] })],
+    ['refuses the link', () => answering({ '/shares/offer': { status: 200, body: OFFER } })],
+  ])('the link is the permanent one if the server %s', async (_how, arrange) => {
+    arrange();
+    await replay(game, '?at=20');
+    expect(await share()).toContain('/board?at=20#1');
+    screen.getByText(/never expires/);
+  });
+
+  test('one seat’s log gets a link to that view at its moment, and no permanent one', async () => {
+    serve({ everything: false, seats: ['A1'], days: [1] });
+    await replay(ownSession('story-crossing', 'A1'), '?at=3');
+    expect(await share()).toBe(`${SHARED}?at=3#pay.load`);
+    expect(sent('/shares')).toMatchObject({ seat: 'A1', days: 1 });
+    const dialog = within(screen.getByRole('dialog'));
+    expect([dialog.getAllByRole('radio').length, dialog.getAllByRole('option').length]).toEqual([1, 1]);
+  });
+
+  test.each([
+    ['The server isn’t responding', () => fetched.mockRejectedValue(new TypeError('no network'))],
+    ['There’s nothing you can share yet', () => serve({ everything: false, seats: [] })],
+    ['Link sharing is turned off', () => serve({ days: [] })],
+  ])('one seat’s log may get no link, and can ask again: %s', async (words, arrange) => {
+    arrange();
+    await replay(ownSession('story-crossing', 'A1'), '?at=3');
+    await press('Share');
+    expect((await screen.findByRole('alert')).textContent).toContain(words);
+    serve();
+    await press('Try again');
+    expect(await link()).toContain('#pay.load');
   });
 
   test('it is copied; where the clipboard is closed it is selected', async () => {
-    await opened();
-    await press('Create link');
-    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' });
+    serve();
+    await replay(game, '');
+    const text = await share();
+    const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
     const writeText = vi.fn(() => Promise.resolve());
     vi.stubGlobal('navigator', { clipboard: { writeText } });
     await press('Copy link');
-    await screen.findByText('Link copied. Send it to anyone you want to see the game.');
-    expect(writeText).toHaveBeenCalledWith(field.value);
+    await screen.findByText('Link copied.');
+    expect(writeText).toHaveBeenCalledWith(text);
     vi.stubGlobal('navigator', {});
     field.setSelectionRange(0, 0);
     await press('Copy link');
     await screen.findByText('Couldn’t copy the link. It’s selected, so you can copy it yourself.');
-    expect(field.selectionEnd).toBe(field.value.length);
-  });
-
-  test('one seat’s log gets no permanent link', async () => {
-    await opened();
-    expect(screen.queryByRole('radio', { name: /Permanent link|Embed/ })).toBeNull();
+    expect(field.selectionEnd).toBe(text.length);
   });
 
   test('a stored game that is too long for a link is offered as a file', async () => {
@@ -170,39 +242,30 @@ describe('the dialog', () => {
     await press('Share');
     await screen.findByText(/^This game is too long to fit in a link/);
     screen.getByRole('button', { name: 'Download' });
-    expect(screen.queryByRole('radio', { name: 'Expiring link' })).toBeNull();
+  });
+});
+
+const fortText = instanceText(PROTOCOLS, playedNight('road').text, 2);
+
+describe('an expiring link', () => {
+  const { protocol, record: played } = sessionIn(fortText);
+
+  test('has no player’s pseudonym in its side line', () => {
+    const line = { from: 3, events: [{ seq: 4, at: 9, type: 'seated', seat: 'A1', player: 'm2', bot: false }] };
+    const [, packed] = expiringLinkTo(protocol, { played, line }, 'pay.load', null).split('~');
+    expect(unpack(packed).value[0].events[0].player).toBe('A1');
   });
 
-  test('nothing is offered that may not be shared', async () => {
-    await opened({ ok: true, everything: false, seats: ['A1'], days: [1] });
-    const what = screen.getByRole('group', { name: 'What the link shows' });
-    expect(within(what).getAllByRole('radio')).toHaveLength(1);
-    expect(within(what).getByRole<HTMLInputElement>('radio', { name: 'What general 1 saw' }).checked).toBe(true);
-    expect(screen.getByRole<HTMLInputElement>('radio', { name: '1 day' }).checked).toBe(true);
-    cleanup();
-    await opened({ ok: true, everything: false, seats: [], days: [1, 7, 30] });
-    screen.getByText(/There’s nothing you can share yet/);
-    cleanup();
-    await opened({ ok: true, everything: true, seats: ['A1'], days: [] });
-    screen.getByText('Link sharing is turned off on this server.');
-    expect(screen.queryByRole('button', { name: 'Create link' })).toBeNull();
+  test('to one seat opens after the events that the server sends of that moment', async () => {
+    const lines = fortText.split('\n').slice(0, 31);
+    const seen = await replayFor(protocol, [{ lines }], { role: 'player', seat: 'A1' }, { soon: (run) => run() });
+    const game = { played, line: { from: 30, events: [] }, seq: 35, as: 'P1' };
+    expect(expiringLinkTo(protocol, game, 'pay.load', 'A1')).toBe(`?at=${seen.length}#pay.load`);
   });
 
-  test('a refusal, and a server that is not there, have their words; it can be asked again', async () => {
-    rememberPlace({ code: 'K7Q4MX', token: TOKEN });
-    fetched.mockImplementation(() => Promise.reject(new TypeError('no network')));
-    render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
-    await press('Share');
-    expect((await screen.findByRole('alert')).textContent).toContain('The server isn’t responding');
-    answering({
-      '/shares/offer': { status: 200, body: OFFER },
-      '/shares': { status: 410, body: { ok: false, code: 'session-gone', params: {} } },
-    });
-    await press('Try again');
-    await screen.findByText('What the link shows');
-    expect(screen.queryByRole('alert')).toBeNull();
-    await press('Create link');
-    expect((await screen.findByRole('alert')).textContent).toContain('no longer stored on the server');
+  test('keeps its side line when mail wraps it and Markdown escapes it', () => {
+    const meant = '/replay/shared?line=1#pay.load~1aaaaaaaaaaaaaaaaaaaaaaaa_bb--c';
+    expect(repairAddress(meant.replace('_', '%20%5C_').replace('--', '–'))).toBe(meant);
   });
 });
 
@@ -222,8 +285,18 @@ describe('the page that a link leads to', () => {
     expect(screen.queryByRole('button', { name: 'Share' })).toBeNull();
   });
 
+  test('a side line opens on the server’s record of a fort', async () => {
+    const line = lineOf(sessionIn(fortText).record);
+    history.replaceState(null, '', `/replay/shared?at=${line.from + 1}&line=1#pay.load~${packLines([line])}`);
+    answering({ '/shared': { status: 200, body: { ok: true, until, text: fortText } } });
+    render(SharedPage);
+    await screen.findByRole('button', { name: 'Back to the game as played' });
+  });
+
   test('an own view: that seat alone, with no other eyes, no verdict and nothing to play on from', async () => {
     const { log } = ownSession('story-crossing', 'A2');
+    const lines = packLines([lineOf(exampleSession('story-crossing').record)]);
+    history.replaceState(null, '', `/replay/shared?as=P1&line=1#pay.load~${lines}`);
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     render(SharedPage);
     await screen.findByText(/^You’re seeing only what general 2 could see/);

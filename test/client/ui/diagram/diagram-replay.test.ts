@@ -3,7 +3,6 @@ import { flushSync, tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
-import Diagram from '../../../../client/ui/diagram/Diagram.svelte';
 import DiagramFilter from '../../../../client/ui/diagram/DiagramFilter.svelte';
 import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
 import { scaleOf } from '../../../../client/ui/diagram/png.ts';
@@ -20,7 +19,6 @@ import { longRecord } from '../../../../bench/support/long-record.ts';
 const replay = { index: exampleSession('story-crossing').index, seq: 0, moment: 0 };
 const long = { ...replay, index: paxos.replay.index(longRecord(1000)) };
 const { armies, seen } = exampleGame('story-crossing');
-const game = { setting: { armies }, session: 'game-1', seen, now: 57_000 };
 
 afterEach(cleanup);
 
@@ -140,26 +138,6 @@ describe('letters and marks', () => {
     ]);
     await fireEvent.keyDown(document.activeElement ?? document.body, { key: 'Enter' });
     expect(onpick.mock.calls).toEqual([[7]]);
-  });
-});
-
-describe('closer and farther', () => {
-  test('buttons and keys show less of the game and all of it again', async () => {
-    render(Diagram, game);
-    flushSync();
-    const letters = () => all('g.letter').length;
-    expect(letters()).toBe(27);
-    await fireEvent.click(screen.getByRole('button', { name: 'Zoom in' }));
-    await fireEvent.keyDown(screen.getByRole('button', { name: 'Zoom in' }), { key: '+' });
-    expect(letters()).toBeLessThan(20);
-    const place = screen.getByRole('slider', { name: 'Position in the game' });
-    expect(place.getAttribute('aria-valuetext')).toMatch(/^from 0:\d\d to 0:57 of 1:00$/);
-    const late = all('g.letter').map((node) => node.getAttribute('data-seq'));
-    await fireEvent.click(screen.getByRole('button', { name: 'Earlier' }));
-    expect(all('g.letter').map((node) => node.getAttribute('data-seq'))).not.toEqual(late);
-    await fireEvent.keyDown(place, { key: '0' });
-    expect(letters()).toBe(27);
-    expect(screen.queryByRole('slider')).toBeNull();
   });
 });
 

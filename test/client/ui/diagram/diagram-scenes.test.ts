@@ -5,7 +5,7 @@ import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { crosses, overlap, type Box } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf, type Picture, type PictureLetter } from '../../../../shared/engine/diagram/picture.ts';
-import { wholeSoFar } from '../../../../shared/engine/diagram/viewport.ts';
+import { IN_VIEW } from '../../../../shared/engine/diagram/viewport.ts';
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 import { paxos } from '../../support/render.ts';
@@ -14,7 +14,7 @@ type Scene = 'story-sequential' | 'story-crossing';
 
 function pictureIn(scene: Scene, turned: boolean): Picture {
   const state = drawn(exampleGame(scene));
-  const look = { moment: state.at, viewport: wholeSoFar(state.time), turned, breadth: 336 };
+  const look = { moment: state.at, viewport: { start: 0, length: Math.max(IN_VIEW, state.time) }, turned, breadth: 336 };
   return pictureOf(state, look, pictureWords(diagramOf(paxos)));
 }
 

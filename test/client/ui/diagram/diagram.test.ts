@@ -1,13 +1,11 @@
-import { cleanup, render, screen, paxos } from '../../support/render.ts';
+import { cleanup, fireEvent, render, paxos } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
-import Diagram from '../../../../client/ui/diagram/Diagram.svelte';
+import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
 import { Drawing } from '../../../../client/ui/diagram/drawing.ts';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 
 const { armies, seen } = exampleGame('story-crossing');
-const END = 57_000;
 
 afterEach(cleanup);
 
@@ -37,25 +35,32 @@ describe('the drawing of a list that grows', () => {
   });
 });
 
-describe('the diagram', () => {
-  test('names its lanes, and every letter has a title', () => {
-    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
-    for (const seat of ['officer 1', 'general 1', 'general 2', 'general 3', 'officer 2', 'officer 3'])
-      expect(screen.getAllByText(seat).length).toBe(1);
+describe('the diagram of a running game', () => {
+  const after = (count: number) => ({
+    index: { header: { armies }, seen: seen.slice(0, count), drawing: drawn({ armies, seen }, count) },
+  });
+
+  test('grows with the game, and has no cursor', async () => {
+    const { rerender } = render(ScrollingDiagram, after(0));
+    await rerender(after(seen.length));
     const titles = [...document.querySelectorAll('.letter title')].map(({ textContent }) => textContent);
     expect(titles).toHaveLength(27);
     expect(titles).toContain('officer 1 to general 3: prepare #1, captured');
+    expect(document.querySelector('.cursor, .later')).toBeNull();
   });
 
-  test('has the events as a list beside it', () => {
-    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
-    expect(screen.getByRole('region', { name: 'Events in this diagram' }).querySelectorAll('li').length).toBe(57);
-  });
-
-  test('speaks Chinese', () => {
-    language.choose('zh');
-    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
-    expect(screen.getByRole('heading', { name: '时空图' })).toBeTruthy();
-    language.choose('en');
+  test('follows the end, except while the reader has scrolled back', async () => {
+    const { rerender } = render(ScrollingDiagram, after(20));
+    const box = document.querySelector('figure');
+    Object.defineProperty(box, 'scrollHeight', { value: 500 });
+    const first = box.scrollTop;
+    await rerender(after(30));
+    expect(box.scrollTop).toBeGreaterThan(first);
+    await fireEvent.scroll(box, { target: { scrollTop: 10 } });
+    await rerender(after(40));
+    expect(box.scrollTop).toBe(10);
+    await fireEvent.scroll(box, { target: { scrollTop: 500 } });
+    await rerender(after(seen.length));
+    expect(box.scrollTop).toBeGreaterThan(500);
   });
 });

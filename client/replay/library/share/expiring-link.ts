@@ -1,0 +1,25 @@
+/** A link to a game that the server holds. The server signs only the game and the view, so the rest rides in the address. */
+import type { GameEvent } from '../../../../shared/engine/game/events.ts';
+import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
+import { seatsOnly } from '../../../../shared/engine/game/record.ts';
+import type { Seat } from '../../../../shared/engine/game/seats.ts';
+import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
+import { packLines } from '../packing.ts';
+import { addressEnd, type Linked } from './lasting-link.ts';
+
+/**
+ * The query and the fragment that follow `/replay/shared`, for a `grant` of one `seat` or of everything. Null if the side
+ * line is too long.
+ */
+export function expiringLinkTo(protocol: Protocol, game: Linked, grant: string, seat: Seat | null): string | null {
+  const { played, line, seq, hidesFuture = false } = game;
+  if (seat === null) {
+    const lines = line === null ? [] : [packLines([{ ...line, events: line.events.map(seatsOnly) }])];
+    return addressEnd({ ...game, line: lines.length }, [grant, ...lines]);
+  }
+  if (seq === undefined) return addressEnd({}, [grant]);
+  // A side line would show what the others did, so the link opens where it branches off. `at` counts the seat's events.
+  const events = played.events.slice(0, Math.min(seq, line?.from ?? seq)) as readonly GameEvent[];
+  const { seqs } = perspectiveOf({ protocol, header: played.header, events }, seat);
+  return addressEnd({ seq: seqs.length, hidesFuture }, [grant]);
+}
