@@ -140,40 +140,31 @@
           {#if turned}<path class="wax" d={disc(point, 4)} />{:else}{@render slip(point)}{/if}
         </g>{/each}
     {/if}
-      {#each picture.labels as { key, seq, leader } (key)}
-        {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
-      {/each}
-      {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
-        {@const { seq } = placed.mark}
-        <g
-          class="mark"
-          class:pale={placed.pale}
-          class:later={later(seq)}
-          role="img"
-          data-key={placed.key}
-          data-seq={seq}
-        >
-          <title>{markTitle(part, placed.mark)}</title>
-          <MarkShape
-            {part}
-            {placed}
-            less={picture.detail === 'less'}
-            golden={placed.mark.shape === 'stamp' &&
-              typeof placed.mark.golden === 'number' &&
-              !later(placed.mark.golden)}
-          />
-        </g>
-      {/each}
-      {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
-        <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
-          {#each lines as line, i (i)}<tspan
-              class={army === null ? '' : `army a${army}`}
-              x={at.x}
-              y={at.y + i * lineHeight}
-            >
-              {line}
-            </tspan>{/each}
-        </text>
-      {/each}
+    {#each picture.labels as { key, seq, leader } (key)}
+      {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
+    {/each}
+    {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
+      {@const { seq } = placed.mark}
+      <g class="mark" class:pale={placed.pale} class:later={later(seq)} role="img" data-key={placed.key} data-seq={seq}>
+        <title>{markTitle(part, placed.mark)}</title>
+        <MarkShape
+          {part}
+          {placed}
+          less={picture.detail === 'less'}
+          golden={placed.mark.shape === 'stamp' && typeof placed.mark.golden === 'number' && !later(placed.mark.golden)}
+        />
+      </g>
+    {/each}
+    {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
+      <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
+        {#each lines as line, i (i)}<tspan
+            class={army === null ? '' : `army a${army}`}
+            x={at.x}
+            y={at.y + i * lineHeight}
+          >
+            {line}
+          </tspan>{/each}
+      </text>
+    {/each}
   </svg>
 </g>

@@ -142,5 +142,7 @@ function refuse(line: number, { code, params }: Fault): ReadResult {
 }
 
 /** For a shared game: replaces a player's pseudonym with the seat. Members of the room could map it to a name. */
-export const seatsOnly = (event: RecordEvent): RecordEvent =>
-  event.type === 'seated' && event['player'] !== null ? { ...event, player: event['seat'] } : event;
+export function seatsOnly(event: RecordEvent): RecordEvent {
+  const { type, seat, player } = event as RecordEvent & JsonObject;
+  return type === 'seated' && player !== null ? ({ ...event, player: seat } as RecordEvent) : event;
+}

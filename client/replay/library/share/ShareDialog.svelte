@@ -39,10 +39,8 @@
   /** Only an expiring link can be limited to one `seat`. */
   type Chosen = Readonly<{ way: Way; seat: Seat | null }>;
   /** `text` is null if the game doesn't fit in a link. */
-  type Made = Chosen & (
-    | { readonly text: string | null; readonly note: readonly string[] }
-    | { readonly fault: string }
-  );
+  type Made = Chosen &
+    ({ readonly text: string | null; readonly note: readonly string[] } | { readonly fault: string });
 
   const USUAL: ShareDays = 7;
   /** A slower server isn't waited for, if there is a permanent link to give instead. */
@@ -62,7 +60,7 @@
 
   const lifetimes = $derived(offer?.everything === true || offer?.seats.length ? offer.days : []);
   const ways = $derived([
-    ...lifetimes.map((days) => [days, m.keep_long_days({ days })] as const),
+    ...lifetimes.map((days) => [days, m.share_expiring({ days })] as const),
     ...(whole === null ? [] : [['lasting', m.share_lasting()] as const, ['embed', m.share_embed()] as const]),
   ]);
 
@@ -183,9 +181,15 @@
         {#if typeof way === 'number' && offer !== null}
           <label class="spread">
             {m.share_what()}
-            <select class="select" bind:value={() => seat, (one) => choose(way, one)}>
-              {#if offer.everything}<option value={null}>{m.share_everything()}</option>{/if}
-              {#each offer.seats as one (one)}<option value={one}>{m.share_view({ who: seatLabel(one) })}</option>{/each}
+            <select
+              class="select"
+              value={seat ?? ''}
+              onchange={({ currentTarget }) => choose(way, (currentTarget.value || null) as Seat | null)}
+            >
+              {#if offer.everything}<option value="">{m.share_everything()}</option>{/if}
+              {#each offer.seats as one (one)}<option value={one}>
+                  {m.share_view({ who: seatLabel(one) })}
+                </option>{/each}
             </select>
           </label>
         {/if}
@@ -198,6 +202,9 @@
   /* The choices below stay in place while a link is made. */
   .result {
     align-content: start;
-    min-height: 9rem;
+    min-height: 8rem;
+  }
+  summary {
+    padding-block: var(--s-3);
   }
 </style>

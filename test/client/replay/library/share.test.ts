@@ -133,8 +133,8 @@ describe('who may ask for a link', () => {
 
 /** A side line in which the first letter is lost. */
 function lineOf(record) {
-  const { seq, letter } = record.events.find(({ type }) => type === 'departed');
-  return sideLineOf(record, playOn(record, seq, { type: 'capture', letter }));
+  const { seq, letter } = record.events.find(({ type }) => type === 'delivered');
+  return sideLineOf(record, playOn(record, seq - 1, { type: 'capture', letter }));
 }
 
 describe('the dialog', () => {
@@ -161,7 +161,7 @@ describe('the dialog', () => {
 
     const select = screen.getByRole('combobox', { name: 'What the link shows' });
     await fireEvent.change(select, { target: { value: 'A1' } });
-    await choose('1 day');
+    await choose('1-day link');
     expect(await link()).toMatch(/shared\?at=\d+#pay\.load$/);
     expect(sent('/shares')).toMatchObject({ seat: 'A1', days: 1 });
     await choose('Permanent link');
@@ -173,7 +173,12 @@ describe('the dialog', () => {
   test('reopening it asks the server nothing, until the answers are stale', async () => {
     serve();
     await replay(game, '?at=20');
-    for (const [minutes, requests] of [[0, 2], [0, 2], [5, 3], [60, 5]]) {
+    for (const [minutes, requests] of [
+      [0, 2],
+      [0, 2],
+      [5, 3],
+      [60, 5],
+    ]) {
       vi.setSystemTime(Date.now() + minutes * 60_000);
       expect(await share()).toBe(`${SHARED}?at=20#pay.load`);
       expect(fetched).toHaveBeenCalledTimes(requests);

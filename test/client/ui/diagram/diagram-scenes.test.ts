@@ -14,7 +14,12 @@ type Scene = 'story-sequential' | 'story-crossing';
 
 function pictureIn(scene: Scene, turned: boolean): Picture {
   const state = drawn(exampleGame(scene));
-  const look = { moment: state.at, viewport: { start: 0, length: Math.max(IN_VIEW, state.time) }, turned, breadth: 336 };
+  const look = {
+    moment: state.at,
+    viewport: { start: 0, length: Math.max(IN_VIEW, state.time) },
+    turned,
+    breadth: 336,
+  };
   return pictureOf(state, look, pictureWords(diagramOf(paxos)));
 }
 
