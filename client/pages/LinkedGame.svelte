@@ -20,6 +20,7 @@
 
 <WithViewer of={record.header}>
   <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
+    {#snippet share()}<ShareButton />{/snippet}
     {#snippet beside()}
       {#if isEmpty}
         <label class="spread">
@@ -28,7 +29,6 @@
           </select>
         </label>
       {/if}
-      <ShareButton />
       <DownloadButton />
     {/snippet}
   </OpenSession>

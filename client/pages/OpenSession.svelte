@@ -28,6 +28,7 @@
     inClass?: boolean;
     /** Shown above the game. */
     note?: string | undefined;
+    share?: Snippet<[fort: number | null]>;
     /** Shown among the things to do with the game. */
     beside?: Snippet<[fort: number | null]>;
   }
@@ -41,6 +42,7 @@
     back = null,
     inClass = false,
     note,
+    share,
     beside,
   }: Props = $props();
 
@@ -77,7 +79,9 @@
 
 <svelte:window onpopstate={obey} />
 
-{#snippet actions()}{@render beside?.(fort)}{/snippet}
+{#snippet sharing()}{@render share?.(fort)}{/snippet}
+{#snippet menu()}{@render beside?.(fort)}{/snippet}
+{#snippet actions()}{@render sharing()}{@render menu()}{/snippet}
 
 <Page title={m.replay_page({ name: title })} footer={false}>
   {#snippet bar()}
@@ -106,7 +110,8 @@
           {names}
           blocked={blocked.filter(({ instance = null }) => instance === fort)}
           {inClass}
-          beside={actions}
+          share={sharing}
+          beside={menu}
         />{/snippet}
     </ByFort>
   </Soon>

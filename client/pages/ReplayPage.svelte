@@ -87,8 +87,8 @@
           note={result.note?.()}
           inClass={result.card.origin === 'class'}
         >
+          {#snippet share(fort)}<ShareButton card={result.card} {fort} />{/snippet}
           {#snippet beside(fort)}
-            <ShareButton card={result.card} {fort} />
             <DownloadButton stored={result} {session} {fort} />
           {/snippet}
         </OpenSession>

@@ -26,10 +26,11 @@
     names: Names;
     blocked?: readonly BlockedMove[] | undefined;
     inClass: boolean;
+    share: Snippet;
     beside: Snippet;
   }
   /** The replay of one game or fort, and the things to do with it. The URL stores the current position. */
-  let { id, session, name, names, blocked, inClass, beside }: Props = $props();
+  let { id, session, name, names, blocked, inClass, share, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -61,7 +62,7 @@
   });
 </script>
 
-<ReplayDesk {game} {name} {head} names={shownNames} {blocked} stored={id} actions={beside} addressed>
+<ReplayDesk {game} {name} {head} names={shownNames} {blocked} stored={id} {share} actions={beside} addressed>
   {#snippet exits()}
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>

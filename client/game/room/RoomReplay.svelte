@@ -100,8 +100,8 @@
         {@const { game, head } = replayOf(shown)}
         <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} stored={id} addressed>
           {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
+          {#snippet share()}<ShareButton card={kept.card} fort={place.fort} />{/snippet}
           {#snippet actions()}
-            <ShareButton card={kept.card} fort={place.fort} />
             <DownloadButton stored={kept} {session} fort={place.fort} />
           {/snippet}
         </ReplayDesk>

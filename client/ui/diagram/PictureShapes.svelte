@@ -4,7 +4,6 @@
   import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
   import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
   import type { DiagramWithWords } from './diagram-part.ts';
@@ -26,10 +25,8 @@
     cursor?: Cursor | null;
     /** False where the names of the lanes are drawn apart. */
     heads?: boolean;
-    /** Draws marks and labels after the letters, in a separate frame. */
-    gradual?: boolean;
   }
-  let { part, picture, cursor = null, heads = true, gradual = false }: Props = $props();
+  let { part, picture, cursor = null, heads = true }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -143,42 +140,31 @@
           {#if turned}<path class="wax" d={disc(point, 4)} />{:else}{@render slip(point)}{/if}
         </g>{/each}
     {/if}
-    <Soon now={!gradual}>
-      {#each picture.labels as { key, seq, leader } (key)}
-        {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
-      {/each}
-      {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
-        {@const { seq } = placed.mark}
-        <g
-          class="mark"
-          class:pale={placed.pale}
-          class:later={later(seq)}
-          role="img"
-          data-key={placed.key}
-          data-seq={seq}
-        >
-          <title>{markTitle(part, placed.mark)}</title>
-          <MarkShape
-            {part}
-            {placed}
-            less={picture.detail === 'less'}
-            golden={placed.mark.shape === 'stamp' &&
-              typeof placed.mark.golden === 'number' &&
-              !later(placed.mark.golden)}
-          />
-        </g>
-      {/each}
-      {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
-        <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
-          {#each lines as line, i (i)}<tspan
-              class={army === null ? '' : `army a${army}`}
-              x={at.x}
-              y={at.y + i * lineHeight}
-            >
-              {line}
-            </tspan>{/each}
-        </text>
-      {/each}
-    </Soon>
+    {#each picture.labels as { key, seq, leader } (key)}
+      {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
+    {/each}
+    {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
+      {@const { seq } = placed.mark}
+      <g class="mark" class:pale={placed.pale} class:later={later(seq)} role="img" data-key={placed.key} data-seq={seq}>
+        <title>{markTitle(part, placed.mark)}</title>
+        <MarkShape
+          {part}
+          {placed}
+          less={picture.detail === 'less'}
+          golden={placed.mark.shape === 'stamp' && typeof placed.mark.golden === 'number' && !later(placed.mark.golden)}
+        />
+      </g>
+    {/each}
+    {#each picture.labels as { key, lines, at, anchor, kind, army, seq } (key)}
+      <text class="label {kind}" data-seq={seq} class:end={anchor === 'end'} class:later={later(seq)}>
+        {#each lines as line, i (i)}<tspan
+            class={army === null ? '' : `army a${army}`}
+            x={at.x}
+            y={at.y + i * lineHeight}
+          >
+            {line}
+          </tspan>{/each}
+      </text>
+    {/each}
   </svg>
 </g>

@@ -143,3 +143,9 @@ function refuse(line: number, { code, params }: Fault): ReadResult {
 
 /** Whether anything was played in a record, or in the JSON of a seat's events. It doesn't parse them, so it is cheap. */
 export const hasMove = (text: string): boolean => /"type":\s*"(?:sent|delivered|wrote|claimed|ordered)"/.test(text);
+
+/** For a shared game: replaces a player's pseudonym with the seat. Members of the room could map it to a name. */
+export function seatsOnly(event: RecordEvent): RecordEvent {
+  const { type, seat, player } = event as RecordEvent & JsonObject;
+  return type === 'seated' && player !== null ? ({ ...event, player: seat } as RecordEvent) : event;
+}

@@ -156,10 +156,11 @@ export function anonymise(protocol: Protocol, { played, lines }: GameWithLines):
   const { header } = played;
   const events = played.events.map(copy);
   const settings = pick({ ...header, ...readinessIn(protocol, header) }, headerFields(header, value));
-  const copies = lines.map(({ from, events: own, corrects }) => ({
+  const copies = lines.map(({ from, events: own, corrects, more }) => ({
     from,
     events: own.map(copy),
     ...(corrects && { corrects }),
+    ...(more && { more: true as const }),
   }));
   // A reader's own lines are saved by the id, and only its lines tell one empty board from another.
   const hash = chanceOf('link', JSON.stringify([settings, events.length > 0 ? events : copies]), sha256).id;
