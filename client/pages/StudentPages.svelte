@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { StudentView } from '../../shared/wire/class-view.ts';
+  import type { StuckOn, StudentView, Warning } from '../../shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabMemory } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -41,13 +41,21 @@
   /** A question or a puzzle shows by itself why an answer was refused. */
   const refusal = $derived(ticket !== null || puzzle !== null ? null : model.refusal);
 
+  /** Undefined until there is something to report. */
+  let stuck = $state.raw<StuckOn | null>();
+  let warning = $state.raw<Warning>();
+  $effect(() => {
+    const on = stuck && { ...stuck, ...(warning && { warning }) };
+    if (on !== undefined) untrack(() => void model.request('stuck', { on }));
+  });
   $effect(() => {
     const play = room?.play ?? null;
     if (room === undefined || play === null) return;
+    play.warned = (shown) => (warning = shown);
     play.objected = stumbles(
       play.header.id,
       room.now,
-      (on) => void model.request('stuck', { on }),
+      (on) => (stuck = on),
       (ms, task) => {
         const timer = setTimeout(task, ms);
         return () => clearTimeout(timer);
@@ -143,6 +151,12 @@
     if (ticket === null ? playing !== false || closedAt !== null : closedAt === view.activity.kind) return null;
     if (view.earlierTicket) return m.sitting_earlier_ticket();
     return view.guestOf === undefined ? null : m.sitting_as_guest({ section: view.guestOf });
+  });
+
+  // A student who has sat through a step under this name isn't asked about it again.
+  const firstKind = untrack(() => view.activity.kind);
+  $effect.pre(() => {
+    if (view.activity.kind !== firstKind) classCredentials.confirm(view.code);
   });
 
   /** The room and the kind of step that are on screen. */

@@ -95,6 +95,8 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
     turn: Turn<Command>,
     seed: string,
   ) => Question | null;
+  /** The same decision in an imagined position, for a turn whose own is muddled by the seat's earlier slip. */
+  readonly questionLike?: Discussing<Command, Event, Header>['questionBefore'];
   /** The concepts of generated positions, the most instructive first. */
   readonly fallbacks: readonly [Concept, ...Concept[]];
 }

@@ -45,6 +45,16 @@ export interface StuckOn {
   readonly rule: RuleId;
   /** Since this game time. */
   readonly since: number;
+  /** The objection, while it is on their screen. */
+  readonly warning?: Warning;
+}
+
+/** `sentence` names the message `remark_…`, which `facts` fill. `blocks`: the player can't insist on the move. */
+export interface Warning {
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+  readonly isMistake: boolean;
+  readonly blocks: boolean;
 }
 
 export interface StudentOfClass {

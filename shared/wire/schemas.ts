@@ -49,6 +49,10 @@ export type Seen = v.InferOutput<typeof seen>;
 /** `room`: the target room, if the socket has entered several. */
 const TO_ROOM = { room: v.exactOptional(code), seen: v.exactOptional(seen) };
 
+const word = v.pipe(v.string(), v.regex(/^[\w-]{1,60}$/));
+const facts = v.pipe(v.record(word, v.union([v.pipe(v.string(), v.maxLength(200)), v.number()])), v.maxEntries(20));
+const warning = v.strictObject({ sentence: word, facts, isMistake: v.boolean(), blocks: v.boolean() });
+
 const messenger = { letter: letterId, copy: number };
 
 export const ENGINE_COMMANDS = v.variant('type', [
@@ -256,6 +260,7 @@ export function requestSchemas(protocols: BaseProtocols) {
           session,
           rule: v.picklist(rules),
           since: numberOrNone,
+          warning: v.exactOptional(warning),
         }),
       ),
     }),

@@ -1,11 +1,10 @@
 <script lang="ts">
   import type { Draft } from '../../../shared/class/model/homework.ts';
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
-  import { isOpen, questionSet } from '../../../shared/class/state/assignments.ts';
+  import { questionSet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Icon from '../../ui/parts/Icon.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle, homeworkWords } from '../../ui/words/homework.ts';
@@ -15,6 +14,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
+  import HomeworkProgress from './HomeworkProgress.svelte';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props {
@@ -82,17 +82,16 @@
   }
 </script>
 
-{#snippet deadline(until: number | null)}
-  {#if until !== null}{m.assign_until_time({ time: deadlineWords(until) })}{/if}
-{/snippet}
-
 {#snippet offer(title: string, about: string, draft: DraftView | null)}
+  {@const until = deadlineOf(draft?.until ?? null)}
   <div class="spread wrap-2">
     <div class="what">
       <p class="bold"><bdi>{title}</bdi></p>
       <p class="small muted">{about}</p>
       <p>
-        {#if mayEdit}{@render deadline(deadlineOf(draft?.until ?? null))}{:else}{m.draft_not_yours()}{/if}
+        {#if !mayEdit}{m.draft_not_yours()}{:else if until !== null}{m.assign_until_time({
+            time: deadlineWords(until),
+          })}{/if}
       </p>
     </div>
     {#if mayEdit}
@@ -122,15 +121,7 @@
   <section class="card pad-4 stack-2 breaks" aria-labelledby={uid}>
     <h2 class="heading-4" id={uid}>{m.homework_heading()}</h2>
     <div class="stack-2 no-gap" aria-live="polite">
-      {#each assigned as one (one.assignment)}
-        <p class="line-2">
-          <b><bdi>{homeworkTitle(one)}</bdi></b>
-          {#if isOpen(one, Date.now())}
-            <span class="chip soft-good"><Icon name="check" />{m.homework_assigned()}</span>
-            <span>{@render deadline(one.until)}</span>
-          {:else}<span class="chip">{m.homework_closed()}</span>{/if}
-        </p>
-      {/each}
+      {#if assigned.length > 0}<HomeworkProgress {model} {view} {assigned} />{/if}
     </div>
     <!-- An edit gives a draft a new id. Its line stays, so that the focus can return to it. -->
     {#each drafts as draft, at (at)}

@@ -51,7 +51,12 @@
         <span>
           <Badge {seat} />
           {#if member !== null}
-            <WallName {name} width={width / row.length - 1.1 * size} height={1.2 * size} most={0.7 * size} />
+            <WallName
+              {name}
+              width={(width - 0.4 * size) / row.length - 1.1 * size}
+              height={1.2 * size}
+              most={0.7 * size}
+            />
           {/if}
         </span>
       {/each}
@@ -108,6 +113,7 @@
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     height: 1.25em;
+    padding: 0 0.2em;
   }
   .camps span {
     display: flex;

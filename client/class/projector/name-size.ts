@@ -10,7 +10,7 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
 ];
 const LETTER = 0.7;
 /** A word longer than this is hyphenated if it does not fit. */
-const LONGEST = 11;
+const LONGEST = 18;
 /** The soft hyphen. It is visible only if the line breaks there. */
 export const PARTED = '\u00ad';
 const LINE = 1.15;

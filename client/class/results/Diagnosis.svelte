@@ -6,7 +6,6 @@
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import { sentences } from '../../ui/words/text.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -44,7 +43,7 @@
         </li>
       {/each}
     </ol>
-    <p class="small muted">{sentences([view.sittings !== undefined && m.diagnosis_sections(), m.diagnosis_scope()])}</p>
+    {#if view.sittings !== undefined}<p class="small muted">{m.diagnosis_sections()}</p>{/if}
     <AssignPractice {model} {view} {scope} />
   {/if}
 </section>

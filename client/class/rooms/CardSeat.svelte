@@ -77,7 +77,7 @@
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
     min-height: var(--seat-height);
-    padding: 1px 0;
+    padding: var(--seat-padding, 1px) 0;
     border: 1px solid transparent;
     border-radius: var(--r-control);
     background: none;

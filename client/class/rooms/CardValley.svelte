@@ -16,7 +16,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { m } from '../../platform/i18n/generated/messages.js';
   import RedCamp from '../../ui/board/RedCamp.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import { placeLetters } from './letter-places.ts';
@@ -34,16 +33,7 @@
   let { card, far, near, showsLetters, isLarge, children }: Props = $props();
 
   const { words, cast } = $derived(card.protocol);
-  const all = $derived(showsLetters ? card.letters : []);
-  /** The red army may hold a dozen at once, so they are only counted. */
-  const held = $derived(all.filter(({ isHeld }) => isHeld).length);
-  const letters = $derived(
-    placeLetters(
-      all.filter(({ isHeld }) => !isHeld),
-      far,
-      near,
-    ),
-  );
+  const letters = $derived(placeLetters(showsLetters ? card.letters.filter(({ isHeld }) => !isHeld) : [], far, near));
   const paths = $derived(
     letters.map(({ from, to }) => `M${from.x * WIDTH} ${from.y * HEIGHT}L${to.x * WIDTH} ${to.y * HEIGHT}`).join(''),
   );
@@ -75,7 +65,6 @@
       </span>
     </div>
   {/each}
-  {#if held > 0}<p class="held">{m.board_held({ count: held })}</p>{/if}
   <div class="words small">{@render children()}</div>
 </div>
 
@@ -132,14 +121,6 @@
   }
   .sealed {
     height: 0.55rem;
-  }
-  .held {
-    position: absolute;
-    top: 50%;
-    right: var(--s-2);
-    translate: 0 -50%;
-    color: var(--red-on-valley);
-    font-size: var(--card-text);
   }
   .words {
     display: grid;

@@ -83,12 +83,12 @@
 
 {#snippet button(action: Action, primary: boolean)}
   {@const isDone = done === action}
+  {@const isEmpty = action === 'hint' && note.trim() === ''}
   <button
     class={['button', { primary }]}
     aria-busy={busy === action}
-    aria-disabled={isDone}
-    disabled={action === 'hint' && note.trim() === ''}
-    onclick={() => void act(action)}
+    aria-disabled={isDone || isEmpty}
+    onclick={() => isEmpty || void act(action)}
   >
     {#if isDone}<Icon name="check" />{action === 'hint' ? m.people_hint_sent() : m.people_reminded()}
     {:else}{LABELS[action]()}{/if}

@@ -49,6 +49,8 @@
   const far = $derived(seats.map(({ seat }) => seat).filter(isAcceptor));
   const near = $derived(seats.map(({ seat }) => seat).filter((seat) => !isAcceptor(seat)));
   const troubled = $derived(people.filter(({ trouble, breaking }) => trouble !== null || breaking.length > 0).length);
+  /** The red army may hold a dozen letters at once, so they are only counted. */
+  const held = $derived(summary?.phase === 'playing' ? card.letters.filter(({ isHeld }) => isHeld).length : 0);
   const isOver = $derived(summary?.phase === 'over');
   const replay = $derived(isOver && review !== null && summary?.session ? replays(summary.session) : null);
   const line = $derived.by(() => {
@@ -132,6 +134,7 @@
   {#if !isCompact && !hidden.outcomes}
     <footer class="small muted">
       <p title={failure ?? line} data-cuts role={failure === null ? undefined : 'alert'}>{failure ?? line}</p>
+      {#if held > 0}<span class="fault-text">{m.board_held({ count: held })}</span>{/if}
       <GoalMark isMet={card.isGoalMet} />
       {#if replay !== null}
         <button
@@ -168,7 +171,8 @@
     --valley-height: 5rem;
   }
   .tall {
-    --valley-height: 14rem;
+    --valley-height: clamp(10rem, 100dvh - 34rem, 20rem);
+    --seat-padding: var(--s-2);
   }
   /* The road says what the seats hold. */
   .marches {
@@ -251,6 +255,12 @@
   .road {
     margin: 1.1rem 0;
     padding: 0 var(--s-2);
+  }
+  .tall .road {
+    margin: var(--s-6) 0;
+  }
+  .tall :is(header, footer) {
+    min-height: var(--touch);
   }
   footer {
     min-height: 1.75rem;

@@ -68,7 +68,8 @@
     {#if hasScreen}
       <div class="screen" role="group" aria-label={m.people_sees({ name })}>
         {#if board}{@render board(one)}{:else if card && seat && session}
-          {#key `${session} ${seat}`}<SeatMirror {model} {card} {session} {seat} />{/key}
+          {@const warning = trouble?.kind === 'errs' ? trouble.warning : undefined}
+          {#key `${session} ${seat}`}<SeatMirror {model} {card} {session} {seat} {warning} />{/key}
         {/if}
       </div>
     {/if}

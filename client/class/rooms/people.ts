@@ -3,7 +3,7 @@ import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts'
 import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DeskView, StuckOn, StudentOfClass, Warning } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -37,7 +37,7 @@ export type Trouble = { readonly ms: number } &
     | { readonly kind: 'covered'; readonly idle: boolean }
     | { readonly kind: 'outbids'; readonly over: Seat }
     /** The referee repeatedly objects to the student's attempts. */
-    | { readonly kind: 'errs'; readonly rule: RuleId }
+    | { readonly kind: 'errs'; readonly rule: RuleId; readonly warning?: Warning }
   );
 
 export interface Person {
@@ -129,8 +129,8 @@ function troubleAt(
 ): Trouble | null {
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
-    const { rule, since } = stuck;
-    return { kind: 'errs', rule, ms: room.now - since };
+    const { rule, since, warning } = stuck;
+    return { kind: 'errs', rule, ...(warning && { warning }), ms: room.now - since };
   }
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {

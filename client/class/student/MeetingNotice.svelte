@@ -16,7 +16,7 @@
   }
   let { code, card, as }: Props = $props();
 
-  const POLL_MS = 60_000;
+  const POLL_MS = 20_000;
 
   let isOn = $derived(card.meetingOn === true);
 
@@ -34,7 +34,7 @@
 
 <svelte:document onvisibilitychange={look} />
 
-<div role="status">
+<div class="sticky-top" role="status">
   {#if isOn}
     <Notice icon="person">
       {m.homework_meeting_on()}{sentenceGap()}<a class="bold" href={withBase(`/class/${code}`)}>

@@ -20,6 +20,7 @@
   const protocols = offeredProtocols();
   const uid = $props.id();
   const { marks, evidence } = $derived(work);
+  const { done, offered } = $derived(marks.activities);
   const [weakest] = $derived(marks.weakest);
   const graded = $derived(evidence.filter((one) => one.graded));
   const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
@@ -69,10 +70,10 @@
     <div>
       <dt class="bold">{m.grades_part()}</dt>
       <dd class="heading-6">{marks.participation}<span class="small quiet"> / 100</span></dd>
-      <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
+      <dd class="small muted">{m.marks_own_activities({ done, missed: offered - done })}</dd>
     </div>
   </dl>
-  {#if work.activities?.some(({ done }) => !done)}
+  {#if work.activities?.some((one) => !one.done)}
     <Fold heading={m.activity_own_missed()}><ActivityList activities={work.activities} /></Fold>
   {/if}
   {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}

@@ -97,7 +97,7 @@
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}
-    <button class="next button primary" aria-disabled={busy} onclick={next}>
+    <button class="button primary" aria-disabled={busy} onclick={next}>
       {m.practice_next()}
     </button>
   {/if}
@@ -106,11 +106,6 @@
 <style>
   .quiz {
     grid-template-columns: minmax(0, 1fr);
-  }
-  /* The explanation can be taller than a phone's screen. */
-  .next {
-    position: sticky;
-    bottom: var(--s-2);
   }
   .quiz :global(.question > .result) {
     scroll-margin-bottom: calc(var(--touch) + var(--s-4));

@@ -16,8 +16,14 @@
     aria-expanded={atSeat.isOpen}
     onclick={() => (atSeat.isOpen = !atSeat.isOpen)}
   >
-    <span class="lines" data-cuts data-words={words} data-secret={secret} style:--lines={secret === '' ? 3 : 2}></span>
-    <b>{count > 1 ? count : ''}<Icon name={atSeat.isOpen ? 'up' : 'down'} /></b>
+    <span
+      class="lines"
+      data-cuts
+      data-words={atSeat.isOpen ? m.board_notices({ count }) : words}
+      data-secret={secret}
+      style:--lines={secret === '' ? 3 : 2}
+    ></span>
+    <b>{count > 1 && !atSeat.isOpen ? count : ''}<Icon name={atSeat.isOpen ? 'up' : 'down'} /></b>
   </button>
 {/if}
 

@@ -1,6 +1,5 @@
 <script lang="ts" generics="View extends PlayerView, Command extends Move">
   import type { Move } from '../../../shared/engine/game/commands.ts';
-  import { isMistake } from '../../../shared/engine/game/verdict.ts';
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import { hintWords } from '../../ui/words/by-id.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -9,14 +8,14 @@
   /** Says why the last tap sent nothing. */
   let { submission }: { submission: Submission<View, Command> } = $props();
 
-  const { obstacle, objection } = $derived(submission);
+  const { obstacle, objection, warning } = $derived(submission);
 </script>
 
 {#key obstacle}
-  {#if objection !== null}
-    <p class:fault={isMistake(objection)} role="alert">
-      {#if objection.part}<b>{objection.part}</b> ·{/if}
-      {hintWords(objection)}
+  {#if warning !== undefined}
+    <p class:fault={warning.isMistake} role="alert">
+      {#if objection?.part}<b>{objection.part}</b> ·{/if}
+      {hintWords(warning)}
     </p>
   {:else if obstacle?.kind === 'refusal'}<p class="fault" role="alert">{refusalWords(obstacle.refused)}</p>
   {:else if obstacle?.kind === 'reminder'}<p role="alert">{obstacle.words()}</p>{/if}

@@ -202,6 +202,12 @@
     else show?.(isSent);
   }
 
+  // The instructor's hint takes the place of a warning, which is often why it was sent.
+  const sentId = $derived(sentHint.id);
+  $effect(() => {
+    if (sentId !== null) submission.dismiss();
+  });
+
   // Each hint that the instructor sends goes one step further, and it follows the desk until the player moves.
   $effect(() => {
     void [sentHint.id, topic];

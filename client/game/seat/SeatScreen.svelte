@@ -78,13 +78,15 @@
   let wasTouched = false;
 
   /** An open drawer shows the obstacle itself. */
-  const isStopped = $derived(submission.obstacle !== null && open === null);
+  const isStopped = $derived((submission.obstacle ?? submission.warning) !== undefined && open === null);
   const isWarning = $derived(isStopped && submission.isWarning);
 
   $effect.pre(() => {
     void meaning;
     untrack(() => submission.dismiss());
   });
+
+  $effect(() => play.warned?.(submission.warning));
 
   // A pause may bring a question, and an open drawer would cover it.
   $effect(() => {
@@ -100,7 +102,7 @@
     if (submission.made > 0) void backToDesk();
   });
   $effect(() => {
-    if (isWarning) void backToDesk();
+    if (isWarning && !isMirror) void backToDesk();
   });
   $effect(() => {
     void [meaning, play.view.count, isWarning];
@@ -186,7 +188,7 @@
       <!-- Chromium lays out a whole fieldset anew whenever one of its own children comes or goes. -->
       <div>{@render children()}</div>
     </fieldset>
-    {#if isWarning}<div class="choice"><Reconsider {submission} /></div>{/if}
+    {#if isWarning}<div class="choice" inert={isMirror}><Reconsider {submission} /></div>{/if}
     {#key meaning}<div class="settling"></div>{/key}
     {#key submission.stamped}
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}

@@ -5,8 +5,9 @@
 import { tick } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
 import { isBlocked, type HelpLevel } from '../../../shared/engine/game/header.ts';
-import type { Severity, RuleId } from '../../../shared/engine/game/verdict.ts';
+import { isMistake, type Severity, type RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
+import type { Warning } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { hintWords } from '../../ui/words/by-id.ts';
 import type { DeskProps } from './desk-props.ts';
@@ -34,7 +35,7 @@ type Obstacle<Command> =
   | { readonly kind: 'reminder'; readonly words: () => string };
 
 interface Desk<View extends PlayerView, Command extends Move> {
-  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused'>;
+  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused' | 'warning'>;
   readonly hintsOn: (view: View, command: Command) => readonly Hint[];
   /** A newcomer is guided, whatever the game's level. */
   readonly isGuided?: () => boolean;
@@ -122,9 +123,17 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     return (this.obstacle?.kind === 'objection' && this.obstacle.hints[0]) || null;
   }
 
+  /** The objection as the screen shows it. A mirror has its player's. */
+  get warning(): Warning | undefined {
+    const { obstacle, objection } = this;
+    if (obstacle?.kind !== 'objection' || objection === null) return this.#desk.props().warning;
+    const { sentence, facts } = objection;
+    return { sentence, facts, isMistake: isMistake(objection), blocks: obstacle.blocks };
+  }
+
   /** The player has to choose between going on and taking the move back. */
   get isWarning(): boolean {
-    return this.obstacle?.kind === 'objection' && !this.obstacle.blocks;
+    return this.warning?.blocks === false;
   }
 
   remind(words: () => string): void {

@@ -65,7 +65,7 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
     case 'unassigned':
       return m.book_unassigned();
     case 'ungraded':
-      return m.book_ungraded();
+      return m.upload_no_mark();
   }
 }
 

@@ -10,6 +10,7 @@ import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sit
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
 import { extensionOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
+import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
@@ -141,9 +142,12 @@ async function callerOf(
   return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, session);
 }
 
-/** Whether this student's own meeting is under way. An unknown reader may belong to any section. */
+/** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */
 function isMeetingFor(classroom: Classroom, record: StudentRecord | null): boolean {
   const { state, names } = classroom;
   const sections = record === null ? names.sections : [names.sectionOf(record.id)];
-  return isMeetingOn(state, classroom.now()) && !sections.some((section) => isGuest(sittingOf(state), section));
+  const { recess, since } = state.plan;
+  const isGathering = recess === false && since === null && classroom.presence.wasJustHere(INSTRUCTOR);
+  const isOn = isGathering || isMeetingOn(state, classroom.now());
+  return isOn && !sections.some((section) => isGuest(sittingOf(state), section));
 }

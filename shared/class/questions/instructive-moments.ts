@@ -225,7 +225,7 @@ function subjectOf(
   sameGame: () => readonly Candidate[],
 ): Pick<Found, 'question' | 'origin'> | null {
   const { game, rule, seq, upset } = candidate;
-  const { questionBefore, fallbacks } = protocol.teaching.discussing;
+  const { questionBefore, questionLike, fallbacks } = protocol.teaching.discussing;
   const concept = rule === null ? null : conceptOfRule([protocol], rule);
   const nearby = (upset === undefined ? [] : sameGame())
     .filter((one) => concept === null || (one.rule !== null && conceptOfRule([protocol], one.rule) === concept))
@@ -237,8 +237,10 @@ function subjectOf(
     if (question !== null) return { question, origin: originOf(turn, false) };
   }
   if (upset === undefined && (concept === null || tierOf(candidate) < TIERS.broken)) return null;
+  const seed = seedFor(`${seq}`);
+  const like = questionLike?.(game.header, game.events.slice(0, seq), candidate, seed);
   return {
-    question: newQuestion([protocol], concept ?? fallbacks[0], seedFor(`${seq}`)),
+    question: like ?? newQuestion([protocol], concept ?? fallbacks[0], seed),
     origin: originOf(candidate, true),
   };
 }

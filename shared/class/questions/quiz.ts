@@ -119,10 +119,11 @@ export function quizAtStep(
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
-/** Whether the student has more to answer of a ticket that they have begun, or that counts and that they have been shown. */
+/** Whether the student has more to answer of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
-  const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? length > 0);
+  const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
+  const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
   return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
 }
 

@@ -2,6 +2,7 @@
   import type { Component as AnyComponent } from 'svelte';
   import type { Names } from '../../../client/ui/words/named-cast.ts';
   import { provideCast } from '../../../client/ui/parts/cast.ts';
+  import { provideSentHint, type SentHint } from '../../../client/ui/parts/sent-hint.ts';
   import type { Named } from '../../../shared/engine/game/protocol-id.ts';
 
   /** Shows a component in a game whose players have these names. */
@@ -10,8 +11,11 @@
     names,
     Component,
     props,
-  }: { named?: Named; names: Names; Component: AnyComponent; props: object } = $props();
+    hint,
+  }: { named?: Named; hint?: SentHint; names: Names; Component: AnyComponent; props: object } = $props();
 
+  // svelte-ignore state_referenced_locally
+  if (hint) provideSentHint(hint);
   provideCast(
     () => named,
     () => names,

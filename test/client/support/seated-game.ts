@@ -64,14 +64,14 @@ export class SeatedGame {
   }
 
   /** Shows the desk. `names` are the players' names, by seat. */
-  async sit({ names = {}, ...further } = {}): Promise<this> {
+  async sit({ names = {}, hint = undefined, ...further } = {}): Promise<this> {
     const act = async (command) => {
       this.moves.push(command);
       return (await this.answerWith) ?? this.#decide(this.play.seat, command);
     };
     const props = { play: this.play, act, now: () => this.now, connected: true, paused: false, ...further };
     const cast = { named: this.play.header, names: new Map(Object.entries(names)) };
-    render(InCast, { ...cast, Component: this.#desk, props });
+    render(InCast, { ...cast, hint, Component: this.#desk, props });
     await settled();
     return this;
   }

@@ -65,7 +65,8 @@ export async function takeOver(player: LivePlayer, browser: Browser, options: Br
     player.token,
   ] as const);
   await person.page.goto(`/room/${player.code}`);
-  await person.button(/^(That’s me|是我)$/).click();
+  // On a phone, the notice may be folded into the seat's bar.
+  await person.page.getByText(/^(That’s me|是我)$/).dispatchEvent('click');
   await expect(person.desk).toBeVisible();
   return person;
 }

@@ -220,6 +220,17 @@ test('a mistake whose position makes no question gets a generated one on its con
   expect([origin?.similar, question.concept]).toEqual([true, 'unreliable']);
 });
 
+test('a general’s mistake after a slip in the notebook is asked about with the same seat and letter', () => {
+  const unwritten = exchange('P2', 'A2', 2, null).map((one) =>
+    'notebook' in one ? { ...one, notebook: { promised: 1, accepted: null } } : one,
+  );
+  const game = gameOf('slip', [...OPENING, ...unwritten, ...exchange('P1', 'A2', 1, '06:00')]);
+  const { origin, question } = listOf([game]).find((one) => one.question.concept === 'accepting');
+  expect(origin).toMatchObject({ seat: 'A2', similar: true });
+  expect(question.position).toMatchObject({ seat: 'A2', letters: [{ n: 1, value: '06:00' }] });
+  expect(question.explanation.reason).toEqual({ code: 'lower', n: 1, promised: 2 });
+});
+
 test('a mistake by a student comes before one by a bot', () => {
   const bots = { ...OWN_VALUE, session: 'bots', students: new Map() };
   expect(pick([bots, OWN_VALUE]).origin?.session).toBe('own-value');

@@ -104,13 +104,13 @@
     {/each}
     {#each concepts as concept (concept)}
       {@const count = marks?.byConcept[concept]}
-      {@const weak = marks?.weakest.includes(concept) === true}
-      <td class:weak={weak && count !== undefined}>
+      <td>
         {#if count !== undefined}
           {@const said = { ...count, name: row.name ?? '', concept: conceptWords(concept) }}
           <button
             tabindex="-1"
-            aria-label={weak ? m.marks_cell_weakest(said) : m.marks_cell(said)}
+            class:low={count.right < count.asked / 2}
+            aria-label={m.marks_cell(said)}
             onclick={() => oncell(row, column, concept)}
           >
             {count.right}/{count.asked}
@@ -130,10 +130,3 @@
     </b>{sentenceGap()}{homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
   {/if}
 </p>
-
-<style>
-  td.weak {
-    box-shadow: inset 0 0 0 2px var(--ink-2);
-    font-weight: 700;
-  }
-</style>

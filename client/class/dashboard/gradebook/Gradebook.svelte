@@ -243,7 +243,8 @@
       <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
         {#snippet cells(row: GradebookRow)}
           {#each averaged as mark (mark)}
-            <td class="average"><b class="figure">{averageOf(shown, row, mark) ?? '–'}</b></td>
+            {@const average = averageOf(shown, row, mark)}
+            <td class="average" class:low={(average ?? 100) < 50}><b class="figure">{average ?? '–'}</b></td>
           {/each}
           {#each shown.columns as column, i (column.id)}
             <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />

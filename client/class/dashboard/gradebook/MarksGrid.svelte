@@ -193,6 +193,14 @@
     display: inline-block;
     min-width: 1.9em;
   }
+  /* Under half. */
+  table :global(.low) {
+    border-radius: 4px;
+    background: var(--away-soft);
+    box-shadow: inset 3px 0 var(--away);
+    color: var(--away);
+    font-weight: 700;
+  }
   table :global(.remark) {
     font-size: min(1em, var(--text-1));
   }

@@ -3,6 +3,8 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { listed } from '../../../ui/words/text.ts';
+  import HomeworkProgress from '../../homework/HomeworkProgress.svelte';
+  import { homeworkAfter } from '../../meetings/term.ts';
   import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import JoinPanel from '../../steps/arrive/JoinPanel.svelte';
@@ -11,7 +13,7 @@
   import { nextPress, type Meeting } from './next-press.ts';
   import PlanChoice from './PlanChoice.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
-  import { isShortPlan, leadsWithPlan } from './just-play.ts';
+  import { isShortPlan } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
@@ -26,7 +28,8 @@
   const { steps } = $derived(view.agenda);
   const mayEdit = $derived(model.may('co-instructor'));
   const summary = $derived(view.meetings[view.meeting - 1]);
-  const isPrepared = $derived(leadsWithPlan(view));
+  const isPrepared = $derived(!isShortPlan(steps));
+  const assigned = $derived(homeworkAfter(view, view.meeting - 1).filter((one) => 'assignment' in one));
   const next = $derived(nextPress({ model, view, protocol }));
 
   function begin({ detail }: MouseEvent): void {
@@ -44,7 +47,7 @@
         <p class="bold breaks">{meetingTitle(view, summary)}</p>
       {/if}
       <p class="small muted breaks">
-        {mayEdit && isShortPlan(steps) ? m.teach_choose() : listed([...new Set(steps.slice(1).map(titleOf))])}
+        {mayEdit && !isPrepared ? m.teach_choose() : listed([...new Set(steps.slice(1).map(titleOf))])}
       </p>
       {#if view.revisit.length > 0}
         <p class="small">{m.term_revisit({ concepts: view.revisit.map(conceptWords).join(m.list_comma()) })}</p>
@@ -68,6 +71,7 @@
   </div>
   <div class="here stack-3">
     <WhoIsHere {model} {view} />
+    {#if assigned.length > 0}<div class="card pad-4 stack-2"><HomeworkProgress {model} {view} {assigned} /></div>{/if}
     <RehearseButton {view} />
   </div>
 </div>

@@ -3,7 +3,6 @@ import { BATTLE_PLANS, PLANS, preparedPlans, type Agenda, type Step } from '../.
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
-import { tabMemory } from '../../../platform/browser/storage.ts';
 import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/meeting-list.ts';
 import { viewsOf } from '../../steps/table.ts';
 import type { Meeting } from './next-press.ts';
@@ -63,15 +62,6 @@ export function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeti
 /** Until the instructor has chosen between playing and teaching, or has made the plan their own, its bar stays away. */
 export const leadsWithOffers = (meeting: Meeting): boolean =>
   isGathering(meeting.view) && meeting.model.may('co-instructor') && isUntouched(meeting);
-
-/** Starting a new class's only meeting from the Meetings tab changes nothing on the server, so the browser's tab remembers it. */
-export const notePlanned = ({ code }: DeskView): void => void tabMemory.remember(`planned/${code}`, 'yes');
-
-/** Whether the instructor has come to teach the plan rather than just to play. */
-export function leadsWithPlan({ code, meeting, meetings, agenda }: DeskView): boolean {
-  if (typeof meetings[meeting - 1]?.topic === 'string' || tabMemory.recall(`planned/${code}`) !== null) return true;
-  return meetings.length > 1 && !isShortPlan(agenda.steps);
-}
 
 /** The plan in which this game follows the arrival. */
 export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly Step[] {

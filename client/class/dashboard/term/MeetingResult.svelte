@@ -5,30 +5,32 @@
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
+  import type { Understanding } from './results.ts';
 
   /** How well a meeting was understood, and the concept that the most students missed. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     meeting: number;
-    mean: number | null;
+    understanding: Understanding | null;
     /** A term has many meetings, so their requests take turns. */
     inTurn: <Result>(task: () => Promise<Result>) => Promise<Result>;
   }
-  let { model, view, meeting, mean, inTurn }: Props = $props();
+  let { model, view, meeting, understanding, inTurn }: Props = $props();
 
   const fetched = new Fetched(
     () => inTurn(() => model.request('marks', { scope: { meeting } })),
-    () => [mean, meeting === view.meeting && view.agenda.at, model.status.state].join(),
+    () => [understanding?.mean, meeting === view.meeting && view.agenda.at, model.status.state].join(),
     { pause: () => 5000 },
   );
   const hardest = $derived(fetched.answer?.diagnosis[0]);
 </script>
 
-{#if mean !== null}<p>
-    <span class="label small muted">{m.meetings_understanding()}</span> <b>{m.meetings_mean({ mean })}</b>
+{#if understanding !== null}<p>
+    <span class="label small muted">{m.meetings_understanding()}</span> <b>{m.meetings_mean(understanding)}</b>
+    <span class="small muted">{m.meetings_marked(understanding)}</span>
   </p>
-  <Meter part={mean} whole={100} />{/if}
+  <Meter part={understanding.mean} whole={100} />{/if}
 {#if hardest !== undefined && hardest.missedBy.length >= hardest.students / 4}
   <span class="small muted">{m.meetings_revisit({ concept: conceptWords(hardest.concept) })}</span>
 {/if}

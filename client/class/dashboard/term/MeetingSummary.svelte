@@ -25,7 +25,7 @@
   const { meeting, section } = $derived(sitting);
   const book = $derived(gradebook.answer?.gradebook ?? null);
   const came = $derived(book && attendanceAt(book, sitting));
-  const mean = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
+  const understanding = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
   const games = $derived(view.played.filter((one) => one.meeting === meeting && (one.section ?? null) === section));
   const topic = $derived(view.meetings[meeting - 1]?.topic);
 
@@ -75,7 +75,9 @@
     {#if games.length > 0}
       {@render total(games.length, m.summary_games({ count: games.length }), `meetings&meeting=${meeting}`)}
     {/if}
-    {#if mean !== null}{@render total(m.meetings_mean({ mean }), m.summary_understanding(), 'marks')}{/if}
+    {#if understanding !== null}
+      {@render total(m.meetings_mean(understanding), m.summary_understanding(understanding), 'marks')}
+    {/if}
   </ul>
   {#key meeting}<HomeworkOffer {model} {view} {meeting} leads={hasJustEnded} />{/key}
   <Diagnosis {model} {view} scope={{ meeting }} />

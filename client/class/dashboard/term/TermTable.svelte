@@ -16,7 +16,6 @@
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
-  import { notePlanned } from '../plan/just-play.ts';
   import AssignmentDialog from './AssignmentDialog.svelte';
   import HomeworkCell from './HomeworkCell.svelte';
   import MeetingResult from './MeetingResult.svelte';
@@ -88,7 +87,6 @@
     if (jumpsAhead && (await model.teach({ type: 'move-meeting', meeting: String(key), before: first })) !== null)
       return;
     if ((await model.teach({ type: 'hold-meeting', from, meeting, section })) !== null) return;
-    notePlanned(view);
     onteach();
   }
 
@@ -153,7 +151,7 @@
     <td class="result">
       {#if hasBegun && book !== null}
         <div class="stack-1">
-          <MeetingResult {model} {view} {meeting} mean={understandingAt(book, meeting)} {inTurn} />
+          <MeetingResult {model} {view} {meeting} understanding={understandingAt(book, meeting)} {inTurn} />
         </div>
       {/if}
     </td>

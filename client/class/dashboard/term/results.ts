@@ -28,18 +28,25 @@ export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting):
   return own.some((state) => state === 'ungraded' || state === 'pending') && states(absent).includes('missing');
 }
 
+export interface Understanding {
+  readonly mean: number;
+  /** How many students it covers. After a ticket that was cut short, they are only the fastest. */
+  readonly count: number;
+}
+
 /** The mean of those who have an understanding mark, so absences don't lower it. */
-export function understandingAt(book: Gradebook, meeting: number): number | null {
+export function understandingAt(book: Gradebook, meeting: number): Understanding | null {
   const index = columnOf(book, meeting);
   if (index === -1) return null;
   const marks = enrolled(book)
     .map((row): Cell => cellOf(book, row, index, 'understanding'))
     .flatMap(({ state, grade }) => (['marked', 'overridden', 'incomplete'].includes(state) ? (grade ?? []) : []));
-  return marks.length === 0 ? null : Math.round(marks.reduce((sum, mark) => sum + mark) / marks.length);
+  const count = marks.length;
+  return count === 0 ? null : { mean: Math.round(marks.reduce((sum, mark) => sum + mark) / count), count };
 }
 
-/** How many of the students who were given it have finished its worksheet, or a game. `book` must have the whole class. */
-export function progressOf(book: Gradebook, assignment: AssignmentView): Share | null {
+/** How many of the students who were given it have begun, and have finished its worksheet or a game. `book` must have the whole class. */
+export function progressOf(book: Gradebook, assignment: AssignmentView): (Share & { readonly begun: number }) | null {
   const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
   if (index === -1) return null;
   const given = enrolled(book)
@@ -47,5 +54,5 @@ export function progressOf(book: Gradebook, assignment: AssignmentView): Share |
     .filter(({ state }) => state !== 'unassigned');
   // A game may be played many times, so its attempts would count a student twice.
   const begun = given.filter(({ computed }) => computed !== null).length;
-  return { count: Math.min(begun, assignment.scored), all: given.length };
+  return { count: Math.min(begun, assignment.scored), all: given.length, begun };
 }

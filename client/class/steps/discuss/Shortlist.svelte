@@ -14,6 +14,7 @@
   import { offeredProtocols } from '../../../protocol.ts';
   import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
   import PositionView from '../../../learning/questions/PositionView.svelte';
+  import Fitted from '../../../ui/parts/Fitted.svelte';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { answerWords, explanationWords, questionWords } from '../../../learning/questions/words.ts';
   import { moverWords, originWords } from '../../../ui/words/discussion.ts';
@@ -73,11 +74,13 @@
   /** Moments often share a reason or a concept, so the title also says where each one happened. */
   function titleOf(entry: ShortlistEntry): string {
     const { question, origin } = entry;
-    const where = origin === null ? [] : [placeWords(entry), protocol.cast.label(origin.seat)];
+    const where = origin === null || origin.similar ? [] : [placeWords(entry), protocol.cast.label(origin.seat)];
     return [question.concept && conceptWords(question.concept), where.join(m.list_comma())].filter(Boolean).join(' · ');
   }
 
-  function reasonWords({ upset, origin, erring }: ShortlistEntry): string {
+  function reasonWords(entry: ShortlistEntry): string {
+    const { upset, origin, erring } = entry;
+    if (origin?.similar) return m.discuss_why_similar({ place: placeWords(entry) });
     if (upset !== null) return upset === 'split' ? m.discuss_why_split() : m.discuss_why_alone();
     if (origin === null) return m.discuss_why_generated();
     if (origin.what === 'staged') return m.discuss_why_staged();
@@ -123,7 +126,7 @@
     {#if chosen !== undefined}
       {@const { question, origin, game } = chosen}
       <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
-        {#if game !== null}
+        {#if game !== null && !origin?.similar}
           {@const part = replayOf(protocolIn(played, view.settings.room))}
           {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
           <p class="small muted">{outcome}</p>
@@ -135,8 +138,14 @@
             <p class="small muted">{sentences([originWords(origin), !hidden.names && moverWords(origin, view)])}</p>
           {/if}
         {/if}
-        {#key chosen.id}<PositionView {question} onRoad={isOnRoad(origin)} />{/key}
-        <OptionStamps {question} key={showsAnswers ? question.key : undefined} lettered />
+        <div class="position">
+          <Fitted reflows>
+            <div class="stack-2">
+              {#key chosen.id}<PositionView {question} onRoad={isOnRoad(origin)} />{/key}
+              <OptionStamps {question} key={showsAnswers ? question.key : undefined} lettered />
+            </div>
+          </Fitted>
+        </div>
       </section>
     {/if}
   </div>
@@ -152,6 +161,10 @@
     @media (min-width: 75rem) {
       grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     }
+  }
+  /* The options stay above the plan's bar. */
+  .position {
+    height: max(24rem, 100dvh - 21.5rem);
   }
   label {
     display: flex;

@@ -56,6 +56,8 @@
     gap: var(--s-3) var(--s-5);
   }
   .stage {
+    width: 100%;
+    max-height: max(16rem, 100dvh - 20rem);
     aspect-ratio: 8 / 7;
     contain: size;
   }

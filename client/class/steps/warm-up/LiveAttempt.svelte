@@ -25,8 +25,11 @@
   {attempt}
   onstep={(at: number) => (paused = at < attempt.moves.length ? { ...attempt, at } : null)}
 >
-  <button class="button" disabled={attempt.moves.length === 0} onclick={() => onproject(attempt)}>
+  <button
+    class="button"
+    aria-disabled={attempt.moves.length === 0}
+    onclick={() => attempt.moves.length > 0 && onproject(attempt)}
+  >
     {m.attempts_project()}
   </button>
 </AttemptPlayer>
-<p class="small muted">{paused ? m.attempts_paused() : m.attempts_live()}</p>

@@ -30,7 +30,7 @@
 </script>
 
 {#if shown && name !== null}
-  <Notice icon="person" kind="first">
+  <Notice icon="person">
     <span class="breaks">{m.class_waiting_as()} <b><bdi>{name}</bdi></b></span>
     {#snippet action()}
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>

@@ -26,6 +26,7 @@ export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   tableIn: (record, verdict) => tableIn(record as SessionRecord, verdict),
   isMistake: (rule) => isToDiscuss({ rule: rule as RuleId, severity: severityOf(rule as RuleId) }),
   questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
+  questionLike: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed, true),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
 };
 

@@ -38,16 +38,24 @@ const MAX_HISTORY = 8;
 
 type Drafted = readonly [Concept, Draft] | null;
 
-/** `before`: the events before the move. Null if no fair question fits the position. */
+/**
+ * `before`: the events before the move. `mendsNotebook`: a general's notebook is imagined to agree with their replies.
+ * Null if no fair question fits the position.
+ */
 export function questionBefore(
   header: GameHeader,
   before: readonly GameEvent[],
   turn: Turn,
   seed: string,
+  mendsNotebook = false,
 ): Question | null {
   if (header.letters === 'announcements') return null;
   const { referee } = fold(header, before);
   const { seat } = turn;
+  if (mendsNotebook && !isProposer(seat)) {
+    const general = generalIn(referee, seat);
+    general.notebook = { promised: general.acceptor.promised, accepted: general.acceptor.accepted };
+  }
   const position = positionFrom(header, seat, lettersOf(referee, before, seat), knowledgeOf(referee, seat));
   const drafted = draftOf(referee, position, turn, header.wishes);
   if (drafted === null) return null;

@@ -79,10 +79,10 @@ test('what counts is a number and what doesn’t is a word, below the class’s 
   await open();
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
-    ['Ann', '85', '90 was 33 · note', 'Excused', 'Ungraded', '80'],
-    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Zoe', '0', '0 Absent', '0 Absent', 'Ungraded', 'Not due'],
+    ['Ann', '85', '90 was 33 · note', 'Excused', 'No mark', '80'],
+    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
+    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
+    ['Zoe', '0', '0 Absent', '0 Absent', 'No mark', 'Not due'],
   ]);
   await type('Find a student', 'ann');
   expect(means()).toEqual(['Class mean', '21', '23', '0', '', '80']);

@@ -1,7 +1,6 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
+import { fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { notePlanned } from '../../../../client/class/dashboard/plan/just-play.ts';
 import TeachTab from '../../../../client/class/dashboard/plan/TeachTab.svelte';
 import { BATTLE_PLANS, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
@@ -96,15 +95,9 @@ describe('just playing', () => {
 });
 
 describe('teaching a meeting', () => {
-  test('a meeting that was started from the Meetings tab leads with its plan', () => {
-    const filled = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
-    const { view } = arrive();
-    expect(filled()).toEqual(['Start a battle']);
-    cleanup();
-    notePlanned(view);
+  test('a new class leads with its plan', () => {
     arrive();
-    sessionStorage.clear();
-    expect(filled()).toEqual(['Start briefing']);
+    expect([...document.querySelectorAll('.primary')].map((one) => one.textContent.trim())).toEqual(['Start briefing']);
   });
 
   test('another protocol comes with a plan that is prepared for it, under new ids', async () => {

@@ -42,5 +42,5 @@ test('a name is broken where it can be: after a hyphen or a space, before a capi
   expect(piecesOf('Bernadette-Charlotte')).toEqual(['Bernadette-', 'Charlotte']);
   expect(piecesOf('MaximilianTheFirst')).toEqual(['Maximilian', 'The', 'First']);
   expect(piecesOf('Wolfeschlegelsteinhausen')).toEqual([`Wolfeschlegels${PARTED}`, 'teinhausen']);
-  expect(piecesOf('Konstantina Papadopoulou')).toEqual(['Konstantina ', `Papado${PARTED}`, 'poulou']);
+  expect(piecesOf('Konstantina Papadopoulou')).toEqual(['Konstantina ', 'Papadopoulou']);
 });

@@ -262,7 +262,8 @@ test('a student who asks to come in again with the same token is the same studen
 
 test('the desk sees what rule stops a student again and again, and nobody else does', async () => {
   const [one, other] = await studentsAt(server, code, 2);
-  const on = { session: 'a-game', rule: 'O4', since: 1000 } as const;
+  const warning = { sentence: 'O4', facts: { highest_time: '07:00', highest_n: 2 }, isMistake: true, blocks: false };
+  const on = { session: 'a-game', rule: 'O4', since: 1000, warning } as const;
   const stuck = () => instructor.desk.students.map((student) => student.stuck);
   expect(await one?.request('stuck', { on })).toEqual({ ok: true });
   await instructor.until(() => stuck().includes(undefined) && stuck()[0] !== undefined, 'what stops the student');

@@ -119,6 +119,19 @@ describe('a meeting’s scheme', () => {
   });
 });
 
+test.each([
+  [TODAY, 1],
+  [EARLIER, 0],
+])('with %j, a short ticket leaves %i at its first question in the wrap-up', async (asked, finishing) => {
+  const term = await classWith('ticket');
+  const ann = await term.attend('Ann');
+  await next(term, asked);
+  await term.study(ann, { type: 'pose' });
+  await term.teach({ type: 'go', from: 1, to: 2 });
+  expect((await term.desk()).ticket.finishing).toBe(finishing);
+  expect((await term.enter(ann)).quiz === null).toBe(finishing === 0);
+});
+
 describe('a latecomer', () => {
   /** Ann votes and leaves, Bo comes for the ticket, and Cy looks in at the wrap-up. */
   async function meeting(asked) {

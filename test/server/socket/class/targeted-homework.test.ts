@@ -177,3 +177,14 @@ test('its page knows when a meeting is under way, and doesn’t make the student
   term.now += DAY;
   expect(await isOn()).toBeUndefined();
 });
+
+test('its page knows when the instructor has opened the next meeting', async () => {
+  await term.assign();
+  await term.step('ticket');
+  await term.teach({ type: 'next-meeting', from: 1, recess: true });
+  const isOn = async () =>
+    accepted(await term.phone.request('assignment', { code: term.code, assignment: 1 })).assignment.meetingOn;
+  expect(await isOn()).toBeUndefined();
+  await term.hold(2, null);
+  expect(await isOn()).toBe(true);
+});

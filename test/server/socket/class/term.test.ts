@@ -222,10 +222,10 @@ test('the term’s table follows two sections through a meeting and its homework
   await term.homework(1, { name: 'Bo' }, [true]);
   const book = await term.book();
   expect(attendanceAt(book, { meeting: 1, section: 'Mon' })).toEqual({ count: 2, all: 3 });
-  expect(understandingAt(book, 1)).toBe(50);
-  expect(progressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4 });
+  expect(understandingAt(book, 1)).toEqual({ mean: 50, count: 2 });
+  expect(progressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
   await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
-  expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4 });
+  expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
 });
 
 test('a sitting that ends with who meets next left open uses up no prepared meeting, and makes nobody absent', async () => {

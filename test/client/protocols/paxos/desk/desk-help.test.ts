@@ -1,5 +1,6 @@
 /** What a Paxos desk says at each level of help, and what it reports about the help that a player needed. */
 import { cleanup } from '@testing-library/svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import { afterEach, describe, expect, test } from 'vitest';
 import { stumbles } from '../../../../../shared/wire/stumbles.ts';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
@@ -25,6 +26,33 @@ describe('a warning', () => {
     game.answer('A2');
     await settled();
     expect([warning(), game.moves]).toEqual(['', []]);
+  });
+
+  test('gives way to the instructor’s hint', async () => {
+    const sent = new SvelteMap();
+    const hint = {
+      note: 'What have you promised?',
+      noteOnly: true,
+      get id() {
+        return sent.get('id') ?? null;
+      },
+    };
+    await asked('coached').sit({ hint });
+    await tap('Refuse');
+    sent.set('id', 1);
+    await settled();
+    expect([warning(), prompt()]).toEqual(['', expect.stringContaining(hint.note)]);
+  });
+
+  test('is mirrored for the instructor for as long as it is shown', async () => {
+    const [game, shown] = [asked('coached'), []];
+    game.play.warned = (one) => shown.push(one);
+    await game.sit();
+    await tap('Refuse', m.letter_fix());
+    expect(shown.at(-1)).toBeUndefined();
+    cleanup();
+    await asked('coached').sit({ isMirror: true, warning: shown.find(Boolean) });
+    expect(warning()).toBe(m.remark_L1({ n: 1 }));
   });
 
   test('asks for no report that the desk lacks, even after a slip in the notebook', async () => {

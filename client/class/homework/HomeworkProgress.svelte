@@ -1,0 +1,32 @@
+<script lang="ts">
+  import { homeworkColumn } from '../../../shared/class/marks/gradebook.ts';
+  import { isOpen } from '../../../shared/class/state/assignments.ts';
+  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
+  import { withBase } from '../../platform/browser/base.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { deadlineWords } from '../../ui/words/dates.ts';
+  import { homeworkTitle } from '../../ui/words/homework.ts';
+  import { watchGradebook } from '../dashboard/gradebook/watch-gradebook.svelte.ts';
+  import { progressOf } from '../dashboard/term/results.ts';
+  import type { ClassModel } from '../model/class-model.svelte.ts';
+
+  /** How far the class has got with these assignments. Each title leads to its results. */
+  let { model, view, assigned }: { model: ClassModel; view: DeskView; assigned: readonly AssignmentView[] } = $props();
+
+  const gradebook = watchGradebook(
+    () => model,
+    () => view,
+  );
+</script>
+
+{#each assigned as one (one.assignment)}
+  {@const progress = gradebook.answer && progressOf(gradebook.answer.gradebook, one)}
+  <p class="line-1-2 breaks">
+    <a class="bold" href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumn(one.assignment)}`)}>
+      <bdi>{homeworkTitle(one)}</bdi>
+    </a>
+    <span class="chip soft-good">{progress?.begun ? m.homework_progress(progress) : m.homework_assigned()}</span>
+    {#if !isOpen(one, Date.now())}<span>{m.homework_closed()}</span>
+    {:else if one.until !== null}<span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>{/if}
+  </p>
+{/each}
