@@ -91,7 +91,7 @@ async function sit({ settings }: Game, seat: Seat): Promise<Page> {
   const page = await newPhone();
   await page.addInitScript(`localStorage.setItem('room/${code}', '${token}')`);
   await page.goto(`http://127.0.0.1:${server.port}/room/${code}`);
-  await page.getByRole('button', { name: 'That’s me' }).click();
+  await page.getByText('That’s me').dispatchEvent('click');
   await page.locator('.desk').waitFor();
   return page;
 }

@@ -4,23 +4,25 @@
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
-  import { watchGradebook } from '../dashboard/gradebook/watch-gradebook.svelte.ts';
-  import { progressOf } from '../dashboard/term/results.ts';
+  import { progressOf } from '../meetings/term.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
 
   /** How far the class has got with these assignments. Each title leads to its results. */
   let { model, view, assigned }: { model: ClassModel; view: DeskView; assigned: readonly AssignmentView[] } = $props();
 
-  const gradebook = watchGradebook(
-    () => model,
-    () => view,
+  const fetched = new Fetched(
+    () => model.request('gradebook', {}),
+    () => JSON.stringify([view.assignments, view.marking, view.records.changes, model.status.state]),
+    { pause: () => 5000 },
   );
+  const book = $derived(fetched.answer?.gradebook);
 </script>
 
 {#each assigned as one (one.assignment)}
-  {@const progress = gradebook.answer && progressOf(gradebook.answer.gradebook, one)}
+  {@const progress = book && progressOf(book, one)}
   <p class="line-1-2 breaks">
     <a class="bold" href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumn(one.assignment)}`)}>
       <bdi>{homeworkTitle(one)}</bdi>
@@ -30,3 +32,9 @@
     {:else if one.until !== null}<span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>{/if}
   </p>
 {/each}
+
+<style>
+  a {
+    color: inherit;
+  }
+</style>

@@ -1,4 +1,5 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
+import { cellOf, homeworkColumn, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { KEEP_DAYS, type ClassCommand, type KeepDays } from '../../../shared/class/model/commands.ts';
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
@@ -104,4 +105,20 @@ export function periodForTerm(
   if (chosen !== null || needed <= over) return null;
   const longer = KEEP_DAYS.filter((days) => days > over && days <= most);
   return longer.find((days) => days >= needed) ?? longer.at(-1) ?? null;
+}
+
+/** How many of the students who were given it have begun, and have finished its worksheet or a game. `book` must have the whole class. */
+export function progressOf(
+  book: Gradebook,
+  assignment: AssignmentView,
+): Record<'count' | 'all' | 'begun', number> | null {
+  const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
+  if (index === -1) return null;
+  const given = book.rows
+    .filter(({ dropped }) => !dropped)
+    .map((row) => cellOf(book, row, index, 'participation'))
+    .filter(({ state }) => state !== 'unassigned');
+  // A game may be played many times, so its attempts would count a student twice.
+  const begun = given.filter(({ computed }) => computed !== null).length;
+  return { count: Math.min(begun, assignment.scored), all: given.length, begun };
 }

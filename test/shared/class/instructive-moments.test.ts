@@ -224,8 +224,11 @@ test('a general’s mistake after a slip in the notebook is asked about with the
   const unwritten = exchange('P2', 'A2', 2, null).map((one) =>
     'notebook' in one ? { ...one, notebook: { promised: 1, accepted: null } } : one,
   );
-  const game = gameOf('slip', [...OPENING, ...unwritten, ...exchange('P1', 'A2', 1, '06:00')]);
-  const { origin, question } = listOf([game]).find((one) => one.question.concept === 'accepting');
+  const events = [...OPENING, ...unwritten, ...exchange('P1', 'A2', 1, '06:00').slice(0, 2)];
+  const [{ source }] = stoppedAt('A2', { type: 'answer', re: 'A2 1 06:00' }, 'G3').stopped;
+  const stopped = [{ student: 's9', source: { ...source, seq: SEATS.length + events.length } }];
+  const game = { ...gameOf('slip', events), stopped };
+  const { origin, question } = listOf([game]).find((one) => one.origin?.what === 'stopped');
   expect(origin).toMatchObject({ seat: 'A2', similar: true });
   expect(question.position).toMatchObject({ seat: 'A2', letters: [{ n: 1, value: '06:00' }] });
   expect(question.explanation.reason).toEqual({ code: 'lower', n: 1, promised: 2 });

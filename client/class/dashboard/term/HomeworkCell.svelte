@@ -4,8 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
-  import type { HomeworkView } from '../../meetings/term.ts';
-  import { progressOf } from './results.ts';
+  import { progressOf, type HomeworkView } from '../../meetings/term.ts';
 
   /** A meeting's homework, each with its state in one line. */
   interface Props {

@@ -1,7 +1,6 @@
-/** Sums up a meeting or a homework from the gradebook, so that the two tabs can't disagree. */
-import { cellOf, homeworkColumn, type Cell, type Gradebook } from '../../../../shared/class/marks/gradebook.ts';
+/** Sums up a meeting from the gradebook, so that the two tabs can't disagree. */
+import { cellOf, type Cell, type Gradebook } from '../../../../shared/class/marks/gradebook.ts';
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
-import type { AssignmentView } from '../../../../shared/wire/class-view.ts';
 import { inSection } from '../../meetings/sections.ts';
 import { cameTo, columnOf } from '../gradebook/attendance.ts';
 
@@ -43,16 +42,4 @@ export function understandingAt(book: Gradebook, meeting: number): Understanding
     .flatMap(({ state, grade }) => (['marked', 'overridden', 'incomplete'].includes(state) ? (grade ?? []) : []));
   const count = marks.length;
   return count === 0 ? null : { mean: Math.round(marks.reduce((sum, mark) => sum + mark) / count), count };
-}
-
-/** How many of the students who were given it have begun, and have finished its worksheet or a game. `book` must have the whole class. */
-export function progressOf(book: Gradebook, assignment: AssignmentView): (Share & { readonly begun: number }) | null {
-  const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
-  if (index === -1) return null;
-  const given = enrolled(book)
-    .map((row) => cellOf(book, row, index, 'participation'))
-    .filter(({ state }) => state !== 'unassigned');
-  // A game may be played many times, so its attempts would count a student twice.
-  const begun = given.filter(({ computed }) => computed !== null).length;
-  return { count: Math.min(begun, assignment.scored), all: given.length, begun };
 }

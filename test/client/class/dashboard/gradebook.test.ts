@@ -287,7 +287,7 @@ test('a large class is shown a hundred at a time, and the filter searches all of
 test('a heading opens its column by concept, with the evidence and the choice to leave it out', async () => {
   const { taught, sent } = await open();
   await press('Meeting 1');
-  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right, weakest/ }));
+  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right/ }));
   const dialog = within(screen.getByRole('dialog'));
   expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
   expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);

@@ -1,4 +1,4 @@
-import { fireEvent, render, screen, waitFor } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import TeachTab from '../../../../client/class/dashboard/plan/TeachTab.svelte';

@@ -33,7 +33,7 @@ describe.each(
 });
 
 test('a long name stands the larger the higher its cell is', () => {
-  const sizes = [30, 60, 120].map((height) => nameSize('Christophorus Maximilian', 180, height, 60));
+  const sizes = [30, 60, 120].map((height) => nameSize('Maria del Carmen de la Fuente Ortega', 180, height, 60));
   expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
   expect(Math.min(...sizes.map((size, i) => size / (sizes[i - 1] ?? 1)))).toBeGreaterThan(1.1);
 });

@@ -2,10 +2,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   attendanceAt,
-  progressOf,
   sparesAbsentees,
   understandingAt,
 } from '../../../../client/class/dashboard/term/results.ts';
+import { progressOf } from '../../../../client/class/meetings/term.ts';
 import { weekAfter } from '../../../../client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, standingOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
 import { isBehind } from '../../../../shared/class/marks/gradebook.ts';
