@@ -1,10 +1,6 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import {
-  attendanceAt,
-  sparesAbsentees,
-  understandingAt,
-} from '../../../../client/class/dashboard/term/results.ts';
+import { attendanceAt, sparesAbsentees, understandingAt } from '../../../../client/class/dashboard/term/results.ts';
 import { progressOf } from '../../../../client/class/meetings/term.ts';
 import { weekAfter } from '../../../../client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, standingOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
