@@ -52,7 +52,7 @@ const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, loc
 page.on('pageerror', (error) => {
   throw error;
 });
-const diagram = page.locator('figure.diagram [data-seq]').first();
+const board = page.locator('.desk .rounds');
 const devtools = await page.context().newCDPSession(page);
 await devtools.send('Performance.enable');
 
@@ -120,7 +120,7 @@ async function scriptForLink(): Promise<number> {
   const scripts = new Set<string>();
   page.context().on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()));
   await page.goto(link);
-  await diagram.waitFor();
+  await board.waitFor();
   await page.getByRole('list', { name: 'Moves' }).waitFor();
   await page.waitForLoadState('networkidle');
   // The browser doesn't report the size of a worker's first script, so the server is asked again.
@@ -189,7 +189,7 @@ async function list(count: number): Promise<object> {
   return rounded({ opened, cards: await page.locator('li.game').count(), judged: await tables.count() });
 }
 
-const opened = await openings(await store('long.jsonl', longRecord()), diagram);
+const opened = await openings(await store('long.jsonl', longRecord()), board);
 console.table({ opened });
 
 const [beginning, middle, end] = [await drag(PARTS.beginning), await drag(PARTS.middle), await drag(PARTS.end)];
@@ -204,7 +204,7 @@ const nightLink = await store('night.jsonl', await longestNight());
 const fort = page.locator('[data-fort="1"]');
 const night = {
   opened: await openings(nightLink, fort),
-  fortOpened: await openings(page.locator('dialog[open] .primary'), diagram, [nightLink, fort]),
+  fortOpened: await openings(page.locator('dialog[open] .primary'), board, [nightLink, fort]),
   drag: rounded(await drag(PARTS.middle)),
   kilobytes: await scriptForLink(),
 };

@@ -21,7 +21,7 @@ const lettersIn = ({ events }) =>
     }));
 
 test('the story’s crossing scene is acted out on the empty board, letter for letter', async ({ page }) => {
-  const moves = page.getByRole('region', { name: 'What if?' });
+  const moves = page.getByRole('region', { name: 'Another move…' });
   const press = (row, name) => moves.getByRole('group', { name: row }).getByRole('button', { name }).click();
   async function answer(letter, reply, ...generals) {
     for (const n of generals) {
@@ -77,15 +77,11 @@ test('the story’s crossing scene is acted out on the empty board, letter for l
 
 test('a letter that is lost on the board changes the chosen time @picture @ci', async ({ page }) => {
   await page.goto('/replay/story-crossing?at=24');
-  await page.locator('[data-letter]', { hasText: 'general 3 to officer 2' }).click();
-  await page.locator('.board').getByRole('button', { name: 'Lose' }).click();
-  await expect(page.getByRole('button', { name: 'Deliver all' })).toBeVisible();
-  await picture('side-line', page);
-  await page.getByRole('button', { name: 'Let correct players finish' }).click();
-  await expect(page.getByRole('heading', { name: 'Side line · Consensus reached: 06:00' })).toBeVisible();
+  await page.getByRole('button', { name: /^promise #2.*from general 3/ }).click();
+  await page.getByRole('button', { name: /^What if general 3’s .* had been lost/ }).click();
+  await expect(page.locator('.result')).toContainText(/had been lost\? Consensus reached: 06:00/);
   await expect(page.locator('.caption')).toContainText('In round #3, general 1 reported 06:00');
-  await page.keyboard.press('z');
-  await page.keyboard.press('w');
+  await picture('side-line', page);
   await lookAround(page, 'side-line');
   await page.locator('.board [data-seat=A2]').click();
   await lookAround(page, 'side-line-form');

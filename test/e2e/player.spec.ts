@@ -15,10 +15,10 @@ async function stepToTheEnd(page: Page): Promise<void> {
   const next = page.getByRole('button', { name: 'Next move' });
   let steps = 0;
   for (let more = true; more; steps += 1) {
-    for (const part of ['.board', '.caption .words', '.controls']) {
+    for (const part of ['.game', '.caption .words', '.controls']) {
       expect(await isWhollyInSight(page.locator(`.desk ${part}`)), `${part}, step ${steps}`).toBe(true);
     }
-    const hidden = await page.locator('.desk .picture').evaluate((one) => one.scrollHeight - one.clientHeight);
+    const hidden = await page.locator('.pictures > *').evaluate((one) => one.scrollHeight - one.clientHeight);
     expect([hidden, await page.evaluate(() => scrollY)], `step ${steps}`).toEqual([0, 0]);
     more = await next.isEnabled();
     if (more) await next.click();
@@ -32,7 +32,7 @@ for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3'
     await page.setInputFiles('input[type=file]', path.join(import.meta.dirname, `../../examples/${name}.jsonl`));
     await page.locator('li.game a').first().click();
     await page.getByRole('slider').fill('0');
-    await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
+    await expect(page.getByText(/^Move 0 of/)).toBeAttached();
     await stepToTheEnd(page);
 
     await page.setViewportSize({ width: 844, height: 390 });
@@ -41,15 +41,15 @@ for (const name of ['five-armies', 'story-stubborn', 'two-phase-commit/break-t3'
 
     await page.setViewportSize({ width: 390, height: 664 });
     await page.keyboard.press('Home');
-    await page.getByRole('tab', { name: 'Diagram', exact: true }).click();
+    await page.getByRole('button', { name: 'Diagram', exact: true }).click();
     await page.keyboard.press('End');
     await expect.poll(() => page.locator('.cursor').evaluate(isInItsPanel)).toBe(true);
-    for (const part of ['.pane', '.controls']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.chart', '.controls']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   });
 }
 
 function isInItsPanel(cursor: Element): boolean {
-  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.pane')?.getBoundingClientRect()];
+  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.chart')?.getBoundingClientRect()];
   return panel !== undefined && top > panel.top && top < panel.bottom;
 }
 

@@ -24,12 +24,12 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
 
-  await expect(page.getByRole('button', { name: /^(Show the corrected game|查看改正后的对局)$/ })).toBeVisible();
+  await expect(page.locator('.question').nth(2)).toBeVisible();
   await lookAround(page, 'replay');
-  await page.getByRole('tab', { name: /^(Diagram|时空图)$/ }).click();
+  await page.getByRole('button', { name: /^(Diagram|时空图)$/ }).click();
   await lookAround(page, 'replay-diagram');
-  await page.getByRole('tab', { name: /^(Moves|操作)$/ }).click();
-  await page.locator('.choices .primary').click();
+  await page.getByRole('button', { name: /^(Board|战场)$/ }).click();
+  await page.locator('.question').first().click();
   await lookAround(page, 'replay-corrected');
   const address = new URL(page.url());
   address.searchParams.set('as', 'A2');
@@ -42,19 +42,13 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
 test.describe('on a laptop', () => {
   test.use({ viewport: LAPTOP, locale: 'en-US', colorScheme: 'light' });
 
-  test('the result, the board, the diagram and the moves share one screen @picture @ci', async ({ page }) => {
+  test('the result, the board, the questions and the moves share one screen @picture @ci', async ({ page }) => {
     await page.goto('/replay/story-crossing');
     await page.getByRole('slider', { name: 'Position in the game' }).fill('14');
     await expect(page.locator('.caption')).toContainText(/07:00.*chosen/);
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
-    for (const part of ['.result', '.pane [aria-current]', '.board', '.side .diagram'])
+    for (const part of ['.result', '.moves [aria-current]', '.game', '.question >> nth=2', '.timeline'])
       await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
-    await expect(
-      page
-        .locator('.side')
-        .getByText(/^07:00 chosen/)
-        .first(),
-    ).toBeAttached();
     await picture('replay', page);
   });
 });

@@ -40,21 +40,21 @@ test('scrub by keyboard, the address holds the moment, and another pair of eyes 
   await expect(page.getByText('Move 23 of 24')).toBeVisible();
   await page.getByLabel('View as').selectOption('A3');
   await expect(page).toHaveURL(/as=A3/);
-  await expect(page.getByRole('tab', { name: 'Analysis' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Diagram' })).toHaveCount(0);
   await expect(page.getByText('06:00')).toHaveCount(0);
 });
 
 test('O4: the list leads to the mistake, one press corrects it, and another plays on @journey', async ({ page }) => {
   await drop(page, 'story-stubborn');
   await page.keyboard.press('Home');
-  await page.getByRole('button', { name: /Rule broken/ }).click();
+  await page.getByRole('button', { name: /^Officer 1 proposes #3/ }).click();
   await expect(page.getByText('Move 20 of 24')).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('button', { name: /^General 1 accepts #3/ })).toBeFocused();
   await page.keyboard.press('ArrowUp');
-  await page.getByRole('button', { name: 'Show the corrected game' }).click();
-  await expect(page.getByRole('heading', { name: 'Corrected game · Consensus reached: 07:00' })).toBeVisible();
-  await page.getByRole('button', { name: 'Next move' }).click();
+  await page.getByRole('button', { name: /^What if officer 1 had proposed/ }).click();
+  await expect(page.locator('.result')).toContainText('Consensus reached: 07:00.');
+  await page.getByRole('button', { name: /^General 1 accepts #3/ }).click();
   await expect(page).toHaveURL(/at=52&line=1/);
   await page.reload();
   await expect(page.locator('.caption')).toContainText(/General 1 accepts #3.07:00/);
@@ -68,6 +68,7 @@ test('O4: the list leads to the mistake, one press corrects it, and another play
 
 test('the diagram is saved as a drawing, an image and a text @ci', async ({ page }) => {
   await drop(page, 'story-crossing');
+  await page.getByRole('button', { name: 'Diagram' }).click();
   await page.getByRole('button', { name: 'Filter and export' }).click();
   const files: string[] = [];
   const saved = async (button: string): Promise<Buffer> => {

@@ -220,6 +220,20 @@ test('a mistake whose position makes no question gets a generated one on its con
   expect([origin?.similar, question.concept]).toEqual([true, 'unreliable']);
 });
 
+test('a general’s mistake after a slip in the notebook is asked about with the same seat and letter', () => {
+  const unwritten = exchange('P2', 'A2', 2, null).map((one) =>
+    'notebook' in one ? { ...one, notebook: { promised: 1, accepted: null } } : one,
+  );
+  const events = [...OPENING, ...unwritten, ...exchange('P1', 'A2', 1, '06:00').slice(0, 2)];
+  const [{ source }] = stoppedAt('A2', { type: 'answer', re: 'A2 1 06:00' }, 'G3').stopped;
+  const stopped = [{ student: 's9', source: { ...source, seq: SEATS.length + events.length } }];
+  const game = { ...gameOf('slip', events), stopped };
+  const { origin, question } = listOf([game]).find((one) => one.origin?.what === 'stopped');
+  expect(origin).toMatchObject({ seat: 'A2', similar: true });
+  expect(question.position).toMatchObject({ seat: 'A2', letters: [{ n: 1, value: '06:00' }] });
+  expect(question.explanation.reason).toEqual({ code: 'lower', n: 1, promised: 2 });
+});
+
 test('a mistake by a student comes before one by a bot', () => {
   const bots = { ...OWN_VALUE, session: 'bots', students: new Map() };
   expect(pick([bots, OWN_VALUE]).origin?.session).toBe('own-value');

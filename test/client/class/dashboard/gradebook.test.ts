@@ -79,10 +79,10 @@ test('what counts is a number and what doesn’t is a word, below the class’s 
   await open();
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
-    ['Ann', '85', '90 was 33 · note', 'Excused', 'Ungraded', '80'],
-    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'Ungraded', 'In progress'],
-    ['Zoe', '0', '0 Absent', '0 Absent', 'Ungraded', 'Not due'],
+    ['Ann', '85', '90 was 33 · note', 'Excused', 'No mark', '80'],
+    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
+    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
+    ['Zoe', '0', '0 Absent', '0 Absent', 'No mark', 'Not due'],
   ]);
   await type('Find a student', 'ann');
   expect(means()).toEqual(['Class mean', '21', '23', '0', '', '80']);
@@ -287,7 +287,7 @@ test('a large class is shown a hundred at a time, and the filter searches all of
 test('a heading opens its column by concept, with the evidence and the choice to leave it out', async () => {
   const { taught, sent } = await open();
   await press('Meeting 1');
-  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right, weakest/ }));
+  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right/ }));
   const dialog = within(screen.getByRole('dialog'));
   expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
   expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
