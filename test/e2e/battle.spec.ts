@@ -98,8 +98,8 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   await bo.page.locator('section', { hasText: 'with Ann' }).getByRole('link').first().click();
   await bo.page.setViewportSize({ width: 1280, height: 800 });
   await expect(consensus(bo)).toBeInViewport();
-  await bo.page.locator('.pane .diamond').first().click();
-  await expect(bo.page.locator('svg').getByText('06:00 chosen').first()).toBeInViewport();
+  await bo.page.locator('.moves .diamond').first().click();
+  await expect(bo.page.locator('.rounds .chosen').first()).toBeInViewport();
   await expect(bo.page.getByLabel('View as').getByRole('option')).toHaveCount(7);
 });
 

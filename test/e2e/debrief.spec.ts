@@ -4,6 +4,7 @@ import { skipDawn } from './table/dawn.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { attend, instructorAt, type Instructor } from './table/class.ts';
+import { fromMenu } from './table/replay.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const;
 
@@ -79,10 +80,12 @@ test('an instructor leads three students; one wanders off and comes back, one re
     }
   });
 
-  await test.step('at the end, the takeaways are with the verdict', async () => {
+  await test.step('at the end, a follower has the verdict', async () => {
     await moveTo(instructor, 'End');
-    await ann.page.getByRole('tab', { name: 'Verdict' }).click();
-    await expect(ann.page.getByRole('heading', { name: 'Three things to remember' })).toBeVisible();
+    await expect(ann.page.locator('.result h2')).toBeVisible();
+    await fromMenu(ann.page, 'Verdict');
+    await expect(ann.page.getByRole('heading', { name: /mistake/ })).toBeVisible();
+    await ann.page.keyboard.press('Escape');
   });
 
   await test.step('a student who reloads still follows; so does everyone when the instructor reloads', async () => {

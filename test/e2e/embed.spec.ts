@@ -19,7 +19,7 @@ function forbidStorageInFrames(): void {
 }
 
 async function share(page: Page): Promise<{ link: string; code: string }> {
-  for (const name of ['Share and more', 'Share']) await page.getByRole('button', { name, exact: true }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   for (const text of ['Other ways to share', 'Embed']) await page.getByText(text, { exact: true }).click();
   return { link, code: await page.getByRole('textbox', { name: 'HTML code' }).inputValue() };
@@ -44,7 +44,7 @@ for (const host of ['a server', 'a static site']) {
     const site = host === 'a server' ? null : await serveSite(info.outputPath('site'));
     if (site) await page.goto(site.home).then(() => untilCached(page));
     await page.goto(`${site?.home ?? '/'}replay/story-crossing?at=20`);
-    await page.getByRole('button', { name: 'What if?' }).click();
+    await page.getByRole('button', { name: 'Another move…' }).click();
     await page.getByRole('button', { name: /^Lose/ }).first().click();
     await expect(page).toHaveURL(/line=1/);
     const caption = await page.locator(CAPTION).innerText();
@@ -62,7 +62,7 @@ for (const host of ['a server', 'a static site']) {
     const [board] = await Promise.all([reader.waitForEvent('popup'), frame.getByRole('link').click()]);
     await expect(board.locator(CAPTION)).toHaveText(await frame.locator(CAPTION).innerText());
 
-    for (const one of [frame, board]) await expect(one.getByRole('heading', { name: /^Side line/ })).toBeVisible();
+    for (const one of [frame, board]) await expect(one.getByRole('heading', { name: /^What if/ })).toBeVisible();
 
     await board.evaluate(() => (location.hash = location.hash.slice(0, 99)));
     await expect(board.getByRole('alert')).toContainText('This link is damaged or incomplete');
@@ -111,7 +111,7 @@ for (const host of ['a server', 'a static site that allows any origin']) {
       }
       const [board] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link').click()]);
       await expect(board.locator(CAPTION)).toHaveText(caption);
-      await board.getByRole('button', { name: 'What if?' }).click();
+      await board.getByRole('button', { name: 'Another move…' }).click();
       await board.getByRole('button', { name: /^Lose/ }).first().click();
       await expect(board).toHaveURL(/line=1/);
       await expect(board.getByRole('alert')).toHaveText(flags.includes('origin') ? [] : [/sandbox/]);

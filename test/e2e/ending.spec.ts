@@ -68,9 +68,9 @@ test('the ending leads to the tour, whose diagram fits a laptop, and back', asyn
 
   await page.setViewportSize({ width: 1280, height: 800 });
   await player.button('Replay the game').click();
-  await expect(page.getByText(/^Turning point \d+ of/)).toBeInViewport();
+  await expect(page.locator('.timeline')).toBeInViewport();
   await expect(page).toHaveTitle(/Five armies/);
-  await expect(page.locator('.side .diagram')).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator('.desk .rounds')).toBeInViewport({ ratio: 0.99 });
   await expect(page.getByRole('link', { name: 'Continue the course' })).toHaveAttribute('href', '/lessons/red-army');
   await look(page, 'ending', 'tour');
 

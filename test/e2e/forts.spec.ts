@@ -36,7 +36,7 @@ test('a night’s file shows its road, and each fort is an ordinary replay', asy
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Crow');
   await page.getByLabel('Fort', { exact: true }).selectOption('Birch');
   await page.reload();
-  await reader.button('Share and more').click();
+  await reader.button(/^More$/).click();
   expect(String(await download(page, 'Download'))).toContain('"id":"night.2"');
   await page.getByLabel('View as').selectOption('A1');
   await reader.button('All forts').click();
@@ -72,7 +72,8 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
     .first()
     .click();
   await replayButton(page).click();
-  await reader.button('Show the corrected game').click();
+  await page.locator('.question').first().click();
+  await reader.button('Diagram').click();
   await expect(page.locator('.desk.sideline rect.vanguard')).toHaveCount(1);
   await reader
     .button(/^The vanguard’s officer/)

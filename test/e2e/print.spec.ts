@@ -103,9 +103,10 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       const file = { name: 'stubborn.jsonl', mimeType: 'application/jsonl', buffer: STUBBORN };
       await page.setInputFiles('input[type=file]', file);
       await page.locator('li.game a').first().click();
-      await expect(page.getByRole('slider').last()).toBeVisible();
+      await page.locator('.helm [aria-pressed]').nth(2).click();
+      await expect(page.locator('.diagram')).toBeVisible();
       await onPaper(page);
-      for (const part of ['.result h2', '.board', '.pane ol', '#take-heading'])
+      for (const part of ['.result h2', '.board', '.moves ol', '.charge >> nth=0'])
         await expect(page.locator(part)).toBeVisible();
       await expect(page.getByRole('slider')).toHaveCount(0);
       const { x = -1, width = 0 } = (await page.locator('.space-time svg').first().boundingBox()) ?? {};

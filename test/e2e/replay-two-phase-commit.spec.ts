@@ -27,9 +27,9 @@ test('records of both protocols are judged together, and a blocked game is repla
   await expect(page.getByRole('group', { name: 'Space-time diagram' })).toHaveAccessibleDescription(
     /In doubt: general 2/,
   );
-  await page.getByRole('tab', { name: 'Verdict' }).click();
-  await expect(page.getByText(/Two-phase commit blocks when/)).toBeVisible();
+  await expect(page.locator('.timeline')).toContainText('committed');
 
+  await page.getByRole('button', { name: 'Diagram' }).click();
   await page.getByRole('button', { name: 'Filter and export' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Vector (SVG)' }).click();
@@ -62,7 +62,7 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   await page.getByRole('heading', { name: 'Game record' }).click();
   await page.getByRole('button', { name: /^Lead/ }).click();
   await expect(page.getByLabel('View as')).toContainText('Ann');
-  await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
+  await expect(page.getByText(/^Move 0 of/)).toBeAttached();
   await page.getByRole('button', { name: 'Next move' }).click();
   await expect(general.page.locator('.caption .words:visible')).toHaveText(
     'The officer asked whether every army was ready.',

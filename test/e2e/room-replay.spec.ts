@@ -30,7 +30,7 @@ test('a guest’s replay survives a reload, and the next battle fetches them fro
   }
 
   await playAndReplay(/^Start the battle/);
-  await guest.button('Share and more').click();
+  await guest.button(/^More$/).click();
   await page.getByLabel('View as').selectOption('A1');
   await expect(page).toHaveURL(/as=A1/);
   await page.reload();
@@ -41,7 +41,7 @@ test('a guest’s replay survives a reload, and the next battle fetches them fro
   await expect(page.getByLabel('View as')).toHaveValue('A1');
 
   await playAndReplay(/^Next: /);
-  await guest.button('Share and more').click();
+  await guest.button(/^More$/).click();
   await guest.button('Play live from here').click();
   await page.getByRole('dialog').locator('.primary').click();
   await page.waitForURL((url) => !url.pathname.includes(code));

@@ -23,7 +23,7 @@ async function played(browser: Browser, host: Person): Promise<Person> {
 
 const shareButton = (page: Page): Locator => page.locator('button', { has: page.locator('[href="#i-share"]') });
 
-const openMenu = (page: Page) => page.getByRole('button', { name: /^(Share and more|分享与更多)$/ }).click();
+const openMenu = (page: Page) => page.getByRole('button', { name: /^(More|更多)$/ }).click();
 
 /** Somebody who was never here. Everything that goes over the line on the way is kept. */
 async function stranger(browser: Browser, address: string): Promise<{ page: Page; urls: string[]; answers: string[] }> {
@@ -58,7 +58,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     const { page: theirs, urls, answers } = await stranger(browser, link);
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toBeVisible();
-    await expect(theirs.getByRole('tab', { name: 'Analysis' }).first()).toBeVisible();
+    await expect(theirs.getByRole('button', { name: 'Diagram' }).first()).toBeVisible();
     await theirs.keyboard.press('End');
     await theirs.reload();
     await openMenu(theirs);
@@ -78,9 +78,9 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await own.getByRole('link', { name: 'Replay my game' }).click();
     await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
     const { page: theirs, answers } = await stranger(browser, await expiringLink(own, 'What general 1 saw'));
-    await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
+    await expect(theirs.getByText('As general 1 saw it')).toBeVisible();
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toHaveCount(0);
-    await expect(theirs.getByRole('tab', { name: 'Analysis' })).toHaveCount(0);
+    await expect(theirs.getByRole('button', { name: 'Diagram' })).toHaveCount(0);
     const told = JSON.parse(answers[0] ?? '{}') as { text?: string; log: { seat: string; events: { type: string }[] } };
     expect(told.text).toBeUndefined();
     expect(told.log.seat).toBe('A1');
@@ -147,7 +147,6 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   const seen = await (await browser.newContext({ ...NARROW, storageState })).newPage();
   await seen.goto('/replay');
   await seen.getByRole('listitem').getByRole('link').first().click();
-  await openMenu(seen);
   await shareButton(seen).click();
   await expect(seen.locator('dialog input[readonly]')).toBeVisible();
   await lookAround(seen, 'share-dialog');

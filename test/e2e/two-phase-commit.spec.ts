@@ -7,6 +7,7 @@ import { change, LOOKS, lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { goOffline, serveSite } from './table/site.ts';
 import { onPhones } from './table/table.ts';
+import { fromMenu } from './table/replay.ts';
 
 const [ENGLISH] = LOOKS;
 
@@ -130,7 +131,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   }
   await inspect(first, 'verdict');
   await first.button('Replay the game').click();
-  await first.page.getByRole('tab', { name: 'Verdict' }).click();
+  await fromMenu(first.page, 'Verdict');
   await expect(first.page.locator('dt:text("Who decided what") + dd p')).toHaveText([
     /Olga.*decided to commit/s,
     /Ann.*said yes, still in doubt/s,

@@ -125,7 +125,7 @@
   });
 
   let wanted = $state<Shown>(PICTURES.find((one) => one === recall('replay-picture')) ?? 'board');
-  const shown = $derived(printed.current ? 'both' : wanted === 'both' && !wide.current ? 'board' : wanted);
+  const shown = $derived(wanted === 'both' && !wide.current && !printed.current ? 'board' : wanted);
   const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
   const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
   let dialog = $state<'keys' | 'verdict' | null>(null);
