@@ -80,7 +80,7 @@
         <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
           {#if table?.mistakes !== undefined}<a class="button" href={withBase('/retry')}>
-              <Icon name="duel" />{m.retry_practise()}
+              <Icon name="duel" />{m.retry_title()}
             </a>{/if}
           {#if lesson !== undefined}
             <a class="button" href={withBase(`/lessons/${lesson.id}`)}><Said text={lesson.title} /></a>

@@ -89,7 +89,7 @@
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
         {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
-        {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_practise()}</a>{/if}
+        {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_title()}</a>{/if}
         <a class="button" href={withBase('/board')}><Icon name="fork" />{m.empty_board_link()}</a>
       </p>
     </header>

@@ -81,7 +81,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
   await reader.button('Filter and export').click();
   expect(String(await download(page, /Mermaid/))).toContain('yesterday’s team, left');
   await page.goto('/replay/night/retry?as=A1');
-  await expect(page.getByRole('region', { name: /^Move 1 of/ })).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Retry my mistakes' })).toContainText('1 of');
 });
 
 test('a host watches the forts, and then leads a player through them', async ({ browser, page }) => {

@@ -40,16 +40,11 @@ test('O4: the wrong act is refused with the reason, the right one solves it, and
 }) => {
   await open(page, '/retry?as=P1');
   const officer = new Person(page, 'Player');
-  await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();
-  await officer.button('What went wrong?').click();
-  await expect(page.getByRole('note')).toContainText('Do this instead: use the reported time with the highest number.');
+  await expect(page.getByText('0 solved')).toBeVisible();
   await propose(officer, 3, '06:00');
-  const said = page.getByRole('status').filter({ hasText: /Not quite\.|Correct\./ });
-  await expect(said).toContainText('Not quite.');
-  await expect(said).toContainText('Follow the report with the highest number, #2.');
+  await expect(page.getByRole('alert')).toContainText('Follow the report with the highest number, #2.');
   await propose(officer, 3, '07:00');
-  await expect(said).toContainText('Correct.');
-  await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();
+  await expect(officer.prompt).toHaveText('Correct: 07:00 was reported under the highest number, #2.');
   await page.reload();
-  await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();
+  await expect(page.getByText('1 solved')).toBeVisible();
 });

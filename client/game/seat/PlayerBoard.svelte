@@ -102,12 +102,11 @@
   const cast = castHere();
   const sentHint = sentHintHere();
 
-  const { play, past = null, lesson = null, room = null } = $derived(desk);
+  const { play, past = null, lesson = null, room = null, retry } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
-  const isOver = $derived(play.view.ended || (past !== null && past.retried !== true));
 
   /** Only a night of a campaign has a briefing, which goes with time. */
-  const night = untrack(() => past === null && play.header.campaign !== undefined)
+  const night = untrack(() => past === null && !retry && play.header.campaign !== undefined)
     ? new Ticking(() => desk.now())
     : null;
   const isBriefing = $derived(night !== null && night.now < BRIEFING_MS && play.view.sent.length === 0);
@@ -127,7 +126,7 @@
   });
 
   $effect(() => {
-    if (!isLive || desk.isMirror) return undefined;
+    if (!isLive || desk.isMirror || retry) return undefined;
     atSeat.hasMove = !waits || inbox.open !== null || inbox.waiting > 0;
     return () => (atSeat.hasMove = false);
   });
@@ -141,7 +140,7 @@
 
   function waiting(from: Seat): readonly Pin[] {
     return inbox.unanswered
-      .filter((letter) => letter.from === from && letter !== inbox.open && !isOver)
+      .filter((letter) => letter.from === from && letter !== inbox.open && isLive)
       .map((letter) => ({
         ...words.face(letter),
         key: letter.id,
@@ -191,7 +190,7 @@
   });
 
   function opener(letter: L): (() => void) | undefined {
-    const pick = isOver ? undefined : inbox.opener(letter);
+    const pick = isLive ? inbox.opener(letter) : undefined;
     return pick && (() => (pick(), void screen?.backToDesk()));
   }
 
@@ -236,7 +235,7 @@
   {walkers}
   waiting={inbox.unanswered.length > 0 && !table ? waiting : undefined}
   {situation}
-  isClosed={isOver}
+  isClosed={!isLive}
   {drawers}
   {aside}
   {children}
@@ -244,7 +243,8 @@
 >
   {#snippet top()}
     {#if past === null}<Arrivals {play} {words} />{/if}
-    {#if task !== null}
+    {#if retry}{@render retry.top()}
+    {:else if task !== null}
       <p class="task small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
     {/if}
   {/snippet}
@@ -257,6 +257,7 @@
           (help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt)),
       ])}
     {:else if hints > 0 && help !== null}{help.steps[hints - 1] ?? prompt}
+    {:else if retry}{retry.words || sentences([mishap, prompt])}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
     {:else if narration !== null}
       <span class="told">{mishap}{mishap && sentenceGap()}<Said text={narration} /></span>{sentenceGap()}{question}
@@ -268,7 +269,7 @@
     {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}
-    {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
+    {#if isLive && !retry && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
     {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
       <button class="button plain" type="button" onclick={() => hint(help)}>
         {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}

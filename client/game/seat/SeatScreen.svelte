@@ -192,7 +192,7 @@
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
     {/key}
   </section>
-  {#if past === null ? !play.view.ended && !isMirror : past.retried === true}
+  {#if !isInset && !play.view.ended}
     <div class="bar">
       <Drawers {drawers} bind:open>
         <Obstacle {submission} />

@@ -1,8 +1,28 @@
+import type { Snippet } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Past, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
+import type { Hint } from './submission.svelte.ts';
+
+/** A finished game's seat, at which the player makes one move again. */
+export interface Retry<Command extends Move = Move> extends Past {
+  /** The mistake and a right move. The desk offers both kinds of move. */
+  readonly moves: readonly Command[];
+  /** Why a move would be stopped. */
+  readonly hintsOn: (command: Command) => readonly Hint[];
+  /** The steps of help, after which `show` makes the right move. */
+  readonly hints: readonly string[];
+  readonly show: () => void;
+  /** The player chooses to send nothing. */
+  readonly wait: () => void;
+  /** What the last attempt led to. It takes the desk's line. */
+  readonly words: string;
+  readonly top: Snippet;
+  /** Takes the place of the stamps once the move has been put right. */
+  readonly next: Snippet | null;
+}
 
 /** What a protocol's desk is given. The page around it provides the cast, with the players' names. */
 export interface DeskProps<View extends PlayerView = PlayerView, Command extends Move = Move> {
@@ -15,6 +35,7 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
   past?: Past | null;
+  retry?: Retry<Command>;
   /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
   isMirror?: boolean;
   lesson?: LessonForPlayers | null;

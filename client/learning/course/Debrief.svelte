@@ -224,7 +224,7 @@
     {#if canRestart && !shouldRestart}{@render again()}{/if}
     {#if model.ownSession !== null && broken.length > 0 && retries}
       <a class="button" href={withBase(`/replay/${encodeURIComponent(model.ownSession)}/retry`)}>
-        <Icon name="duel" />{m.lesson_retry()}
+        <Icon name="duel" />{m.retry_title()}
       </a>
     {/if}
   </div>

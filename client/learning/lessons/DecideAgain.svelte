@@ -45,7 +45,7 @@
 <section class="stack-3" aria-labelledby="again-heading">
   <div>
     <h3 class="heading-4" id="again-heading">
-      {(practice ? m.marks_own_weakest : m.again_heading)({ concept: conceptWords(concept) })}
+      {m.marks_own_weakest({ concept: conceptWords(concept) })}
     </h3>
     <p class="quiet">{practice ? m.again_practice() : m.again_words()}</p>
   </div>

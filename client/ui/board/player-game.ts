@@ -35,8 +35,6 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
 export interface Past {
   /** The letter at the replay's current position. It is shown open. */
   readonly letter: string | null;
-  /** The player may act again from this point. These acts are not saved or sent. */
-  readonly retried?: boolean;
 }
 
 /** Adds the notebook of an event to a player's successive notebooks. Rain leaves none of the earlier ones to read. */

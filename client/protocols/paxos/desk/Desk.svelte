@@ -16,7 +16,7 @@
   import { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
   import type { Offer } from '../../../game/seat/offer.ts';
-  import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
+  import PlayerBoard, { type Help } from '../../../game/seat/PlayerBoard.svelte';
   import Stamps from '../../../game/seat/Stamps.svelte';
   import { Submission } from '../../../game/seat/submission.svelte.ts';
   import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
@@ -59,6 +59,9 @@
   const absenceOf = absenceHere();
   // Another game makes another desk.
   const { play, room = null, past = null } = untrack(() => desk);
+  const { retry } = $derived(desk);
+  /** The game is being played now, and is neither replayed nor retried. */
+  const isLive = untrack(() => past === null && !retry);
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
   const isPaxos = header.letters !== 'announcements';
@@ -67,22 +70,23 @@
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
-  const drafts = new Drafts(play, past === null);
+  const drafts = new Drafts(play, isLive);
   const asides = new Asides(() => agenda);
   const inbox = new Inbox<Letter>({
     drafts,
     view: () => play.view,
-    past: () => desk.past,
+    past: () => (retry?.next ? null : (retry ?? desk.past)),
     isDue: isRequest,
-    isTaken: (): boolean => agenda.isUrgent,
+    isTaken: (): boolean => agenda.isUrgent || retry !== undefined,
     displaces: (): boolean => agenda.offersOrders || agenda.offersDawn || play.view.order !== lastOrder,
   });
   const submission = new Submission({
     props: () => desk,
-    hintsOn,
+    hintsOn: (view, command) => retry?.hintsOn(command) ?? hintsOn(view, command),
+    isGuided: () => retry !== undefined,
     onobjected(command, rule) {
       practice.missed(command);
-      if (inBattle) slip(header.id, rule);
+      if (inBattle && isLive) slip(header.id, rule);
     },
     onsent,
   });
@@ -107,7 +111,7 @@
     return overdue === request;
   });
   const defersOrder = $derived.by(() => {
-    if (!inBattle || !isGeneral || past !== null) return false;
+    if (!inBattle || !isGeneral || !isLive) return false;
     const [officer, [told]] = [proposerOf(armyOf(seat)), announcementsTo(play.view)];
     const hasOfficer = cast.player(officer) !== null && absenceOf(officer) === null;
     if (!hasOfficer || told === undefined || play.view.ends !== null || play.view.order !== undefined) return false;
@@ -116,10 +120,9 @@
 
   const agenda = $derived(
     agendaOf({
-      ...{ view: play.view, here, cast, isTimedOut, defersOrder },
+      ...{ view: play.view, here, cast, isTimedOut, defersOrder, retry },
       isLesson: Boolean(desk.lesson),
-      isMarked: Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
-      isReplay: past !== null,
+      isMarked: !isLive || Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
       mayCallDawn: Boolean(desk.ondawn),
     }),
   );
@@ -132,7 +135,7 @@
   );
 
   const ownTaps = $derived([play.view.sent.length, play.view.claims.length, submission.made, asides.taps].join(' '));
-  const situation = $derived([ownTaps, letter?.id, agenda.asked?.type].join(' '));
+  const situation = $derived([ownTaps, letter?.id, agenda.asked?.type, retry?.words].join(' '));
   const shown = $derived(shownIn === `${situation} ${step.move?.type}` ? step.move : null);
 
   /** Changes when a letter arrives, and when the desk asks for something else. */
@@ -147,6 +150,12 @@
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
+  const help = $derived.by((): Help | null => {
+    if (retry) return retry.next ? null : { steps: retry.hints, show: retry.show };
+    const { move } = step;
+    return hints && { steps: hints, show: header.level === 'guided' && move ? (isSent) => show(move, isSent) : null };
+  });
+
   const dawn = (then?: () => void): readonly Offer[] => dawnOffers(agenda, (done) => (desk.ondawn?.(done), then?.()));
   const offers = $derived.by((): readonly Offer[] => {
     const { scripted } = step;
@@ -155,8 +164,9 @@
         { key: 'script', title: m.desk_scripted(), hinted: shown !== null, onpress: () => submission.submit(scripted) },
       ];
     if (letter !== null) return inBattle ? replyOffers(play.view, letter, shown, submission) : [];
+    if (retry) return asides.officersOffers(null, submission);
     if (isPaxos && !isGeneral) {
-      if (past !== null && past.retried !== true) return [];
+      if (past !== null) return [];
       // An officer who is waiting for replies would take the only stamp on the desk for their next step.
       const isDone = !agenda.mayWrite || play.view.order !== undefined || turnOf(agenda).steps.includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
@@ -171,8 +181,6 @@
     asides.clear();
     lastOrder = command.type === 'order' ? command.value : play.view.order;
     if (command.type === 'answer') inbox.putAside(command.re);
-    // A retried move has replaced this desk by now, and its page gives the result.
-    if (past?.retried === true) return;
     // One tap sends both a proof and its announcement.
     const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
     praised = { words: isPraised ? rightWords(command, play.view) : kept, type: command.type, moment: moment() };
@@ -194,10 +202,12 @@
     return onpress && { label, onpress };
   }
 
+  const putAside = (id: string): void => (retry ? retry.wait() : inbox.putAside(id));
+
   /** Leaves a letter without a reply. What has been written for it still counts. */
   function ignore(request: Request): void {
     const { entry } = sheetFor(drafts, play.view, request);
-    if (Object.keys(entry).length === 0) inbox.putAside(request.id);
+    if (Object.keys(entry).length === 0) putAside(request.id);
     else submission.submit({ type: 'answer', re: request.id, entry, reply: null });
   }
 
@@ -221,7 +231,7 @@
 {/snippet}
 
 {#snippet scenery()}
-  {#if header.trick !== undefined && past === null && play.view.sent.length === 0 && asides.table.length < 2}
+  {#if header.trick !== undefined && isLive && play.view.sent.length === 0 && asides.table.length < 2}
     <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
   {/if}
 {/snippet}
@@ -267,7 +277,8 @@
 {/snippet}
 
 {#snippet stamps()}
-  {#key ownTaps}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/key}
+  {#if retry?.next}{@render retry.next()}
+  {:else}{#key ownTaps}<Stamps label={letter === null ? m.desk_moves() : m.desk_reply()} {offers} />{/key}{/if}
 {/snippet}
 
 <PlayerBoard
@@ -288,13 +299,7 @@
   {scenery}
   prompt={cast.sentence(line)}
   {situation}
-  help={hints && {
-    steps: hints,
-    show:
-      header.level === 'guided' && step.move !== null
-        ? (isSent: boolean) => step.move && show(step.move, isSent)
-        : null,
-  }}
+  {help}
   bind:isHinting
   waits={step.waits}
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
@@ -320,12 +325,12 @@
       offersSilence={step.move?.type === 'answer' && step.move.reply === null}
       {shown}
       {progress}
-      onaside={(id: string) => inbox.putAside(id)}
+      onaside={putAside}
       instead={announcement}
       children={stamps}
     />
     {#if letter !== null && !inBattle && offers.length > 0}{@render stamps()}{/if}
-  {:else if isPaxos}
+  {:else if isPaxos || retry}
     {@render announcement()}
     {@render stamps()}
   {:else}

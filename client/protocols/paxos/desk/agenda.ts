@@ -9,6 +9,7 @@ import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/heade
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
 import { actOf, isBound, scriptedStep } from '../../../compat/lessons/script.ts';
+import type { Retry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
@@ -22,7 +23,8 @@ export interface DeskState {
   readonly isLesson: boolean;
   /** The player's decisions earn marks, so the table must give none of them away. */
   readonly isMarked: boolean;
-  readonly isReplay: boolean;
+  /** Set while the player retries a mistake. */
+  readonly retry?: Pick<Retry<PlayerCommand>, 'moves' | 'wait'> | undefined;
   /** No other player has to agree to dawn. */
   readonly mayCallDawn: boolean;
   /** An officer has waited long enough to ask again. */
@@ -40,7 +42,7 @@ export interface Agenda extends DeskState {
   /** A script also dictates the move's number and time. */
   readonly isDictated: boolean;
   readonly asked: PlayerCommand | null;
-  /** In a mission, an open step or a retry, the kind of move is the officer's decision. */
+  /** In a mission or an open step, the kind of move is the officer's decision. */
   readonly choosesStep: boolean;
   /** A lesson wants the proof, but not yet the announcement. */
   readonly isQuiet: boolean;
@@ -56,7 +58,7 @@ export interface Agenda extends DeskState {
 export const isBattle = ({ battle, story }: PlayerHeader): boolean => battle === true && story === undefined;
 
 export function agendaOf(state: DeskState): Agenda {
-  const { view, here, isLesson, isMarked, isReplay, mayCallDawn, defersOrder } = state;
+  const { view, here, isLesson, isMarked, mayCallDawn, defersOrder } = state;
   const { header, cue, order, seat, knowledge } = view;
   const idle = stepFor(state, null);
   const isDictated = isBound(here.part);
@@ -64,7 +66,7 @@ export function agendaOf(state: DeskState): Agenda {
   const scripted = actOf(here.part, view);
   const asked = here.asked(view) ?? scripted;
   const offersOrders = !defersOrder && isOrderDue(isLed, view, idle);
-  const choosesStep = header.mission !== undefined || cue?.open === true || isReplay;
+  const choosesStep = header.mission !== undefined || cue?.open === true;
   // Between two letters, a newcomer would take the only stamp on the desk for their next step.
   const isBetweenLetters = !isLesson && isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
   return {

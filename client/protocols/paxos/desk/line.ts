@@ -31,6 +31,7 @@ interface Focus {
 export function lineOf(agenda: Agenda, focus: Focus): string {
   const { view, isLed, choosesStep } = agenda;
   const { header, seat, ends, order } = view;
+  if (agenda.retry) return retryLine(agenda, focus.letter);
   if (ends !== null && order === undefined) return m.order_dawn();
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(agenda);
   if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
@@ -39,9 +40,15 @@ export function lineOf(agenda: Agenda, focus: Focus): string {
   return sentences([focus.praise, officersLine(agenda)]);
 }
 
+function retryLine(agenda: Agenda, letter: Request | null): string {
+  if (letter !== null) return stepFor(agenda, letter).words;
+  const [request] = currentRequests(agenda.view);
+  return sentences([request && yesWords(agenda, request), m.table_what_now()]);
+}
+
 /** What has just happened, and then what the lesson, the story or the guide asks for. */
 function lessonsLine(agenda: Agenda, { letter, progress, praise }: Focus): string {
-  const { view, cast, isReplay } = agenda;
+  const { view, cast } = agenda;
   const { header, sent } = view;
   const { words, waits } = stepFor(agenda, letter);
   if (letter !== null) {
@@ -50,7 +57,7 @@ function lessonsLine(agenda: Agenda, { letter, progress, praise }: Focus): strin
   }
   const premise = header.story !== undefined && sent.length === 0 ? scenePremise(header.story) : '';
   const news = praise || (narrationOf(view, cast) ?? premise);
-  return sentences([news, !isReplay && againWords(view), (!waits || news === '') && words]);
+  return sentences([news, againWords(view), (!waits || news === '') && words]);
 }
 
 function orderWords({ view, cast }: Agenda): string {

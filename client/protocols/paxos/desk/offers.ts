@@ -12,7 +12,7 @@ export type Sender = Pick<Submission, 'submit' | 'paused'>;
 
 /** `shown` is the move that a hint points at. A live battle's desk offers only the announced times, unless `isAll`. */
 export function orderOffers(
-  { view, isReplay, idle: { move } }: Agenda,
+  { view, retry, idle: { move } }: Agenda,
   shown: PlayerCommand | null,
   sender: Sender,
   isAll = false,
@@ -23,7 +23,7 @@ export function orderOffers(
   const announced = times.filter(
     (time) => time === advised || letters.some((one) => one.kind === 'announce' && one.value === time),
   );
-  const isBrief = isBattle(view.header) && !isAll && !isReplay && announced.length > 0;
+  const isBrief = isBattle(view.header) && !isAll && !retry && announced.length > 0;
   return (isBrief ? announced : [...times, null]).map((value) => ({
     key: `order ${value}`,
     title: value === null ? m.desk_hold() : m.desk_attack({ value }),

@@ -1,5 +1,5 @@
 /** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
-import { acceptorsOf, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { acceptorsOf, isAcceptor, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
@@ -36,7 +36,8 @@ const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => 
 
 /** The kinds of move that lie on the desk. All others are under More. */
 export function turnOf(agenda: Agenda): Turn {
-  const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders } = agenda;
+  const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = agenda;
+  if (retry) return retriedTurn(view, retry.moves);
   if (!mayWrite || view.ended) return only();
   if (offersOrders && (isLed || view.ends !== null)) return only('order');
   if (isLed) return asked === null ? only() : choosesStep ? openTurn(view) : only(stepOf(asked));
@@ -50,8 +51,14 @@ export function turnOf(agenda: Agenda): Turn {
 const openTurn = ({ proposer }: PlayerView): Turn =>
   proposer.highest === 0 ? only('ask') : only('propose', 'announce', 'ask');
 
+/** Waiting is always offered, so that it says nothing about the answer. A general's only stamps here are orders. */
+function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): Turn {
+  const all: readonly Step[] = isAcceptor(seat) ? ['order'] : ['propose', 'announce', 'order', 'ask'];
+  return { steps: all.filter((step) => moves.map(stepOf).includes(step)), mayWait: true };
+}
+
 function freeTurn(agenda: Agenda): Turn {
-  const { view, detail, isReplay } = agenda;
+  const { view, detail } = agenda;
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
   // Without help, a guess leads on to the order as a proof does, or the desk would tell them apart.
@@ -61,7 +68,7 @@ function freeTurn(agenda: Agenda): Turn {
     return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 };
   // After an order alone, the other armies are still waiting for a time.
   if (hasAnnounced(view) && hasOrdered(view)) return only();
-  return isReplay ? openTurn(view) : roundTurn(agenda);
+  return roundTurn(agenda);
 }
 
 /** The first yes brings the next step's stamps, so their arrival says nothing about a majority. */
@@ -155,12 +162,12 @@ function resending({ agenda: { view, cast, isLed }, sender }: Hand): readonly Of
 }
 
 function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
-  const { view, asked } = agenda;
+  const { view, asked, retry } = agenda;
   const { proposer, header, sent } = view;
   const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
   if (n === 0) return [];
   // Late promises may have completed an earlier round. In a battle that is common, and would crowd out the current one.
-  const earlier = isBattle(header) ? n : (roundInHand(view) ?? n);
+  const earlier = isBattle(header) && !retry ? n : (roundInHand(view) ?? n);
   const rounds = earlier === n || proposer.accepts.has(earlier) ? [n] : [n, earlier];
   const proposal = sent.findLast((one) => one.kind === 'accept');
   const more = [given?.type === 'accept' ? given.value : null, proposal?.n === n ? proposal.value : null];
@@ -177,12 +184,12 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
 
 /** In a battle, one tap shows the proof, announces the time and orders the attack. */
 function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): readonly Offer[] {
-  const { view, asked, isQuiet, isReplay, detail } = agenda;
+  const { view, asked, isQuiet, detail } = agenda;
   const { header, seat, sent, claims, knowledge } = view;
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
   const proofs = proofsIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
-  const attacks = isBattle(header) && !hasOrdered(view) && !isAll && !isReplay;
+  const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
   const time = (detail === 'verdicts' ? firstKnownAt(knowledge.known) : null)?.value ?? proposal?.value;
   const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
 

@@ -117,7 +117,7 @@
           </button>
         {/if}
         {#if part.mistake !== null && retry !== null}<a class="button plain" href={withBase(retry)}>
-            {m.dawn_retry()}
+            {m.retry_title()}
           </a>{/if}
       </div>
       <div class="stack-1 screen-only">{@render children()}</div>

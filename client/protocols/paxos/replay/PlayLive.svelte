@@ -50,7 +50,7 @@
 {#if session.kind === 'record'}
   <button class="button" onclick={() => (asked = onScreen())}><Icon name="play" />{m.fork_title()}</button>
 {:else if id !== null && mistakesIn(session.log as PlayerLog).length > 0}
-  <a class="button" href={withBase(`/replay/${encodeURIComponent(id)}/retry`)}><Icon name="duel" />{m.retry_entry()}</a>
+  <a class="button" href={withBase(`/replay/${encodeURIComponent(id)}/retry`)}><Icon name="duel" />{m.retry_title()}</a>
 {/if}
 {#if asked !== null}
   {@const from = asked}

@@ -2,16 +2,16 @@
  * Finds a player's mistakes and the state before each, so that the player can try again. Mistakes are judged by the
  * player's own log, that is, by what the player knew.
  */
-import type { PlayerCommand } from '../play/commands.ts';
+import { enter, type PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, adviceOn, hintsOn } from '../play/help.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import type { Hint } from '../play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
-import { fits, type ReplyDraft } from '../answer.ts';
+import { fits, toReply, type ReplyDraft } from '../answer.ts';
 import { isRain } from '../../../engine/game/events.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
 import { firstKnownAt } from '../knowledge.ts';
-import type { Reply } from '../letters.ts';
+import { isRequest, type Reply } from '../letters.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
 import type { PlayerHeader } from '../play/header.ts';
 
@@ -65,6 +65,12 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
   return mistakes;
 }
 
+/** A claim without proof, its announcement and the order to attack are one mistake, and in a battle one tap. */
+export function follows({ command }: Mistake, { command: before }: Mistake): boolean {
+  const isSequel = command.type === 'announce' || command.type === 'order';
+  return isSequel && (before.type === 'claim' || before.type === 'announce') && command.value === before.value;
+}
+
 /** The player's view right before a mistake. */
 export function viewBefore({ header, seat, events }: PlayerLog, { count }: Pick<Mistake, 'count'>): PlayerView {
   return events.slice(0, count).reduce(viewEvent, newView(header, seat));
@@ -104,6 +110,23 @@ export function solutionFor(log: PlayerLog, mistake: Mistake): PlayerCommand | n
   }
 }
 
+/** What a right move would have added to the player's table and notebook. */
+export function eventsOf({ at, seat, received, notebook }: PlayerView, command: PlayerCommand): readonly PlayerEvent[] {
+  if (command.type === 'answer') {
+    const request = received.get(command.re)?.letter;
+    if (request === undefined || !isRequest(request)) return [];
+    const reply = command.reply && toReply(command.reply, request, 'retry');
+    return [{ at, type: 'answered', re: command.re, notebook: enter(notebook, command.entry), reply }];
+  }
+  if (!isProposer(seat) || (command.type !== 'prepare' && command.type !== 'accept')) return [];
+  const content = command.type === 'accept' ? { kind: command.type, value: command.value } : { kind: command.type };
+  return command.to.map((to) => ({
+    at,
+    type: 'sent',
+    letter: { id: `retry ${to}`, from: seat, to, n: command.n, ...content },
+  }));
+}
+
 /** Whether it is right not to act at all. An answer or a proposal may only be left out if no right one exists. */
 function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
   switch (mistake.command.type) {
@@ -120,7 +143,7 @@ function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
 }
 
 /** Only faults that this player can be sure of, and an order for a time that the player has not heard. */
-function wrongIn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
+export function wrongIn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).filter(
     ({ rule, certain, severity }) => severity !== 'odd' && (certain || rule === 'X1'),
   );

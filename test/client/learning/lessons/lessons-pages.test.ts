@@ -70,7 +70,7 @@ describe('the course page', () => {
     render(LessonsPage);
     const region = screen.getByRole('region', { name: 'What to practise next' });
     expect(region.textContent).toContain('Send prepare letters first');
-    expect(within(region).getByRole('link', { name: 'Practise my mistakes' }).getAttribute('href')).toBe('/retry');
+    expect(within(region).getByRole('link', { name: 'Retry my mistakes' }).getAttribute('href')).toBe('/retry');
   });
 
   test('progress is deleted when it is said twice', async () => {

@@ -126,7 +126,7 @@ describe('the debrief', () => {
     await over({ lesson: CROSSING });
     for (const option of [key, wrong, key, key]) {
       expect(screen.getByRole('heading', { name: /^3 of 4 goals reached/ })).toBeTruthy();
-      const again = await screen.findByRole('region', { name: /^Another chance/ });
+      const again = await screen.findByRole('region', { name: /^Practise this next/ });
       await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
       await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
     }

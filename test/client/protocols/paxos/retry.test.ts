@@ -1,14 +1,19 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
-import { tasksOf } from '../../../../client/protocols/paxos/replay/retry/tasks.ts';
-import { RetrySession } from '../../../../client/protocols/paxos/replay/retry/retry-session.svelte.ts';
+import { cleanup, render, screen } from '../../support/render.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
+import { seatsOf } from '../../../../shared/engine/game/seats.ts';
+import { perspectiveOf, type PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
+import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
+import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { canTap, tap } from '../../support/desk.ts';
-import RetryDesk from '../../../../client/protocols/paxos/replay/retry/RetryDesk.svelte';
+import RetryPage from '../../../../client/protocols/paxos/replay/retry/RetryPage.svelte';
+import { library } from '../../../../client/replay/library/library.ts';
+import { keptOwn } from '../../../../client/replay/library/session-summary.ts';
+import { randomGame } from '../../../support/random-game.ts';
+import { canTap, stamps, tap } from '../../support/desk.ts';
 import { gameView } from '../../support/rooms.ts';
 
-/** General 1 promised 5, then promised 2 to another; then officer-like acts are none of its business. */
+/** General 1 promises #5 and then #2, and orders an attack without having been told a time. */
 const GENERAL: PlayerLog = {
   header: gameView('g1', 'A1').header,
   seat: 'A1',
@@ -33,97 +38,92 @@ const GENERAL: PlayerLog = {
   ],
 };
 
-beforeEach(() => {
-  localStorage.clear();
-});
-afterEach(() => {
+afterEach(async () => {
   cleanup();
   localStorage.clear();
+  for (const { id } of await library.list()) await library.remove(id);
 });
 
-const REFUSAL = { type: 'answer', re: 'b', entry: {}, reply: { kind: 'reject', promised: 5 } } as const;
+/** Opens the page in a browser that has only this player's own log. */
+async function retry(log: PlayerLog): Promise<void> {
+  const players = [{ member: 'm2', name: 'Eve', place: 'P2' }];
+  const from = { origin: 'room', name: 'ROOM', codes: [], savedAt: 1, players };
+  await library.keep(keptOwn(log, null, ['G1'], from));
+  render(RetryPage);
+  await vi.waitFor(() => expect(document.querySelector('.seat, .page .primary')).not.toBeNull(), 10_000);
+}
 
-describe('a rehearsal', () => {
-  const tasks = tasksOf('g1.A1', GENERAL);
+const line = () => document.querySelector('.desk h2')?.textContent.trim();
+const progress = () => screen.getByRole('navigation').textContent;
 
-  test('each mistake is one task; what is solved is remembered, and the next one is open', () => {
-    expect(tasks.map(({ mistake }) => mistake.remarks.map(({ rule }) => rule))).toEqual([['G1'], ['X1']]);
-    const rehearsal = new RetrySession(tasks);
-    rehearsal.attempt(REFUSAL);
-    expect([rehearsal.trial?.right, rehearsal.solved]).toEqual([true, 1]);
-    const again = new RetrySession(tasks);
-    expect([again.solved, again.index]).toEqual([1, 1]);
-    again.attempt({ type: 'order', value: '07:00' });
-    expect([again.trial?.right, again.solved]).toEqual([false, 1]);
-    again.attempt('nothing');
-    expect(again.solved).toBe(2);
-  });
-
-  test('what was shown first is not solved', () => {
-    const rehearsal = new RetrySession(tasks);
-    rehearsal.shown = true;
-    rehearsal.attempt(REFUSAL);
-    expect([rehearsal.trial?.right, rehearsal.solved]).toEqual([true, 0]);
-  });
-
-  test('a storage that holds anything else is no trouble', () => {
-    localStorage.setItem('retry/g1.A1', '{"x":1');
-    expect(new RetrySession(tasks).solved).toBe(0);
-  });
+test('the desk stops a wrong move with the reason, and a right one is drawn and remembered', async () => {
+  await retry(GENERAL);
+  expect(line()).toBe('Eve asks for your promise');
+  await tap('Write down #2 as promised', 'Promise');
+  expect(screen.getByRole('alert').textContent).toContain(m.remark_G1({ promised: 5 }));
+  expect(Object.keys(localStorage)).toEqual([]);
+  await tap('Refuse');
+  expect(line()).toBe('Correct: you’ve promised 5, so 2 is too low.');
+  expect(screen.getByRole('table').textContent).toContain('refused');
+  expect(localStorage.getItem('retry/g1.A1')).toBe('[3]');
+  await tap('Next mistake');
+  expect(progress()).toContain('2 of 2 · 1 solved');
 });
 
-describe('the desk', () => {
-  test('it stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
-    render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 1 of 2 (0 solved)');
-    expect(screen.getByText(/You’re general 1/).textContent).toContain('0:03 into the game');
-    expect(canTap('Write down #2 as promised')).toBe(true);
-    expect(localStorage.length).toBe(0);
-  });
+test('an earlier release’s result stands, and an order without proof is put right by waiting', async () => {
+  localStorage.setItem('retry/g1.A1', '[3]');
+  await retry(GENERAL);
+  expect(progress()).toContain('2 of 2 · 1 solved');
+  await tap('Attack at 07:00');
+  expect(screen.getByRole('alert').textContent).toContain(m.remark_X1({ time: '07:00' }));
+  await tap('Not yet');
+  expect(localStorage.getItem('retry/g1.A1')).toBe('[3,4]');
+  expect(screen.getByRole('button', { name: 'Previous mistake' })).toBeTruthy();
+});
 
-  test('a hint gives the rule with its facts, the solution a right act; nothing done is judged in words', async () => {
-    render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
-    expect(screen.getByText('Not quite.')).toBeTruthy();
-    expect(screen.getByText(/still needs a reply/)).toBeTruthy();
-    expect(screen.queryByRole('note')).toBeNull();
-    await fireEvent.click(screen.getByRole('button', { name: 'What went wrong?' }));
-    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain(m.remark_G1({ promised: 5 }));
-    await fireEvent.click(screen.getByRole('button', { name: /^Show a correct move/ }));
-    expect(screen.getByRole('note', { name: /^Show a correct move/ }).textContent).toMatch(/5/);
-    await tap('Refuse');
-    await waitFor(() => screen.getByText(/^Correct, but you saw the answer/));
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('0 solved');
-  });
+test('a letter that is left unanswered isn’t solved, and nor is one whose reply was shown', async () => {
+  localStorage.setItem('retry/g1.A1', '{"x":1');
+  await retry(GENERAL);
+  await tap('More', 'No reply');
+  expect(line()).toContain('still needs a reply');
+  await tap('Hint', 'Next hint', 'Show me');
+  expect(line()).toMatch(/^The right reply is .*5/);
+  expect(progress()).toContain('1 of 2 · 0 solved');
+});
 
-  test('one mistake alone has none before and none after it', () => {
-    render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL).slice(0, 1) });
-    for (const name of ['Back', 'Skip']) expect(screen.queryByRole('button', { name })).toBeNull();
+test('a battle’s one tap that claims, announces and attacks is one mistake', async () => {
+  const letter = { from: 'P1', to: 'A1', id: 'a' };
+  localStorage.setItem('retry/g1.P1', '[2]');
+  await retry({
+    header: { ...gameView('g1', 'P1').header, battle: true },
+    seat: 'P1',
+    events: [
+      { at: 1, type: 'claimed', n: 1, value: '06:00', evidence: [] },
+      { at: 1, type: 'sent', letter: { ...letter, kind: 'announce', value: '06:00' } },
+      { at: 1, type: 'ordered', by: 'P1', value: '06:00' },
+    ],
   });
+  expect(progress()).toContain('1 of 1 · 1 solved');
+});
 
-  test('a stamped move is judged here: a wrong one is explained, and the right one solves it', async () => {
-    render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    await tap('Write down #2 as promised', 'Promise');
-    await waitFor(() => screen.getByText('Not quite.'));
-    expect(document.activeElement?.textContent).toContain(m.remark_G1({ promised: 5 }));
-    expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
-    await tap('Refuse');
-    await waitFor(() => screen.getByText('Correct.'));
-    expect(localStorage.getItem('retry/g1.A1')).toBe('[3]');
-  });
+test('without a mistake there is nothing to retry', async () => {
+  await retry({ ...GENERAL, events: [] });
+  expect(screen.getByText('There are no mistakes to retry here.')).toBeTruthy();
+});
 
-  test('skip goes on; an order that nothing proves is rightly left out, and the focus is on what is said', async () => {
-    render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    await fireEvent.click(screen.getByRole('button', { name: 'Skip' }));
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 2 of 2 (0 solved)');
-    await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
-    const said = screen.getByText('Correct.').closest('.result');
-    expect(document.activeElement).toBe(said);
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Move 2 of 2 (1 solved)');
-  });
-
-  test('without a mistake there is nothing to try', () => {
-    render(RetryDesk, { tasks: [] });
-    expect(screen.getByText('There are no mistakes to retry here.')).toBeTruthy();
-  });
+test.each([4200, 4201, 4202, 4203])('every mistake of clumsy game %i has stamps and can be shown', async (seed) => {
+  const { header, events } = randomGame(seed, {});
+  const index = sessionIndexOf({ header: { format: RECORD_FORMAT, ...header }, events });
+  const logs = seatsOf(header.armies).map((seat) => perspectiveOf(index, seat));
+  await retry(logs.sort((a, b) => mistakesIn(b).length - mistakesIn(a).length)[0]);
+  for (;;) {
+    expect(stamps()).not.toEqual([]);
+    await tap('Hint');
+    while (canTap('Next hint')) await tap('Next hint');
+    await tap('Show me');
+    expect(line()).toContain('Solve it yourself later.');
+    if (!canTap('Next mistake')) break;
+    await tap('Next mistake');
+  }
+  expect(screen.getAllByRole('link', { name: 'Done' })).toHaveLength(2);
 });

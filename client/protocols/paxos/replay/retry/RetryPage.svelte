@@ -1,78 +1,126 @@
 <script lang="ts">
-  import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
+  import { tick } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { withBase } from '../../../../platform/browser/base.ts';
+  import { focusContent } from '../../../../platform/browser/keep-focus.ts';
+  import { goBack, route, searchOf } from '../../../../platform/browser/navigation.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { ownOf } from '../../../../replay/library/store-session.ts';
-  import { library } from '../../../../replay/library/library.ts';
-  import Page from '../../../../ui/parts/Page.svelte';
-  import { route, searchOf } from '../../../../platform/browser/navigation.ts';
-  import WithProtocol from '../../../../ui/parts/WithProtocol.svelte';
-  import type { Task } from './retry-session.svelte.ts';
-  import RetryDesk from './RetryDesk.svelte';
-  import { tasksIn } from './tasks.ts';
   import { playableProtocols } from '../../../../protocol.ts';
+  import ReplayNote from '../../../../replay/viewer/ReplayNote.svelte';
+  import Icon from '../../../../ui/parts/Icon.svelte';
+  import WithProtocol from '../../../../ui/parts/WithProtocol.svelte';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
+  import RetrySeat from './RetrySeat.svelte';
+  import { isSolved, noteSolved, ownTasks, tasksIn, type Task } from './tasks.ts';
+
+  /** The mistakes of one game, one at a time. Without an id, those of every game that this browser has played. */
   const protocols = playableProtocols();
-
-  /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);
-  const title = $derived(id === undefined ? m.retry_practise() : m.retry_title());
-  const found = $derived(id === undefined ? gather() : tasksOf(id, searchOf('as') ?? ''));
+  const found = $derived(open(id, searchOf('as') ?? ''));
+  const replay = $derived(withBase(id === undefined ? '/replay' : `/replay/${encodeURIComponent(id)}`));
 
+  let all = $state.raw<readonly Task[]>([]);
   let rule = $state('any');
+  const solved = new SvelteSet<Task>();
 
-  /** `as`: the perspective to use in a full record. */
-  async function tasksOf(session: string, as: string): Promise<readonly Task[] | null> {
-    const kept = await library.find(session);
-    return kept === null ? null : tasksIn(protocols, session, kept.body, as);
+  const rulesOf = ({ mistake }: Task): readonly string[] => mistake.remarks.map((remark) => remark.rule);
+  const rules = $derived([...new Set(all.flatMap(rulesOf))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })));
+  const tasks = $derived(all.filter((one) => rule === 'any' || rulesOf(one).includes(rule)));
+  // Storage isn't reactive, so solving a mistake doesn't move on from it.
+  let task = $derived(tasks.find((one) => !isSolved(one)) ?? tasks[0]);
+  const at = $derived(tasks.findIndex((one) => one === task));
+  const following = $derived(tasks.slice(at + 1).find((one) => !solved.has(one)));
+
+  /** False if there is no such game. */
+  async function open(game: string | undefined, as: string): Promise<boolean> {
+    const listed = await (game === undefined ? ownTasks(protocols) : tasksIn(protocols, game, as));
+    [all, rule] = [listed ?? [], 'any'];
+    for (const one of all.filter(isSolved)) solved.add(one);
+    return listed !== null;
   }
 
-  /** Newest first. */
-  async function gather(): Promise<readonly Task[]> {
-    const tasks: Task[] = [];
-    for (const { id: session, about } of ownOf(await library.list()))
-      if (about?.rules.length !== 0) tasks.push(...((await tasksOf(session, '')) ?? []));
-    return tasks;
+  async function go(to: Task | undefined): Promise<void> {
+    task = to;
+    await tick();
+    focusContent();
   }
 
-  const rulesOf = ({ mistake }: Task): readonly RuleId[] => mistake.remarks.map((remark) => remark.rule);
+  function solve(one: Task): void {
+    solved.add(one);
+    noteSolved(one);
+  }
+
+  /** Returns to the dawn, the debrief or the replay that led here. A new tab has none. */
+  function leave(event: MouseEvent): void {
+    if (history.length === 1) return;
+    event.preventDefault();
+    void goBack();
+  }
 </script>
 
-<Page {title} footer={false}>
-  {#snippet bar()}
-    {#if id === undefined}<a class="button plain" href={withBase('/replay')}>{m.library_title()}</a>
-    {:else}<a class="button plain" href={withBase(`/replay/${encodeURIComponent(id)}`)}>{m.library_replay()}</a>{/if}
-  {/snippet}
-  {#await found}
-    <p class="head" role="status">{m.library_opening()}</p>
-  {:then all}
-    {#if all === null}
-      <p class="head" role="alert">{m.replay_unknown()}</p>
-    {:else}
-      {@const rules = [...new Set(all.flatMap(rulesOf))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))}
-      {@const tasks = all.filter((task) => rule === 'any' || rulesOf(task).some((one) => one === rule))}
-      {#if rules.length > 1}
-        <p class="head">
-          <label>
-            {m.retry_rule()}
-            <select class="select" bind:value={rule}>
-              <option value="any">{m.library_any()}</option>
-              {#each rules as one (one)}<option value={one}>{one} {ruleWords(one)}</option>{/each}
-            </select>
-          </label>
-        </p>
-      {/if}
-      {#if tasks.length === 0}<h1 class="hidden">{title}</h1>{/if}
-      {#key rule}<WithProtocol of={{}}><RetryDesk {tasks} /></WithProtocol>{/key}
+{#snippet menu()}
+  <a class="button plain" href={replay}>{id === undefined ? m.library_title() : m.library_replay()}</a>
+  {#if rules.length > 1}
+    <select class="select" aria-label={m.retry_rule()} bind:value={rule}>
+      <option value="any">{m.retry_every_rule()}</option>
+      {#each rules as one (one)}<option value={one}>{ruleWords(one)}</option>{/each}
+    </select>
+  {/if}
+{/snippet}
+
+{#snippet step(to: Task | undefined, label: string, sign: string)}
+  <button class="button plain square large" aria-label={label} disabled={!to} onclick={() => go(to)}>{sign}</button>
+{/snippet}
+
+{#snippet top()}
+  <nav aria-label={m.retry_title()}>
+    <a class="button plain square" href={replay} aria-label={m.retry_leave()} onclick={leave}><Icon name="close" /></a>
+    <p class="small">
+      <b>{m.retry_title()}</b>
+      {m.retry_progress({ at: at + 1, count: tasks.length, solved: tasks.filter((one) => solved.has(one)).length })}
+    </p>
+    {#if tasks.length > 1}
+      {@render step(tasks[at - 1], m.retry_back(), '‹')}{@render step(tasks[at + 1], m.retry_skip(), '›')}
     {/if}
-  {/await}
-</Page>
+  </nav>
+{/snippet}
+
+{#snippet next()}
+  {#if following}<button class="button primary main-button" onclick={() => go(following)}>{m.retry_next()}</button>
+  {:else}<a class="button primary main-button" href={replay} onclick={leave}>{m.retry_leave()}</a>{/if}
+{/snippet}
+
+{#await found}
+  <ReplayNote title={m.retry_title()}><p role="status">{m.library_opening()}</p></ReplayNote>
+{:then exists}
+  {#if task === undefined}
+    <ReplayNote title={m.retry_title()}>
+      <p role={exists ? undefined : 'alert'}>{exists ? m.retry_none() : m.replay_unknown()}</p>
+      <p><a class="button primary" href={withBase('/replay')}>{m.replay_to_library()}</a></p>
+    </ReplayNote>
+  {:else}
+    {@const current = task}
+    <WithProtocol of={{}}>
+      {#key current}<RetrySeat task={current} onsolved={() => solve(current)} {menu} {top} {next} />{/key}
+    </WithProtocol>
+  {/if}
+{:catch}
+  <ReplayNote title={m.retry_title()}><p role="alert">{m.replay_failed()}</p></ReplayNote>
+{/await}
 
 <style>
-  .head {
-    max-width: 84rem;
-    margin: 0 auto;
-    padding: var(--s-4) var(--s-4) 0;
+  nav {
+    display: flex;
+    align-items: center;
+    padding-inline: var(--s-1);
+    background: var(--sunk);
+  }
+  nav p {
+    flex: 1;
+    line-height: 1.2;
+  }
+  b {
+    display: block;
   }
   select {
     max-width: 100%;

@@ -1,39 +1,85 @@
-/** The mistakes in a stored session: those of the log's player, or of one seat of a whole record. */
-import { mistakesIn, type PlayerLog } from '../../../../../shared/protocols/paxos/replay/retry.ts';
+/** The mistakes in stored games that a player can retry, and which of them this browser has solved. */
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import type { StoredBody } from '../../../../replay/library/stored-session.ts';
-import { openSession, type ReplayProtocols } from '../../../../replay/viewer/open-session.ts';
-import { logOf } from '../../replayed-session.ts';
-import type { Task } from './retry-session.svelte.ts';
-import { fortBody, fortNames } from '../../../../replay/viewer/forts.ts';
 import { instanceId } from '../../../../../shared/engine/judge/instances.ts';
+import { follows, mistakesIn, type Mistake, type PlayerLog } from '../../../../../shared/protocols/paxos/replay/retry.ts';
+import { recall, remember } from '../../../../platform/browser/storage.ts';
+import { library } from '../../../../replay/library/library.ts';
+import { ownOf } from '../../../../replay/library/store-session.ts';
+import { namesOn } from '../../../../replay/library/stored-names.ts';
+import type { StoredBody } from '../../../../replay/library/stored-session.ts';
+import { deskOf } from '../../../../replay/library/way-back.ts';
+import { fortBody, fortNames } from '../../../../replay/viewer/forts.ts';
+import { openSession, type ReplayProtocols } from '../../../../replay/viewer/open-session.ts';
+import type { Names } from '../../../../ui/words/named-cast.ts';
+import { logOf } from '../../replayed-session.ts';
 
-export function tasksOf(session: string, log: PlayerLog): readonly Task[] {
-  return mistakesIn(log).map((mistake) => ({ session, log, mistake }));
+export interface Task {
+  /** The id under which results are stored. */
+  readonly session: string;
+  readonly log: PlayerLog;
+  readonly names: Names;
+  readonly mistake: Mistake;
+  /** Where the log has this mistake, and those that only follow from it. A result for any of them counts. */
+  readonly counts: readonly number[];
 }
 
-/**
- * Null where the session cannot be read, or names no seat. A night has the tasks of all its forts, and another protocol's
- * session has none.
- */
-export async function tasksIn(
-  protocols: ReplayProtocols,
-  id: string,
-  body: StoredBody,
-  as: string,
-): Promise<readonly Task[] | null> {
-  const opened = await openSession(protocols, body);
-  if (!opened.ok) return null;
-  const { session } = opened;
-  if (session.protocol.road !== undefined) {
-    const forts = fortNames(session).map(async (_, i) => {
-      const fort = fortBody(session, i + 1);
-      return fort && tasksIn(protocols, instanceId(id, i + 1), fort, as);
-    });
-    return (await Promise.all(forts)).flatMap((tasks) => tasks ?? []);
+/** Those of every game that this browser has played, newest first. */
+export async function ownTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
+  const tasks: Task[] = [];
+  for (const { id, about } of ownOf(await library.list()))
+    if (about?.rules.length !== 0) tasks.push(...((await tasksIn(protocols, id, '')) ?? []));
+  return tasks;
+}
+
+/** `as` is the seat to take in a whole record. Null if the game can't be read, or has no such seat. */
+export async function tasksIn(protocols: ReplayProtocols, id: string, as: string): Promise<readonly Task[] | null> {
+  const kept = await library.find(id);
+  if (kept === null) return null;
+  // The teaching team's dashboard may be hiding names.
+  const names = namesOn(deskOf(kept.card) === null ? kept.card : {});
+
+  async function read(session: string, body: StoredBody): Promise<readonly Task[] | null> {
+    const opened = await openSession(protocols, body);
+    if (!opened.ok) return null;
+    const game = opened.session;
+    if (game.protocol.road !== undefined) {
+      const forts = fortNames(game).map(async (_, i) => {
+        const fort = fortBody(game, i + 1);
+        return fort && read(instanceId(session, i + 1), fort);
+      });
+      return (await Promise.all(forts)).flatMap((tasks) => tasks ?? []);
+    }
+    if (game.protocol.outline.canRetry !== true) return [];
+    if (game.kind === 'own') return tasksOf(session, game.log as PlayerLog, names);
+    const seat = seatsOf(game.index.header.armies).find((one) => one === as);
+    return seat === undefined ? null : tasksOf(`${session}.${seat}`, logOf(game, seat), names);
   }
-  if (session.protocol.outline.canRetry !== true) return [];
-  if (session.kind === 'own') return tasksOf(id, session.log as PlayerLog);
-  const seat = seatsOf(session.index.header.armies).find((one) => one === as);
-  return seat === undefined ? null : tasksOf(`${id}.${seat}`, logOf(session, seat));
+  return read(id, kept.body);
+}
+
+function tasksOf(session: string, log: PlayerLog, names: Names): readonly Task[] {
+  const tasks: (Task & { readonly counts: number[] })[] = [];
+  for (const mistake of mistakesIn(log)) {
+    const last = tasks.at(-1);
+    if (last !== undefined && follows(mistake, last.mistake)) last.counts.push(mistake.count);
+    else tasks.push({ session, log, names, mistake, counts: [mistake.count] });
+  }
+  return tasks;
+}
+
+export function isSolved({ session, counts }: Task): boolean {
+  return solvedIn(session).some((count) => counts.includes(count));
+}
+
+export function noteSolved({ session, counts }: Task): void {
+  remember(`retry/${session}`, JSON.stringify([...new Set([...solvedIn(session), ...counts])]));
+}
+
+function solvedIn(session: string): readonly number[] {
+  try {
+    const kept: unknown = JSON.parse(recall(`retry/${session}`) ?? '[]');
+    return Array.isArray(kept) ? kept.filter((count): count is number => typeof count === 'number') : [];
+  } catch {
+    return [];
+  }
 }

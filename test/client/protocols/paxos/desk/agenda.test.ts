@@ -34,7 +34,7 @@ const TIMED_OUT = { isTimedOut: true };
 
 const castNamed = (nameOf) => namedCast(castOf({}), new Map(seatsOf(5).map((seat) => [seat, nameOf(seat)])));
 const STATE = {
-  ...{ here: NO_LESSON, cast: castNamed((seat) => seat), isLesson: false, isMarked: false, isReplay: false },
+  ...{ here: NO_LESSON, cast: castNamed((seat) => seat), isLesson: false, isMarked: false },
   ...{ mayCallDawn: false, isTimedOut: false, defersOrder: false },
 };
 
@@ -208,12 +208,14 @@ describe('an officer', () => {
     expect(desk(order(begin(battle('P1')), 'A1'))).toMatchObject({ line, stamps: [] });
   });
 
-  test('has every kind of move in a retry, one at a time, and every order', () => {
-    const stamps = (game) => desk(game, { isReplay: true }).stamps;
-    expect(stamps(afterChoice(battle('P2', UNCOACHED)))).toEqual([
-      ...['Propose 06:00', 'Propose 07:00', 'Announce 06:00', 'Ask again with #5'],
+  test('who retries has the mistaken kind of move, the right kind and “Not yet”', () => {
+    const stamps = (game, ...types) => desk(game, { retry: { moves: types.map((type) => ({ type })) } }).stamps;
+    expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
+      ...['Propose 06:00', 'Propose 07:00', 'Ask again with #5', 'Not yet'],
     ]);
-    expect(stamps(tell(battle('P2', UNCOACHED), 'P2'))).toEqual(['Attack at 06:00', 'Attack at 07:00', 'Stay in camp']);
+    expect(stamps(tell(battle('P2', UNCOACHED), 'P2'), 'order')).toEqual([
+      ...['Attack at 06:00', 'Attack at 07:00', 'Stay in camp', 'Not yet'],
+    ]);
   });
 });
 

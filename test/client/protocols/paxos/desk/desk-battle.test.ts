@@ -270,7 +270,7 @@ describe('what a seat works out for its player', () => {
     ['a lesson', {}, { lesson: builtIn('crossing') }, []],
     ['other class work', {}, inClass, []],
     ['an open question', {}, { cue: { task: 'claim', open: true } }, []],
-    ['a retry', { battle: true }, { past: { letter: null, retried: true } }, []],
+    ['a replay', { battle: true }, { past: { letter: null } }, []],
   ])('in %s', async (_, settings, { cue = null, ...props }, given) => {
     const game = paxos('P1', { level: 'coached', ...settings });
     game

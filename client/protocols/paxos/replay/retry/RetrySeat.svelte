@@ -1,0 +1,107 @@
+<script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
+  import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
+  import { protocol } from '../../../../../shared/protocols/paxos/protocol.ts';
+  import {
+    eventsOf,
+    solutionFor,
+    tryAgain,
+    wrongIn,
+    type Attempt,
+  } from '../../../../../shared/protocols/paxos/replay/retry.ts';
+  import { LivePlayerGame } from '../../../../game/model/live-player-game.svelte.ts';
+  import type { Retry } from '../../../../game/seat/desk-props.ts';
+  import SeatBar from '../../../../game/seat/SeatBar.svelte';
+  import { m } from '../../../../platform/i18n/generated/messages.js';
+  import { provideCast } from '../../../../ui/parts/cast.ts';
+  import Page from '../../../../ui/parts/Page.svelte';
+  import { hintWords, ruleWords } from '../../../../ui/words/by-id.ts';
+  import { sentences } from '../../../../ui/words/text.ts';
+  import Desk from '../../desk/Desk.svelte';
+  import { rightWords } from '../../lessons/decision-words.ts';
+  import type { PlayerGame } from '../../player-game.ts';
+  import { adviceWords } from '../../words/advice.ts';
+  import { letterWords } from '../../words/letters.ts';
+  import type { Task } from './tasks.ts';
+
+  /** The player's seat as it was just before one mistake. Nothing is sent: a move is judged here, and drawn once it is right. */
+  interface Props {
+    task: Task;
+    /** The player has found a right move without being shown it. */
+    onsolved: () => void;
+    /** In the page's menu, above the board, and on the desk once the move has been put right. */
+    menu: Snippet;
+    top: Snippet;
+    next: Snippet;
+  }
+  let { task, onsolved, menu, top, next }: Props = $props();
+
+  // Another task makes another seat.
+  const { log, mistake, names } = untrack(() => task);
+  const { command, remarks } = mistake;
+  const solution = solutionFor(log, mistake);
+  provideCast(
+    () => log.header,
+    () => names,
+  );
+
+  const live = gameBefore();
+  const play = live as unknown as PlayerGame;
+  /** A move is explained by what the player had seen before it. */
+  const { view } = gameBefore() as unknown as PlayerGame;
+
+  let said = $state.raw<{ words: () => string; isOver: boolean } | null>(null);
+
+  /** At the exam level, the desk gives nothing away unasked. */
+  function gameBefore(): LivePlayerGame {
+    const game = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, protocol);
+    game.take(log.events.slice(0, mistake.count));
+    return game;
+  }
+
+  function attempt(move: Attempt): void {
+    // One tap may make several moves, and the first decides.
+    if (said?.isOver) return;
+    if (!tryAgain(log, mistake, move).right) {
+      said = { words: command.type === 'answer' ? m.retry_missed_letter : m.retry_missed, isOver: false };
+      return;
+    }
+    onsolved();
+    const reason = (): string => sentences([m.retry_right(), remarks[0] && ruleWords(remarks[0].rule, 'why')]);
+    finish(move, () => (move !== 'nothing' && rightWords(move, view)) || reason());
+  }
+
+  function finish(move: Attempt, words: () => string): void {
+    if (move !== 'nothing') live.take(eventsOf(view, move));
+    said = { words, isOver: true };
+  }
+
+  function solutionWords(): string {
+    if (solution === null) return m.retry_solution_nothing();
+    const reply = solution.type === 'answer' ? play.view.sent.at(-1) : undefined;
+    return reply ? m.retry_solution_reply({ reply: letterWords(reply) }) : adviceWords(solution, view);
+  }
+
+  const retry: Retry<PlayerCommand> = $derived({
+    letter: command.type === 'answer' ? command.re : null,
+    moves: solution === null ? [command] : [command, solution],
+    // An order without proof is stopped too, although a live game only warns of it.
+    hintsOn: (move) => wrongIn(view, move).map((hint) => ({ ...hint, certain: true })),
+    hints: remarks.flatMap((hint) => [ruleWords(hint.rule, 'right'), hintWords(hint)]),
+    show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
+    wait: () => attempt('nothing'),
+    words: said?.words() ?? '',
+    top,
+    next: said?.isOver ? next : null,
+  });
+
+  function act(move: PlayerCommand): Promise<null> {
+    attempt(move);
+    return Promise.resolve(null);
+  }
+</script>
+
+<Page title={m.retry_title()} footer={false} bar={menu}>
+  {#snippet seat()}<SeatBar model={{ view: null, play: live, now: () => view.at, ends: null }} />{/snippet}
+  <Desk {play} {act} now={() => view.at} connected paused={false} {retry} />
+</Page>
