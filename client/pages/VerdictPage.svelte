@@ -12,12 +12,12 @@
   import { isAlone } from '../platform/net/alone-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import Fold from '../ui/parts/Fold.svelte';
-  import PrintButton from '../ui/parts/PrintButton.svelte';
   import { hideRuleIds } from '../ui/parts/RuleMark.svelte';
+  import ChargeList from '../replay/viewer/ChargeList.svelte';
+  import FactList from '../replay/viewer/FactList.svelte';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import { sessionFrom, type FullSession } from '../replay/viewer/open-session.ts';
   import type { Story } from '../replay/viewer/story.ts';
-  import VerdictButton from '../replay/viewer/VerdictButton.svelte';
   import { playersOf } from '../replay/library/players-of.ts';
   import type { RoomModel } from '../game/model/room-model.svelte.ts';
   import AfterBattle from '../game/room/AfterBattle.svelte';
@@ -25,7 +25,6 @@
   import GameChoice from '../game/room/settings/GameChoice.svelte';
   import HostDesk from '../game/room/lobby/HostDesk.svelte';
   import LeaveButton from '../game/room/LeaveButton.svelte';
-  import LinkedVerdict from '../game/room/LinkedVerdict.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
   import OtherGames from '../game/room/OtherGames.svelte';
@@ -38,7 +37,7 @@
   import WaitingFor from '../game/room/lobby/WaitingFor.svelte';
   import WatcherList from '../game/room/lobby/WatcherList.svelte';
 
-  /** Shows the dawn, the result and the next action. The rest is in collapsible sections. */
+  /** Shows the dawn, the result and the next action. The full verdict and the downloads are in the replay. */
   interface Props {
     model: RoomModel;
     view: RoomView;
@@ -140,31 +139,24 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
-{#snippet details(verdict: Verdict, story: Story | null)}
+{#snippet details(story: Story | null)}
   <div class="stack-2">
-    {#if view.game?.header.battle}
-      <div class="line-1 screen-only">
-        <ReplayButton {model} {view} plain />
-        {#if battle !== null && view.you.host}<OtherGames {model} played={battle} />{/if}
-      </div>
-    {/if}
+    <div class="line-1 screen-only">
+      {#if view.game?.header.battle}<ReplayButton {model} {view} plain />{/if}
+      {#if battle !== null && view.you.host}<OtherGames {model} played={battle} />{/if}
+      <RecordButtons {model} {view} />
+    </div>
     {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
-      <Fold heading={m.verdict_all()} kept>
-        {#key view.record}<LinkedVerdict {model} {view} {verdict} {story} />{/key}
-      </Fold>
+      <!-- A player's own replay has no verdict. -->
+      {#if !view.record}
+        <Fold heading={m.verdict_all()} kept>
+          <div class="stack-3"><FactList facts={story.facts} /><ChargeList charges={story.charges} /></div>
+        </Fold>
+      {/if}
     {/if}
-
-    <div class="stack-2 screen-only">
-      <Fold heading={m.verdict_record()}>
-        <div class="stack-3">
-          <RecordButtons {model} {view} />
-          <p class="line-2">
-            {#if isBrief}<VerdictButton {verdict} />{/if}<PrintButton />
-          </p>
-        </div>
-      </Fold>
-      {#if lesson === null || !solo}
+    {#if lesson === null || !solo}
+      <div class="screen-only">
         <Fold heading={view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats()}>
           <div class="stack-3">
             {#if lesson !== null && view.you.host}{@render next()}{/if}
@@ -179,8 +171,8 @@
               </p>{/if}
           </div>
         </Fold>
-      {/if}
-    </div>
+      </div>
+    {/if}
   </div>
 {/snippet}
 
@@ -192,13 +184,13 @@
     {#if !view.you.host && view.campaign === null}{@render next()}{/if}
   {:else if endedSet !== null && showsSet && protocol.dawn}
     <protocol.dawn.Set {model} {view} set={endedSet} children={next} />
-    {@render details(verdict, null)}
+    {@render details(null)}
   {:else}
     {@const played = view.game}
     {#key judged}
       <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
         {#snippet children(story: Story)}
-          {#if isOver}{@render details(verdict, story)}{/if}
+          {#if isOver}{@render details(story)}{/if}
         {/snippet}
       </RoomDawn>
     {/key}

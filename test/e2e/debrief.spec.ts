@@ -136,7 +136,6 @@ test('a host without a class leads whoever is in the room @ci', async ({ browser
   await host.button('End now').click();
   await host.button(/^Yes/).click();
   for (const person of [host, guest]) await skipDawn(person.page);
-  await page.getByRole('heading', { name: 'Game record' }).click();
   await host.button('Lead the debrief').click();
   await expect(bar(guest.page)).toContainText('You’re following along.');
   await expect(page.getByText('1 following, 0 exploring on their own')).toBeVisible();

@@ -99,7 +99,6 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await host.button('End now').click();
   await host.button(/^Yes/).click();
 
-  await page.getByRole('heading', { name: 'Game record' }).click();
   await host.button('Lead the debrief').click();
   await expect(page.getByText('1 following')).toBeVisible();
   await replay(page, 2);

@@ -3,6 +3,7 @@ import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { skipDawn } from './table/dawn.ts';
 import { Person } from './table/person.ts';
+import { fromMenu } from './table/replay.ts';
 
 /** By the link that the host has sent. */
 async function followLink({ page, name }: Person, code: string): Promise<void> {
@@ -157,9 +158,9 @@ test('the host plays with bots, ends the game, reads the verdict and keeps the r
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
   await skipDawn(page);
-  await page.getByRole('heading', { name: 'Game record' }).click();
+  await page.getByRole('button', { name: 'Replay the game' }).click();
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download record' }).click();
+  await fromMenu(page, 'Download');
   const lines = readFileSync(await (await saving).path(), 'utf8')
     .trimEnd()
     .split('\n');

@@ -89,7 +89,6 @@ test('a way through a room: first page, lobby, watching, verdict @ci', async ({ 
   await page.getByRole('button', { name: /End now|立即结束/ }).click();
   await page.getByRole('button', { name: /Yes, end it now|确定结束/ }).click();
   await skipDawn(page);
-  await page.getByRole('heading', { name: /^(Game record|对局记录)$/ }).click();
-  await expect(page.getByRole('button', { name: /Download record|下载记录/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /Lead the debrief|带大家复盘/ })).toBeVisible();
   await lookAround(page, 'verdict');
 });

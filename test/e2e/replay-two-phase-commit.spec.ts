@@ -59,7 +59,6 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
 
-  await page.getByRole('heading', { name: 'Game record' }).click();
   await page.getByRole('button', { name: /^Lead/ }).click();
   await expect(page.getByLabel('View as')).toContainText('Ann');
   await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();

@@ -41,10 +41,10 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
   ).toContainText(NOT_TOLERATED);
-  const heading = page.getByRole('heading', { name: 'Everyone' });
+  const heading = page.getByRole('heading', { name: /^Your mistakes/ });
   await heading.click();
-  const everyone = page.getByRole('group').filter({ has: heading });
-  const blame = everyone.getByRole('listitem').filter({ hasText: 'A cause of this ending' });
+  const own = page.getByRole('group').filter({ has: heading });
+  const blame = own.getByRole('listitem').filter({ hasText: 'A cause of this ending' });
   await expect(blame).toHaveCount(1);
   await expect(blame).toContainText('You proposed 06:00, although the highest-numbered report was #2 07:00');
 });

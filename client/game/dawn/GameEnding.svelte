@@ -7,6 +7,7 @@
 </script>
 
 <script lang="ts">
+  import { prefersReducedMotion } from 'svelte/motion';
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -69,7 +70,8 @@
       {#if board}{@render board(last, story.battle, false)}
       {:else}<GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />{/if}
     </div>
-    <TurningPoints beats={story.beats} />
+    <!-- Everyone else has just seen them in the film. -->
+    {#if prefersReducedMotion.current}<TurningPoints beats={story.beats} />{/if}
     {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
   </div>
 </EndingColumns>

@@ -3,7 +3,7 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import type { Story } from '../../replay/viewer/story.ts';
 
-  let { beats, heading }: Pick<Story, 'beats'> & { heading?: string } = $props();
+  let { beats }: Pick<Story, 'beats'> = $props();
 
   const uid = $props.id();
   const cast = castHere();
@@ -11,7 +11,7 @@
 
 {#if beats.length > 0}
   <section class="stack-2" aria-labelledby={uid}>
-    <h3 class="heading-4" id={uid}>{heading ?? m.dawn_points()}</h3>
+    <h3 class="heading-4" id={uid}>{m.dawn_points()}</h3>
     <ol class="stack-1">
       {#each beats as { words, tone }, i (i)}<li class={['breaks', tone]}>{cast.sentence(words)}</li>{/each}
     </ol>

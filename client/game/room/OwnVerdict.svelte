@@ -21,10 +21,11 @@
   const beside = $derived(count === 0 && stopped > 0 ? m.dawn_star_clean() : m.verdict_mistakes({ count }));
 </script>
 
-<Fold heading={m.verdict_own({ who: cast.seat(seat) })} {beside} kept>
-  <div class="stack-3">
-    <ChargeList charges={own} showsId={false} />
-    {#if stopped > 0}<p>{m.verdict_own_stopped({ count: stopped })}</p>
-    {:else if own.length === 0}<p>{m.verdict_own_clean()}</p>{/if}
-  </div>
-</Fold>
+{#if own.length > 0 || stopped > 0}
+  <Fold heading={m.verdict_own({ who: cast.seat(seat) })} {beside} kept>
+    <div class="stack-3">
+      <ChargeList charges={own} showsId={false} />
+      {#if stopped > 0}<p>{m.verdict_own_stopped({ count: stopped })}</p>{/if}
+    </div>
+  </Fold>
+{/if}

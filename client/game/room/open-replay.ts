@@ -13,12 +13,12 @@ type Go = (id: string) => Promise<unknown>;
  * A campaign's replays open inside the room, and so do those of a battle with other people. Other replays open with
  * `elsewhere`. A replay that is ready only after the next game has begun stays closed.
  */
-export function replayOpener(model: RoomModel, elsewhere: Go, seq = 0): Go {
+export function replayOpener(model: RoomModel, elsewhere: Go): Go {
   const asked = model.view;
   const isShared = asked?.battle && (!asked.you.host || hasCompany(asked));
   if (!(asked?.campaign ?? asked?.series) && !isShared) return elsewhere;
   return (id) => {
-    if (isSameStage(asked, model.view)) model.replay = { id, seq };
+    if (isSameStage(asked, model.view)) model.replay = { id, seq: 0 };
     return Promise.resolve();
   };
 }

@@ -269,7 +269,10 @@
     {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}
-    {#if isLive && !retry && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
+    {#if isLive && !retry && night === null && play.view.ends !== null}<Countdown
+        ends={play.view.ends}
+        now={desk.now}
+      />{/if}
     {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
       <button class="button plain" type="button" onclick={() => hint(help)}>
         {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}

@@ -105,7 +105,7 @@ export function downloadSession(
 }
 
 /** A saved file's name starts with the lesson's title, if the game had one. */
-export function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
+function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
   return lesson ? `${localized(lesson)}-${name}` : name;
 }
 

@@ -14,7 +14,7 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { fakeMotion, fakeWays } from '../support/stand-ins.ts';
 
 const motion = fakeMotion();
-const { goToReplay, goToTour } = fakeWays();
+const { goToTour } = fakeWays();
 
 const text = exampleText('story-stubborn');
 /** A page remembers the films that it has shown, so each test plays a game of its own. */
@@ -62,24 +62,18 @@ const result = () => screen.queryByRole('heading', { name: HEADLINE });
 const film = () => screen.queryByRole('region', { name: 'Dawn' });
 const caption = () => film()?.querySelector('.caption')?.textContent.trim();
 
-test('whoever may have the record is led from an event of the verdict to its place in the replay', async () => {
-  const line = await over(roomView({ seat: null, role: 'instructor', phase: 'over', rest: { record: true } }));
-  // For the player.
-  line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
-  await line.flush();
-  const [event] = screen.getAllByRole('button', { name: 'event 48' });
-  if (event !== undefined) await fireEvent.click(event);
-  await waitFor(async () => {
-    await giveRecord(line);
-    expect(goToReplay).toHaveBeenCalledExactlyOnceWith(expect.any(String), 48);
-  });
+test('whoever may have the record reads of a mistake once, and finds the rest and the downloads in the replay', async () => {
+  await giveRecord(await over(roomView({ seat: 'P2', phase: 'over', rest: { record: true } })));
+  await screen.findByRole('table');
+  expect(screen.getAllByText(/highest-numbered report/)).toHaveLength(1);
+  expect(screen.queryByText(/Download|Everyone|Your mistakes|Turning points/)).toBeNull();
 });
 
 test('a player without the record reads of an own violation once, and is led nowhere', async () => {
   await over(roomView({ seat: 'P1', phase: 'over' }));
   expect(screen.queryByRole('button', { name: 'event 48' })).toBeNull();
   expect(screen.getAllByText(/but not the one with the highest number/)).toHaveLength(1);
-  expect(screen.getAllByText('1 mistake')).toHaveLength(2);
+  expect(screen.queryByText(/Download/)).toBeNull();
 });
 
 test('without the record the game ends as the verdict says, in sentences', async () => {
@@ -110,7 +104,8 @@ describe('the film', () => {
       ...rest,
     },
   });
-  const opened = () => waitFor(() => expect(document.querySelector('.ending ol')).not.toBeNull());
+  const opened = () =>
+    waitFor(() => expect(document.querySelector('.ending table, .ending [role=table]')).not.toBeNull());
 
   test('lifts the fog, plays the turning points and the charge, and only then gives the result', async () => {
     withClock();
@@ -123,11 +118,8 @@ describe('the film', () => {
       captions.push(caption());
       await tick(1000);
     }
-    expect([...new Set(captions)]).toEqual([
-      'The fog lifts',
-      ...[...document.querySelectorAll('.ending ol li')].map((point) => point.textContent),
-      'No army attacked.',
-    ]);
+    const [first, ...points] = new Set(captions);
+    expect([first, points.pop(), points.length]).toEqual(['The fog lifts', 'No army attacked.', 6]);
     expect(film()).toBeNull();
     expect(result()).toBeTruthy();
     expect(said).toHaveBeenLastCalledWith(HEADLINE);

@@ -1,6 +1,6 @@
 /** People at browsers of their own, in one room, up to a game that has begun. */
 import { readFile } from 'node:fs/promises';
-import type { Browser, BrowserContextOptions } from '@playwright/test';
+import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/engine/game/network.ts';
@@ -10,6 +10,7 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
+import { fromMenu } from './replay.ts';
 import { skipDawn } from './dawn.ts';
 import { callOff } from './lesson.ts';
 import { Person } from './person.ts';
@@ -132,17 +133,22 @@ export interface Twice {
   readonly page: unknown;
 }
 
-/** What the judge says of the record that the host saves, and what the page says as it saves the verdict. */
+/** What the judge says of the record that the replay saves, and the verdict that it saves. It returns to the result. */
 export async function judgedTwice(host: Person): Promise<Twice> {
-  await host.page.getByRole('heading', { name: 'Game record' }).click();
-  const text = await saved(host, 'Download record');
-  // A battle has both downloads in one place.
-  if (!(await host.button('Download verdict').isVisible()))
-    await host.page.getByRole('heading', { name: 'Everyone' }).click();
-  return { text, record: judge(PROTOCOLS, readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
+  const { page } = host;
+  await host.button('Replay the game').click();
+  const text = await saved(page, () => fromMenu(page, 'Download'));
+  await page.keyboard.press('Escape');
+  await openVerdict(page);
+  const verdict = await saved(page, () => host.button('Download verdict').click());
+  await page.goBack();
+  await expect(host.button('Replay the game')).toBeVisible();
+  return { text, record: judge(PROTOCOLS, readRecord(text)), page: JSON.parse(verdict) };
 }
 
-async function saved(person: Person, button: string): Promise<string> {
-  const [download] = await Promise.all([person.page.waitForEvent('download'), person.button(button).click()]);
+const openVerdict = (page: Page): Promise<void> => page.getByRole('tab', { name: 'Verdict' }).click();
+
+async function saved(page: Page, press: () => Promise<void>): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press()]);
   return readFile(await download.path(), 'utf8');
 }

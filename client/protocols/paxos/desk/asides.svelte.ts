@@ -124,7 +124,9 @@ export class Asides {
     const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#say(m.decide_prepare, 'asking') };
     return [
       ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(agenda, step, shown, sender))),
-      ...(mayWait ? [{ key: 'wait', title: m.desk_not_yet(), onpress: agenda.retry?.wait ?? (() => this.#wait()) }] : []),
+      ...(mayWait
+        ? [{ key: 'wait', title: m.desk_not_yet(), onpress: agenda.retry?.wait ?? (() => this.#wait()) }]
+        : []),
     ];
   }
 

@@ -38,7 +38,7 @@ export function helpWords(act: DecisionAct): readonly string[] {
 
 /** Explains from the player's letters why a decision was right. Empty for an action that is not a decision. */
 export function rightWords(command: PlayerCommand, view: PlayerView): string {
-  const { seat, header, proposer, notebook, received, highestSeen } = view;
+  const { seat, header, proposer, received, highestSeen } = view;
   switch (command.type) {
     case 'prepare':
       return command.n > highestSeen && isOwnNumber(seat, header, command.n) ? m.right_prepare({ n: command.n }) : '';
@@ -55,7 +55,7 @@ export function rightWords(command: PlayerCommand, view: PlayerView): string {
       const n = letter !== undefined && 'n' in letter ? letter.n : 0;
       if (command.reply?.kind === 'promise' && command.reply.accepted !== null) return m.right_report();
       return command.reply?.kind === 'reject'
-        ? m.right_reject({ n, promised: notebook.promised })
+        ? m.right_reject({ n, promised: command.reply.promised })
         : m.right_promise({ n });
     }
     case 'announce':

@@ -319,7 +319,6 @@ describe('a room whose game is over', () => {
     expect(screen.getByText(/still on the way when the game ended/)).toBeTruthy();
     for (const name of ['Capture', 'Hold', 'End now', 'Resume', 'Call last orders'])
       expect(screen.queryByRole('button', { name })).toBeNull();
-    expect(button('Download record')).toBeTruthy();
     await fireEvent.click(button('Lead the debrief'));
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g-ROOM01');
   });

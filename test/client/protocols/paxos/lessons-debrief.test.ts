@@ -63,7 +63,7 @@ describe('the debrief', () => {
     for (const name of [...made.line.asked]) made.line.take(name).answer({ ok: true, name: 'g1.jsonl', text });
     if (rest.record !== false) {
       await made.line.flush();
-      await screen.findByRole('heading', { name: 'Turning points' });
+      await screen.findByRole('table');
     } else await screen.findByRole('heading', { name: 'Verdict' });
     return made;
   }
@@ -89,14 +89,11 @@ describe('the debrief', () => {
     await over({ lesson: { id: 'ghost-letter', own: null, played: 'ghost-letter', saboteurs: [] } });
     expect(screen.queryByText('What this shows')).toBeNull();
     expect(screen.getByText('How this story is meant to go')).toBeTruthy();
-    expect(
-      screen.getByText('General 1 and general 2 accepted #1 06:00, and so it was chosen.', { selector: 'li' }),
-    ).toBeTruthy();
   });
 
   test('describes the battle in the folded verdict, and leaves winning and losing to the goals', async () => {
-    await over();
-    const sheet = screen.getByText('Everyone').closest('details');
+    await over({ record: false });
+    const sheet = (await screen.findByText('Everyone')).closest('details');
     expect(sheet?.textContent).toContain('No army attacked.');
     expect(sheet?.textContent).not.toMatch(/stalemate|defeat/i);
   });

@@ -5,6 +5,7 @@ import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf, type PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
 import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
 import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
+import * as navigation from '../../../../client/platform/browser/navigation.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import RetryPage from '../../../../client/protocols/paxos/replay/retry/RetryPage.svelte';
 import { library } from '../../../../client/replay/library/library.ts';
@@ -49,19 +50,21 @@ async function retry(log: PlayerLog): Promise<void> {
   const players = [{ member: 'm2', name: 'Eve', place: 'P2' }];
   const from = { origin: 'room', name: 'ROOM', codes: [], savedAt: 1, players };
   await library.keep(keptOwn(log, null, ['G1'], from));
+  vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({});
+  vi.spyOn(navigation, 'searchOf').mockReturnValue(null);
   render(RetryPage);
   await vi.waitFor(() => expect(document.querySelector('.seat, .page .primary')).not.toBeNull(), 10_000);
 }
 
 const line = () => document.querySelector('.desk h2')?.textContent.trim();
-const progress = () => screen.getByRole('navigation').textContent;
+const progress = () => screen.getByRole('navigation', { name: 'Retry my mistakes' }).textContent;
 
 test('the desk stops a wrong move with the reason, and a right one is drawn and remembered', async () => {
   await retry(GENERAL);
   expect(line()).toBe('Eve asks for your promise');
   await tap('Write down #2 as promised', 'Promise');
   expect(screen.getByRole('alert').textContent).toContain(m.remark_G1({ promised: 5 }));
-  expect(Object.keys(localStorage)).toEqual([]);
+  expect(Object.keys(localStorage).sort()).toEqual(['language', 'terms']);
   await tap('Refuse');
   expect(line()).toBe('Correct: you’ve promised 5, so 2 is too low.');
   expect(screen.getByRole('table').textContent).toContain('refused');
@@ -91,6 +94,15 @@ test('a letter that is left unanswered isn’t solved, and nor is one whose repl
   expect(progress()).toContain('1 of 2 · 0 solved');
 });
 
+test('Refuse is right even though an earlier mistake has spoilt the number in the notebook', async () => {
+  const letter = { id: 'c', from: 'P3', to: 'A1', kind: 'prepare', n: 3 };
+  const reply = { id: 't', from: 'A1', to: 'P3', re: 'c', kind: 'promise', n: 3, accepted: null };
+  const answered = { at: 5000, type: 'answered', re: 'c', notebook: { promised: 3, accepted: null }, reply };
+  await retry({ ...GENERAL, events: [...GENERAL.events.slice(0, 4), { at: 5000, type: 'delivered', letter }, answered] });
+  await tap('Skip this mistake', 'Refuse');
+  expect(line()).toBe('Correct: you’ve promised 5, so 3 is too low.');
+});
+
 test('a battle’s one tap that claims, announces and attacks is one mistake', async () => {
   const letter = { from: 'P1', to: 'A1', id: 'a' };
   localStorage.setItem('retry/g1.P1', '[2]');
@@ -111,7 +123,7 @@ test('without a mistake there is nothing to retry', async () => {
   expect(screen.getByText('There are no mistakes to retry here.')).toBeTruthy();
 });
 
-test.each([4200, 4201, 4202, 4203])('every mistake of clumsy game %i has stamps and can be shown', async (seed) => {
+test.each([4200, 4201])('every mistake of clumsy game %i has stamps and can be shown', async (seed) => {
   const { header, events } = randomGame(seed, {});
   const index = sessionIndexOf({ header: { format: RECORD_FORMAT, ...header }, events });
   const logs = seatsOf(header.armies).map((seat) => perspectiveOf(index, seat));

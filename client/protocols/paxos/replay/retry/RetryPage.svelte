@@ -24,7 +24,9 @@
   const solved = new SvelteSet<Task>();
 
   const rulesOf = ({ mistake }: Task): readonly string[] => mistake.remarks.map((remark) => remark.rule);
-  const rules = $derived([...new Set(all.flatMap(rulesOf))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })));
+  const rules = $derived(
+    [...new Set(all.flatMap(rulesOf))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+  );
   const tasks = $derived(all.filter((one) => rule === 'any' || rulesOf(one).includes(rule)));
   // Storage isn't reactive, so solving a mistake doesn't move on from it.
   let task = $derived(tasks.find((one) => !isSolved(one)) ?? tasks[0]);

@@ -59,6 +59,12 @@
     return game;
   }
 
+  /** The Refuse stamp quotes the notebook, which an earlier mistake may have spoilt. That isn't held against the player. */
+  function meant(move: PlayerCommand): PlayerCommand {
+    if (move.type !== 'answer' || solution?.type !== 'answer' || move.re !== solution.re) return move;
+    return move.reply?.kind === 'reject' && solution.reply?.kind === 'reject' ? solution : move;
+  }
+
   function attempt(move: Attempt): void {
     // One tap may make several moves, and the first decides.
     if (said?.isOver) return;
@@ -86,7 +92,7 @@
     letter: command.type === 'answer' ? command.re : null,
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
-    hintsOn: (move) => wrongIn(view, move).map((hint) => ({ ...hint, certain: true })),
+    hintsOn: (move) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
     hints: remarks.flatMap((hint) => [ruleWords(hint.rule, 'right'), hintWords(hint)]),
     show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
     wait: () => attempt('nothing'),
@@ -96,7 +102,7 @@
   });
 
   function act(move: PlayerCommand): Promise<null> {
-    attempt(move);
+    attempt(meant(move));
     return Promise.resolve(null);
   }
 </script>

@@ -1,7 +1,12 @@
 /** The mistakes in stored games that a player can retry, and which of them this browser has solved. */
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
 import { instanceId } from '../../../../../shared/engine/judge/instances.ts';
-import { follows, mistakesIn, type Mistake, type PlayerLog } from '../../../../../shared/protocols/paxos/replay/retry.ts';
+import {
+  follows,
+  mistakesIn,
+  type Mistake,
+  type PlayerLog,
+} from '../../../../../shared/protocols/paxos/replay/retry.ts';
 import { recall, remember } from '../../../../platform/browser/storage.ts';
 import { library } from '../../../../replay/library/library.ts';
 import { ownOf } from '../../../../replay/library/store-session.ts';
