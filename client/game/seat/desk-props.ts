@@ -1,10 +1,25 @@
 import type { Snippet } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
+import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Past, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
-import type { Hint } from './submission.svelte.ts';
+
+/** What the referee would find in a move before it is made. */
+export interface Hint {
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** False if the finding depends on something that the player can't know. */
+  readonly certain: boolean;
+  /** The move is correct, only unusual. It is sent at once, and the hint follows. */
+  readonly passes?: boolean;
+  /** Names the message `remark_…`, which `facts` fill. */
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+  /** Names the part of the move that is meant, if it has several. */
+  readonly part?: string | undefined;
+}
 
 /** A finished game's seat, at which the player makes one move again. */
 export interface Retry<Command extends Move = Move> extends Past {

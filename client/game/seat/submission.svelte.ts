@@ -5,26 +5,11 @@
 import { tick } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
 import { isBlocked, type HelpLevel } from '../../../shared/engine/game/header.ts';
-import type { Severity, RuleId } from '../../../shared/engine/game/verdict.ts';
+import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { hintWords } from '../../ui/words/by-id.ts';
-import type { DeskProps } from './desk-props.ts';
-
-/** What the referee would find in a move before it is made. */
-export interface Hint {
-  readonly rule: RuleId;
-  readonly severity: Severity;
-  /** False if the finding depends on something that the player can't know. */
-  readonly certain: boolean;
-  /** The move is correct, only unusual. It is sent at once, and the hint follows. */
-  readonly passes?: boolean;
-  /** Names the message `remark_…`, which `facts` fill. */
-  readonly sentence: string;
-  readonly facts: Readonly<Record<string, string | number>>;
-  /** Names the part of the move that is meant, if it has several. */
-  readonly part?: string | undefined;
-}
+import type { DeskProps, Hint } from './desk-props.ts';
 
 /** Why the last tap sent nothing. */
 type Obstacle<Command> =

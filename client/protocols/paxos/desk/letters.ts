@@ -5,7 +5,7 @@ import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts'
 import type { AnnounceLetter, Letter, Pair, Reply, Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Hint } from '../../../game/seat/submission.svelte.ts';
+import type { Hint } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Pin } from '../../../ui/board/pieces.ts';
 import { faceOf, letterWords } from '../words/letters.ts';

@@ -19,7 +19,8 @@ export function orderOffers(
 ): readonly Offer[] {
   const letters = [...view.sent, ...lettersOf(view)];
   const advised = move?.type === 'order' ? move.value : null;
-  const times = timesIn(view, letters, advised);
+  const retried = retry?.moves.map((one) => (one.type === 'order' ? one.value : null)) ?? [];
+  const times = timesIn(view, letters, advised, ...retried);
   const announced = times.filter(
     (time) => time === advised || letters.some((one) => one.kind === 'announce' && one.value === time),
   );

@@ -143,9 +143,8 @@ describe.each([
 
       let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
       for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
-        owned += countIn(
-          (await own({ seat, story: replay.story(account, { cast, seat }) })).querySelector('summary').textContent,
-        );
+        const fold = (await own({ seat, story: replay.story(account, { cast, seat }) })).querySelector('summary');
+        if (fold !== null) owned += countIn(fold.textContent);
       }
       expect(owned, seed).toBe(count);
 

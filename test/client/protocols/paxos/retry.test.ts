@@ -98,7 +98,10 @@ test('Refuse is right even though an earlier mistake has spoilt the number in th
   const letter = { id: 'c', from: 'P3', to: 'A1', kind: 'prepare', n: 3 };
   const reply = { id: 't', from: 'A1', to: 'P3', re: 'c', kind: 'promise', n: 3, accepted: null };
   const answered = { at: 5000, type: 'answered', re: 'c', notebook: { promised: 3, accepted: null }, reply };
-  await retry({ ...GENERAL, events: [...GENERAL.events.slice(0, 4), { at: 5000, type: 'delivered', letter }, answered] });
+  await retry({
+    ...GENERAL,
+    events: [...GENERAL.events.slice(0, 4), { at: 5000, type: 'delivered', letter }, answered],
+  });
   await tap('Skip this mistake', 'Refuse');
   expect(line()).toBe('Correct: you’ve promised 5, so 3 is too low.');
 });

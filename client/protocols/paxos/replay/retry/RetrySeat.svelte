@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
+  import { actIn } from '../../../../../shared/protocols/paxos/lessons/decisions.ts';
   import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
   import { protocol } from '../../../../../shared/protocols/paxos/protocol.ts';
   import {
@@ -18,7 +19,7 @@
   import { hintWords, ruleWords } from '../../../../ui/words/by-id.ts';
   import { sentences } from '../../../../ui/words/text.ts';
   import Desk from '../../desk/Desk.svelte';
-  import { rightWords } from '../../lessons/decision-words.ts';
+  import { helpWords, rightWords } from '../../lessons/decision-words.ts';
   import type { PlayerGame } from '../../player-game.ts';
   import { adviceWords } from '../../words/advice.ts';
   import { letterWords } from '../../words/letters.ts';
@@ -49,6 +50,7 @@
   const play = live as unknown as PlayerGame;
   /** A move is explained by what the player had seen before it. */
   const { view } = gameBefore() as unknown as PlayerGame;
+  const decision = actIn(command, view);
 
   let said = $state.raw<{ words: () => string; isOver: boolean } | null>(null);
 
@@ -93,7 +95,8 @@
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
     hintsOn: (move) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
-    hints: remarks.flatMap((hint) => [ruleWords(hint.rule, 'right'), hintWords(hint)]),
+    // Where to look, and then what was wrong.
+    hints: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
     show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
     wait: () => attempt('nothing'),
     words: said?.words() ?? '',

@@ -270,7 +270,7 @@ describe('what a seat works out for its player', () => {
     ['a lesson', {}, { lesson: builtIn('crossing') }, []],
     ['other class work', {}, inClass, []],
     ['an open question', {}, { cue: { task: 'claim', open: true } }, []],
-    ['a replay', { battle: true }, { past: { letter: null } }, []],
+    ['a retry', { battle: true }, { retry: { letter: null, moves: [], hints: [], top: () => undefined } }, []],
   ])('in %s', async (_, settings, { cue = null, ...props }, given) => {
     const game = paxos('P1', { level: 'coached', ...settings });
     game
