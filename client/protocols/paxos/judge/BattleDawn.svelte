@@ -169,11 +169,11 @@
   .asides {
     display: flex;
     flex-wrap: wrap;
-    justify-content: center;
+    justify-content: space-evenly;
     margin-top: calc(-1 * var(--s-1));
   }
   .asides .button {
-    padding-inline: var(--s-2);
+    padding-inline: var(--s-1);
   }
   @media (min-width: 62rem) {
     .dawn {
