@@ -87,13 +87,10 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
     test('a verdict, without what is there to be pressed', async ({ page }) => {
       await startLesson(page, 'one-officer');
       await endNow(page);
-      const all = page.getByRole('heading', { name: /^(Everyone|所有人)$/ });
-      await expect(all).toBeVisible();
-      const folded = page.getByText(/^(Known to|谁知道)$/);
-      await expect(folded).toBeHidden();
+      const replay = page.getByRole('button', { name: /^(Replay the game|回放这一局)$/ });
+      await expect(replay).toBeVisible();
       await onPaper(page);
-      await expect(all).toBeVisible();
-      await expect(folded).toBeVisible();
+      await expect(replay).toBeHidden();
       await expect(page.getByRole('heading', { name: /Key points|本课要点/ })).toBeVisible();
       await expect(page.getByRole('form')).toHaveCount(0);
     });

@@ -86,7 +86,8 @@ test('a host shares everything and a player the own view: a stranger sees that, 
   await test.step('the own view', async () => {
     const { page: own } = general;
     await general.button('Replay the game').click();
-    await own.getByRole('combobox', { name: 'View as' }).selectOption('A1');
+    await own.waitForURL(/replay=/);
+    await own.goto(`/replay/${new URL(own.url()).searchParams.get('replay')}?as=A1`);
     await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
     const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
     await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();

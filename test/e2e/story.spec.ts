@@ -188,7 +188,7 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   const blame = 'proposed 06:00, although the highest-numbered report was #2 07:00.';
   await expect(dawnOn(first.page)).toContainText(`You ${blame}`);
   await expect(dawnOn(third.page)).toContainText(`Olga ${blame}`);
-  await expect(first.page.getByRole('link', { name: 'Try again' })).toBeVisible();
+  await expect(first.page.getByRole('link', { name: 'Retry my mistakes' })).toBeVisible();
   await first.button('What if the rule had been kept?').click();
   await expect(dawnOn(first.page)).toContainText('Then no second attack time is chosen.');
   await third.button('Replay the game').click();

@@ -41,7 +41,7 @@ test('O4: the wrong act is refused with the reason, the right one solves it, and
   await open(page, '/retry?as=P1');
   const officer = new Person(page, 'Player');
   await expect(page.getByText('0 solved')).toBeVisible();
-  await propose(officer, 3, '06:00');
+  await officer.press(officer.stamp('Propose 06:00'));
   await expect(page.getByRole('alert')).toContainText('Follow the report with the highest number, #2.');
   await propose(officer, 3, '07:00');
   await expect(officer.prompt).toHaveText('Correct: 07:00 was reported under the highest number, #2.');
