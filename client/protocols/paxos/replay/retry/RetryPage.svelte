@@ -17,7 +17,7 @@
   const protocols = playableProtocols();
   const id = $derived(route.params.id);
   const found = $derived(open(id, searchOf('as') ?? ''));
-  const replay = $derived(withBase(id === undefined ? '/replay' : `/replay/${encodeURIComponent(id)}`));
+  const replay = $derived(id === undefined ? '/replay' : `/replay/${encodeURIComponent(id)}`);
 
   let all = $state.raw<readonly Task[]>([]);
   let rule = $state('any');
@@ -61,7 +61,7 @@
 </script>
 
 {#snippet menu()}
-  <a class="button plain" href={replay}>{id === undefined ? m.library_title() : m.library_replay()}</a>
+  <a class="button plain" href={withBase(replay)}>{id === undefined ? m.library_title() : m.library_replay()}</a>
   {#if rules.length > 1}
     <select class="select" aria-label={m.retry_rule()} bind:value={rule}>
       <option value="any">{m.retry_every_rule()}</option>
@@ -76,7 +76,9 @@
 
 {#snippet top()}
   <nav aria-label={m.retry_title()}>
-    <a class="button plain square" href={replay} aria-label={m.retry_leave()} onclick={leave}><Icon name="close" /></a>
+    <a class="button plain square" href={withBase(replay)} aria-label={m.retry_leave()} onclick={leave}>
+      <Icon name="close" />
+    </a>
     <p class="small">
       <b>{m.retry_title()}</b>
       {m.retry_progress({ at: at + 1, count: tasks.length, solved: tasks.filter((one) => solved.has(one)).length })}
@@ -89,7 +91,7 @@
 
 {#snippet next()}
   {#if following}<button class="button primary main-button" onclick={() => go(following)}>{m.retry_next()}</button>
-  {:else}<a class="button primary main-button" href={replay} onclick={leave}>{m.retry_leave()}</a>{/if}
+  {:else}<a class="button primary main-button" href={withBase(replay)} onclick={leave}>{m.retry_leave()}</a>{/if}
 {/snippet}
 
 {#await found}

@@ -94,7 +94,7 @@
     letter: command.type === 'answer' ? command.re : null,
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
-    hintsOn: (move) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
+    hintsOn: (move: PlayerCommand) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
     // Where to look, and then what was wrong.
     hints: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
     show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
