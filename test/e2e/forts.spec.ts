@@ -84,7 +84,7 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
   await reader.button('Filter and export').click();
   expect(String(await download(page, /Mermaid/))).toContain('yesterday’s team, left');
   await page.goto('/replay/night/retry?as=A1');
-  await expect(page.getByRole('region', { name: /^Move 1 of/ })).toBeVisible();
+  await expect(page.getByRole('navigation', { name: 'Retry my mistakes' })).toContainText('1 of');
 });
 
 test('a host watches the forts, and then leads a player through them', async ({ browser, page }) => {
@@ -102,7 +102,6 @@ test('a host watches the forts, and then leads a player through them', async ({ 
   await host.button('End now').click();
   await host.button(/^Yes/).click();
 
-  await page.getByRole('heading', { name: 'Game record' }).click();
   await host.button('Lead the debrief').click();
   await expect(page.getByText('1 following')).toBeVisible();
   await replay(page, 2);

@@ -74,8 +74,9 @@ test('a host shares everything and a player the own view: a stranger sees that, 
 
   await test.step('the own view', async () => {
     const { page: own } = general;
-    await own.getByRole('heading', { name: 'Game record' }).click();
-    await own.getByRole('link', { name: 'Replay my game' }).click();
+    await general.button('Replay the game').click();
+    await own.waitForURL(/replay=/);
+    await own.goto(`/replay/${new URL(own.url()).searchParams.get('replay')}?as=A1`);
     await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
     const { page: theirs, answers } = await stranger(browser, await expiringLink(own, 'What general 1 saw'));
     await expect(theirs.getByText('As general 1 saw it')).toBeVisible();

@@ -1,9 +1,44 @@
+import type { Snippet } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
+import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Warning } from '../../../shared/wire/class-view.ts';
 import type { Past, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
+
+/** What the referee would find in a move before it is made. */
+export interface Hint {
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** False if the finding depends on something that the player can't know. */
+  readonly certain: boolean;
+  /** The move is correct, only unusual. It is sent at once, and the hint follows. */
+  readonly passes?: boolean;
+  /** Names the message `remark_…`, which `facts` fill. */
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+  /** Names the part of the move that is meant, if it has several. */
+  readonly part?: string | undefined;
+}
+
+/** A finished game's seat, at which the player makes one move again. */
+export interface Retry<Command extends Move = Move> extends Past {
+  /** The mistake and a right move. The desk offers both kinds of move. */
+  readonly moves: readonly Command[];
+  /** Why a move would be stopped. */
+  readonly hintsOn: (command: Command) => readonly Hint[];
+  /** The steps of help, after which `show` makes the right move. */
+  readonly hints: readonly string[];
+  readonly show: () => void;
+  /** The player chooses to send nothing. */
+  readonly wait: () => void;
+  /** What the last attempt led to. It takes the desk's line. */
+  readonly words: string;
+  readonly top: Snippet;
+  /** Takes the place of the stamps once the move has been put right. */
+  readonly next: Snippet | null;
+}
 
 /** What a protocol's desk is given. The page around it provides the cast, with the players' names. */
 export interface DeskProps<View extends PlayerView = PlayerView, Command extends Move = Move> {
@@ -16,6 +51,7 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
   past?: Past | null;
+  retry?: Retry<Command>;
   /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
   isMirror?: boolean;
   /** The objection that the mirrored player is looking at. */
