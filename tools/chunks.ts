@@ -45,8 +45,8 @@ const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: R
   {
     files: [
       ...['pages/ReplayPage.svelte', 'protocols/paxos/viewer.ts', 'protocols/paxos/march/viewer.ts'],
-      // A puzzle puts the table into `game`, which a replay loads.
-      'protocols/paxos/boards/RoundTable.svelte',
+      // A replay loads this to find its questions.
+      'protocols/paxos/replay/what-if/analyser.ts',
     ],
     moves: {
       ...OF_GAMES,

@@ -80,6 +80,7 @@ test('a letter that is lost on the board changes the chosen time @picture @ci', 
   await page.getByRole('button', { name: /^promise #2.*from general 3/ }).click();
   await page.getByRole('button', { name: /^What if general 3’s .* had been lost/ }).click();
   await expect(page.locator('.result')).toContainText(/had been lost\? Consensus reached: 06:00/);
+  await page.keyboard.press('End');
   await expect(page.locator('.caption')).toContainText('In round #3, general 1 reported 06:00');
   await picture('side-line', page);
   await lookAround(page, 'side-line');

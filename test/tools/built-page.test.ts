@@ -75,6 +75,10 @@ test('the home page and the opening need less than a fifth of the messages', () 
   expect(needed.length).toBeLessThan(Object.keys(en).length / 5);
 });
 
+test('a replay finds its questions without the code of a live game', () => {
+  expect(neededBy('analyser').filter((name) => /^paxos-(index|table)-/.test(name))).toEqual([]);
+});
+
 test('only Raft’s own files have its code and messages, apart from titles', () => {
   const isRaft = (name) => name.startsWith('raft-');
   const others = scripts().filter((name) => !isRaft(name));

@@ -33,7 +33,7 @@
   }
   .reason {
     color: var(--ink-2);
-    font-size: 0.78em;
+    font-size: max(0.75em, var(--text-1));
     line-height: 1.25;
   }
 </style>

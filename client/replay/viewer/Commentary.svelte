@@ -124,6 +124,12 @@
     text-align: start;
     overflow-wrap: anywhere;
   }
+  @media (max-width: 36rem) {
+    .commentary {
+      --caption: var(--text-2);
+      padding-top: var(--s-1);
+    }
+  }
   @media (min-width: 62rem) {
     .commentary {
       --caption: var(--text-4);

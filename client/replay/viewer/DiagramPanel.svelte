@@ -21,8 +21,10 @@
     veiled: boolean;
     /** The name of an exported picture. Without it, there is no filter or export. */
     name: string | undefined;
+    /** The reader has come for the export. */
+    exports: boolean;
   }
-  let { session, head, veiled, name }: Props = $props();
+  let { session, head, veiled, name, exports = $bindable() }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -30,6 +32,13 @@
   const { index } = $derived(session);
   let diagram = $state<{ inView: () => Viewport }>();
   let filter = $state.raw<Filter>(EVERYTHING);
+  let menu = $state<HTMLElement>();
+
+  $effect(() => {
+    if (!exports) return;
+    exports = false;
+    menu?.showPopover();
+  });
 </script>
 
 {#if veiled}<div class="panel moment"><MomentDiagram {index} seq={head.seq} moment={head.moment} /></div>{:else}
@@ -54,7 +63,7 @@
       >
         <Icon name="filter" />
       </button>
-      <div class="menu floating" {id} popover>
+      <div class="menu floating" {id} popover bind:this={menu}>
         <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
         <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
       </div>

@@ -49,6 +49,7 @@
   const [SLIP, FLOOR] = [40, 60];
 
   const cast = castHere();
+  const phone = new MediaQuery('(max-width: 36rem)');
   const laptop = new MediaQuery('(min-width: 62rem)');
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
   const offstage = $derived(
@@ -61,8 +62,12 @@
     [to, from].find((seat) => sides.far.includes(seat)) ??
     sides.far.find((seat) => cast.army(seat) === cast.army(to)) ??
     sides.far[0];
-  const lanes = $derived(sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)));
-  const depth = $derived(SLIP * Math.min(3, Math.max(...lanes.map(({ length }) => length))));
+  /** Beside a table, a phone has room for one row of letters, and for the near camps only when they have news. */
+  const isTight = $derived(table !== undefined && phone.current);
+  const lanes = $derived(
+    isTight ? onstage.map((one) => [one]) : sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)),
+  );
+  const depth = $derived(SLIP * Math.min(3, Math.max(0, ...lanes.map(({ length }) => length))));
 
   /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
@@ -91,7 +96,7 @@
   {@render table?.(room + FLOOR - kept, kept - depth + SLIP / 2)}
 {/snippet}
 
-<div class={['game', { filmed, movable: hand, tabled: table, over: battle }]} role="presentation" onclick={pick}>
+<div class={['game', { filmed, movable: hand, tabled: table, over: battle, tight: isTight, calm: !battle && down.length + lit.length === 0 }]} role="presentation" onclick={pick}>
   <Board {...sides} {down} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
@@ -174,9 +179,13 @@
   .filmed .lanes {
     overflow: visible;
   }
-  @media (max-width: 36rem) {
-    .lanes {
-      padding-left: 3px;
-    }
+  .tight .lanes {
+    grid-auto-columns: minmax(max-content, 7rem);
+    justify-content: safe center;
+    padding-left: 3px;
+    overflow: auto hidden;
+  }
+  .tight.calm :global(.camps:last-child) {
+    display: none;
   }
 </style>

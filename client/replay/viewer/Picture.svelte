@@ -18,8 +18,10 @@
     analysis?: Analysis | undefined;
     /** The name of an exported diagram. Without it, there is no export. */
     name?: string;
+    /** Set it to open that export. */
+    exports?: boolean;
   }
-  let { position, shown, veiled, analysis, name }: Props = $props();
+  let { position, shown, veiled, analysis, name, exports = $bindable(false) }: Props = $props();
 
   const { game, head, track } = $derived(position);
   const whole = $derived(game.session.kind === 'record' && track.log === null ? game.session : null);
@@ -30,7 +32,7 @@
   {#if shown !== 'board' && whole !== null}
     <div class="chart">
       <Later part={() => import('./DiagramPanel.svelte')}>
-        {#snippet children(Panel)}{#key whole}<Panel session={whole} {head} {veiled} {name} />{/key}{/snippet}
+        {#snippet children(Panel)}{#key whole}<Panel session={whole} {head} {veiled} {name} bind:exports />{/key}{/snippet}
       </Later>
     </div>
   {/if}

@@ -129,6 +129,7 @@
   const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
   const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
   let dialog = $state<'keys' | 'verdict' | null>(null);
+  let exports = $state(false);
   let panel = $state<HTMLElement>();
 
   offerGoTo((seq) => {
@@ -139,6 +140,11 @@
   function show(one: Shown): void {
     wanted = one;
     remember('replay-picture', one);
+  }
+
+  function openExport(): void {
+    if (shown === 'board') wanted = 'diagram';
+    exports = true;
   }
 
   /** On a phone, the list lies below the board. */
@@ -188,10 +194,11 @@
         {led}
         hasPseudocode={facts !== undefined}
         onverdict={isJudged ? () => (dialog = 'verdict') : undefined}
+        onexport={isJudged && !veiled ? openExport : undefined}
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture"><Picture {position} {shown} {veiled} {name} analysis={analyser && analysis} /></div>
+    <div class="picture"><Picture {position} {shown} {veiled} {name} bind:exports analysis={analyser && analysis} /></div>
     <div class="comment"><Commentary {position} {analysis} {led} onmoves={analyser && ask} /></div>
     <div class="side">
       {#if analyser !== undefined && asking}

@@ -22,11 +22,12 @@
     led: boolean;
     /** Undefined while there is no verdict to show. */
     onverdict: (() => void) | undefined;
+    onexport: (() => void) | undefined;
     hasPseudocode: boolean;
     onkeys: () => void;
     actions: Snippet | undefined;
   }
-  let { analysis, as = $bindable(), wide, led, onverdict, hasPseudocode, onkeys, actions }: Props = $props();
+  let { analysis, as = $bindable(), wide, led, onverdict, onexport, hasPseudocode, onkeys, actions }: Props = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -99,6 +100,7 @@
     {#if onverdict}
       <button class="button" onclick={closing(onverdict)}><Icon name="rules" />{m.verdict_heading()}</button>
     {/if}
+    {#if onexport}<button class="button" onclick={closing(onexport)}><Icon name="screen" />{m.diagram_export()}</button>{/if}
     {@render actions?.()}
     {#if game.side !== null && !isFramed()}
       <button class="button" onclick={closing(() => analysis.remove([game]))}>

@@ -52,6 +52,7 @@
   :global(.narrow) :is(small, small + b) {
     font-size: 0.6875rem;
     letter-spacing: -0.03em;
+    word-spacing: 0.2em;
   }
   :global(.crowded) small {
     display: none;

@@ -1,13 +1,11 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
   import { lineIndexAt } from './moves.ts';
   import type { Position } from './position.svelte.ts';
 
   /** A slider over the game's moves, coloured by how the game stood. A triangle marks each mistake. */
   let { position, veiled }: { position: Position; veiled: boolean } = $props();
 
-  const cast = castHere();
   const { game, head, as, lines, move, moves, caption } = $derived(position);
   /** The last move that may be shown. */
   const end = $derived(veiled ? move : moves);
@@ -21,13 +19,21 @@
   });
   const mistakes = $derived(lines.flatMap(({ fault }, i) => (fault && i <= end ? i : [])));
   const percent = (count: number): string => `${(100 * count) / (moves + 1)}%`;
+
+  /** In a drag, the picture may lag behind the pointer. */
+  let pointed = $derived(move);
+
+  function slide(to: number): void {
+    pointed = to;
+    head.slide(position.seqOf(to));
+  }
 </script>
 
 <div class="timeline" style:--move={percent(1)}>
   <ol aria-label={m.replay_timeline()}>
     {#each spans as { seq, look, words, from, to } (seq + look)}
-      <li class={look} style:left={percent(from)} style:width={percent(to - from)} title={words(cast)} data-cuts>
-        {words(cast)}<span class="hidden">{m.phase_from({ move: from })}</span>
+      <li class={look} style:left={percent(from)} style:width={percent(to - from)} title={words()} data-cuts>
+        {words()}<span class="hidden">{m.phase_from({ move: from })}</span>
       </li>
     {/each}
   </ol>
@@ -35,13 +41,12 @@
   <input
     type="range"
     max={moves}
-    value={move}
+    bind:value={() => pointed, slide}
     aria-label={m.replay_scrubber()}
     aria-valuetext={m.replay_value({ at: move, of: moves, words: caption })}
-    oninput={({ currentTarget }) => head.slide(position.seqOf(currentTarget.valueAsNumber))}
     onpointerdown={() => (head.dragged = true)}
   />
-  <i class="playhead" style:translate={percent(move + 0.5)}></i>
+  <i class="playhead" style:translate={percent(pointed + 0.5)}></i>
 </div>
 
 <svelte:window onpointerup={() => (head.dragged = false)} onpointercancel={() => (head.dragged = false)} />
@@ -66,7 +71,8 @@
     font-size: var(--text-1);
     line-height: calc(var(--touch) - 1rem);
     text-align: center;
-    white-space: nowrap;
+    /* Words that don't fit wrap out of sight. */
+    word-break: keep-all;
   }
   .chosen,
   .known {
@@ -115,6 +121,7 @@
     inset: 2px 0 2px -2px;
     border-left: 4px solid var(--ink);
     pointer-events: none;
+    will-change: translate;
   }
   input:focus-visible + .playhead {
     border-left: 8px double var(--focus);

@@ -168,13 +168,13 @@ export class Analysis {
   /** Makes one move, and leaves the line open. */
   play(action: Action, after = this.seq): Promise<void> {
     this.isAsking = action.type !== 'finish' || this.isEmptyBoard;
-    return this.#playWith((engine, record) => engine.playOn(record, after, action), action.type !== 'finish');
+    return this.#playWith((engine, record) => engine.playOn(record, after, action), action.type !== 'finish', 'end');
   }
 
   /** Changes one thing, and lets correct players finish. */
   ask(action: Action): Promise<void> {
     const { seq } = this;
-    return this.#playWith((engine, record) => answerTo(engine, record, seq, action), true);
+    return this.#playWith((engine, record) => answerTo(engine, record, seq, action), true, 'change');
   }
 
   finish(): Promise<void> {
@@ -183,7 +183,7 @@ export class Analysis {
   }
 
   /** Adds a line and shows it. It replaces the one on screen if it continues it, unless another has made the same moves already. */
-  add(line: SideLine): void {
+  add(line: SideLine, at: 'change' | 'end' = 'change'): void {
     const made = this.played.along(line);
     if (made === null) return void (this.error = m.line_failed);
     this.#remember();
@@ -191,7 +191,7 @@ export class Analysis {
     const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
     const goesOn = game.side !== null && beginsWith(made, game);
     if (known === undefined) this.#change(goesOn ? lines.map((one) => (one === game ? made : one)) : [...lines, made]);
-    const move = this.hidesFuture && !made.isOpen ? made.firstChange : made.lines('all').at(-1);
+    const move = (at === 'change' && partingOf(made.lines('all'), game.lines('all'))?.move) || made.lines('all').at(-1);
     this.show(known ?? made, move ? seqOfLine(move) : 0);
   }
 
@@ -236,6 +236,7 @@ export class Analysis {
   async #playWith(
     play: (engine: Analyser, record: SessionRecord) => ReturnType<Analyser['playOn']>,
     isChange: boolean,
+    at: 'change' | 'end',
   ): Promise<void> {
     const [{ game, analyser }, played] = [this, this.played.session];
     if (analyser === undefined || game.session.kind !== 'record' || played.kind !== 'record') return;
@@ -247,6 +248,6 @@ export class Analysis {
     const before = game.side?.line;
     const keepsChange = before !== undefined && sharedBy(eventsOf(game), events) >= (game.firstChange?.first ?? 0);
     const more = keepsChange && !this.isEmptyBoard && (isChange || before.more);
-    this.add(more ? { ...line, more } : line);
+    this.add(more ? { ...line, more } : line, at);
   }
 }

@@ -177,9 +177,7 @@ export class ReplayedGame<S extends Session = Session> {
     if (account === null || session.kind !== 'record') return [];
     const phases = [...this.part.phases(session.index, account)].sort((a, b) => a.seq - b.seq);
     const broken = phases.find(({ look }) => look === 'broken')?.seq ?? Infinity;
-    return phases
-      .filter(({ seq, look }) => seq < broken || look === 'broken')
-      .map((phase) => ({ ...phase, words: (cast) => phase.words(namedCastAt(account, cast, phase)) }));
+    return phases.filter(({ seq, look }) => seq < broken || look === 'broken');
   }
 
   /** The game with a mistake corrected. Moves that share the blame are corrected together, since no fewer would do. */

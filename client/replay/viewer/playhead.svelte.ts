@@ -12,6 +12,9 @@ const LONGEST_WAIT = 8000;
 /** Between turning points, in milliseconds: the longest walk to the next one, and the time to read a caption. */
 const [WALK, READ] = [1800, 3200];
 
+/** In a game of more events, each pixel of a drag brings a new round. Nobody can read more than a dozen of them a second. */
+const [LONG, BETWEEN_PICTURES] = [1000, 80];
+
 interface Stamped {
   readonly seq: number;
   readonly at: number;
@@ -63,7 +66,13 @@ export class Playhead {
   /** Follows the slider. A pointer can move many times in one frame, and only its last position is worth drawing. */
   slide(seq: number): void {
     this.pause();
-    if (this.dragged) this.#frame = requestAnimationFrame(() => this.seek(seq));
+    const draw = (now: number): void => {
+      const isEarly = this.dragged && this.#seqs.length > LONG && now - this.#lastFrameAt < BETWEEN_PICTURES;
+      if (isEarly) return void (this.#frame = requestAnimationFrame(draw));
+      this.#lastFrameAt = now;
+      this.seek(seq);
+    };
+    if (this.dragged) this.#frame = requestAnimationFrame(draw);
     else this.seek(seq);
   }
 

@@ -3,7 +3,7 @@ import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/eng
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import { causesIn } from '../../../shared/engine/replay/account.ts';
-import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
+import { recordOfLine, sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
@@ -118,8 +118,8 @@ export class Suggester {
     const { account } = this.#played;
     const lines = this.#played.lines('all');
     const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : causesIn(account)[0]);
-    yield fault ? this.#played.correctionOf(fault.seq) : null;
     const analyser = await this.#analyser?.load().catch(() => undefined);
+    yield fault ? this.#correction(fault.seq, analyser) : null;
     if (analyser === undefined) return;
     // Turning points are the likeliest to matter.
     const distance = (i: number): number => Math.abs(i - move) / (!veiled && lines[i]?.stops.length ? 4 : 1);
@@ -136,6 +136,13 @@ export class Suggester {
       }
     }
     yield* spare.sort((a, b) => Number(b.matters) - Number(a.matters)).map(({ line }) => line);
+  }
+
+  /** A battle ends as soon as the armies part, so the corrected one may still have to be finished. */
+  #correction(mistake: number, analyser: Analyser | undefined): SideLine | null {
+    const line = this.#played.correctionOf(mistake);
+    const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });
+    return Array.isArray(events) ? { ...line, ...sideLineOf(this.#record, events) } : line;
   }
 
   #try(move: MoveLine, analyser: Analyser): readonly Trial[] {

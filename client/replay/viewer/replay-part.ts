@@ -36,7 +36,7 @@ export interface Stop {
 export interface Phase {
   readonly seq: number;
   readonly look: 'open' | 'chosen' | 'known' | 'broken';
-  readonly words: (cast: NamedCast) => string;
+  readonly words: () => string;
 }
 
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */

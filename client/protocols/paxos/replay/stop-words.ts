@@ -97,12 +97,7 @@ export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: 
   const phases: Phase[] = [{ seq: 0, look: 'open', words: () => m.phase_open() }];
   if (first === undefined) return phases;
   phases.push({ seq: first.seq, look: 'chosen', words: () => m.phase_chosen(first) });
-  if (knower !== undefined)
-    phases.push({
-      seq: knower.seq,
-      look: 'known',
-      words: (cast) => m.phase_known({ who: cast.label(knower.seat), value: knower.value }),
-    });
+  if (knower !== undefined) phases.push({ seq: knower.seq, look: 'known', words: () => m.phase_known(knower) });
   for (const [i, { seq }] of others.entries()) {
     const values = [first, ...others.slice(0, i + 1)].map(({ value }) => value);
     phases.push({ seq, look: 'broken', words: () => listed(values) });

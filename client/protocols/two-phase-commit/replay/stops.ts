@@ -1,5 +1,4 @@
 /** The turning points of a game of two-phase commit, and its phases. No stop reveals a later event. */
-import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
 import type { Account, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/judge.ts';
@@ -61,13 +60,13 @@ function reasonOf(point: Point): string | null {
 export function phases({ seen }: SessionIndex, { decided }: Account): readonly Phase[] {
   const decision = decided[OFFICER];
   const [told] = Object.entries(decided)
-    .flatMap(([seat, one]) => (seat !== OFFICER && one && decision && one.seq > decision.seq ? { seat, ...one } : []))
+    .flatMap(([seat, one]) => (seat !== OFFICER && one && decision && one.seq > decision.seq ? one : []))
     .sort((a, b) => a.seq - b.seq);
   const broken = (seen as readonly JudgedEvent[]).find(({ outcome }) => outcome === 'broken')?.event;
   const found: readonly (Phase | null | undefined)[] = [
     { seq: 0, look: 'open', words: () => m.watch_undecided() },
     decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
-    told && { seq: told.seq, look: 'known', words: (cast) => m.tpc_phase_told({ who: cast.label(told.seat as Seat) }) },
+    told && { seq: told.seq, look: 'known', words: () => m.tpc_phase_told() },
     broken && { seq: broken.seq, look: 'broken', words: () => m.tpc_phase_broken() },
   ];
   return found.flatMap((phase) => phase ?? []);

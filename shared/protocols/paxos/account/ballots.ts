@@ -1,5 +1,6 @@
 /** A finished game, round by round: who asked, whose promises were relied on, what was proposed, and who accepted. */
 import { quorumOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
+import type { Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, trailsOf, type Trail } from '../../../engine/replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
@@ -29,6 +30,8 @@ export interface Game {
   readonly verdict: Verdict;
   readonly quorum: number;
   readonly trails: readonly Trail<Letter>[];
+  /** Every answer that counts as an acceptance, in order. */
+  readonly votes: readonly (Move & Pair)[];
   /** In the order in which they began. */
   readonly ballots: readonly Ballot[];
   readonly fort: FortNote | null;
@@ -56,6 +59,9 @@ export function gameOf(index: SessionIndex, verdict: Verdict): Game {
     verdict,
     quorum: quorumOf(index.header.armies),
     trails,
+    votes: index.seen.flatMap(({ event, vote }) =>
+      vote && event.type === 'answered' ? { ...vote, seat: event.by, seq: event.seq } : [],
+    ),
     ballots,
     fort: fortIn(index.header),
     vanguard,

@@ -64,11 +64,9 @@ export function wholeTable(
 }
 
 /** The generals who accepted a round's proposal, in the order of their armies, each with the move that first did so. */
-export function votersOf({ index }: Game, { n, value }: Pick<Round, 'n' | 'value'>): readonly Move[] {
-  const votes = index.seen
-    .filter(({ vote }) => vote?.n === n && vote.value === value)
-    .flatMap(({ event }) => (event.type === 'answered' ? [{ seat: event.by, seq: event.seq }] : []));
-  return acceptorsOf(index.header.armies).flatMap((general) => votes.find(({ seat }) => seat === general) ?? []);
+export function votersOf({ index, votes }: Game, { n, value }: Pick<Round, 'n' | 'value'>): readonly Move[] {
+  const own = votes.filter((vote) => vote.n === n && vote.value === value).map(({ seat, seq }) => ({ seat, seq }));
+  return acceptorsOf(index.header.armies).flatMap((general) => own.find(({ seat }) => seat === general) ?? []);
 }
 
 /** The id of the request that a general's mistake answered. A write by itself goes with the last answer, whose entry it spoilt. */

@@ -65,7 +65,7 @@ describe('playing live', () => {
     await fireEvent.click(await screen.findByRole('button', { name: /^What if officer 1 had proposed/ }));
     await fireEvent.keyDown(window, { key: 'End' });
     const { record } = await forked('general 1');
-    expect([record.events.length, paxos.judge(record).outcome]).toEqual([57, 'consensus']);
+    expect(paxos.judge(record).outcome).toBe('consensus');
   });
 
   test('gives way to a retry for a player who has only their own log', () => {

@@ -71,7 +71,7 @@ describe('the timeline', () => {
     expect(phases()).toEqual([
       'nothing is chosen, from move 0',
       '◆ 07:00 chosen, from move 14',
-      '◆ 07:00: officer 2 knows, from move 15',
+      '◆ 07:00 known, from move 15',
       '07:00 and 06:00, from move 22',
     ]);
     expect(texts('.timeline .mistake')).toHaveLength(1);
@@ -80,7 +80,7 @@ describe('the timeline', () => {
   test('tells a follower nothing of what is to come', () => {
     openDesk(stubborn, { at: 32, presenter: { follows: true, onrejoin: () => undefined } });
     expect([phases().length, texts('.timeline .mistake')]).toEqual([2, []]);
-    expect(document.body.textContent).not.toMatch(/broken|2 knows/);
+    expect(document.body.textContent).not.toMatch(/broken|2 knows|known,/);
   });
 
   test.each([

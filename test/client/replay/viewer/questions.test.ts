@@ -45,6 +45,14 @@ test('a broken game asks first about its mistake, wherever the reader is', async
   ]);
 });
 
+test('a battle that ended when the armies parted is played out once its mistake is corrected', async () => {
+  const mistaken = { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' };
+  const battle = await playBattle({ seed: 'b', seats: ['P1', 'P2', 'A1', 'A2', 'A3'], sets: true, mistaken });
+  const [{ line, game }] = await offered(sessionOf(writeRecord(battle)), 0);
+  expect(line.corrects).not.toEqual([]);
+  expect(game.verdict.battle.armies.map(({ value }) => value)).toEqual(Array(3).fill(game.verdict.chosen[0].value));
+});
+
 test('two-phase commit asks about its mistake', async () => {
   const found = await offered(exampleSession('two-phase-commit/break-t3'), 0);
   expect(found.map(({ question }) => question)).toEqual([expect.stringMatching(/had kept the rules\?$/)]);

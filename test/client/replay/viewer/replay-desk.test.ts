@@ -183,7 +183,7 @@ describe('the diagram', () => {
     expect(pale()).toBe(0);
     await fireEvent.change(screen.getByLabelText('Number'), { target: { value: '1' } });
     expect(pale()).toBeGreaterThan(0);
-    expect(screen.getByText('Export diagram')).toBeTruthy();
+    expect(screen.getAllByText('Export diagram')[1]).toBeTruthy();
   });
 });
 

@@ -45,7 +45,7 @@ describe('verdict and why', () => {
     const { head } = openDesk(exampleSession('story-stubborn'), { at: 48 });
     await pressButton(/^What if officer 1 had proposed #3.07:00/);
     const title = await screen.findByRole('heading', { name: /^What if officer 1 had proposed #3.07:00\?$/ });
-    expect(title.nextElementSibling.textContent).toMatch(/^Consensus reached: 07:00\. As played .*07:00 and 06:00/);
+    expect(title.nextElementSibling.textContent).toMatch(/^Consensus reached: 07:00\. As played, .*07:00 and 06:00/);
     press(/proposes #3.07:00.*changed/);
     press('Back to the game as played');
     screen.getByRole('heading', { name: /07:00 and 06:00/ });
