@@ -153,7 +153,7 @@
     text-overflow: ellipsis;
   }
   span {
-    max-width: 6.5rem;
+    max-width: 9rem;
   }
   i {
     color: var(--away);

@@ -100,7 +100,8 @@ export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: 
   if (knower !== undefined) phases.push({ seq: knower.seq, look: 'known', words: () => m.phase_known(knower) });
   for (const [i, { seq }] of others.entries()) {
     const values = [first, ...others.slice(0, i + 1)].map(({ value }) => value);
-    phases.push({ seq, look: 'broken', words: () => listed(values) });
+    // A narrow stretch drops whole words, and half of this list would mislead.
+    phases.push({ seq, look: 'broken', words: () => `✕ ${listed(values).replaceAll(' ', '\u00a0')}` });
   }
   return phases;
 }

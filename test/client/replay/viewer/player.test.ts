@@ -72,7 +72,7 @@ describe('the timeline', () => {
       'nothing is chosen, from move 0',
       '◆ 07:00 chosen, from move 14',
       '◆ 07:00 known, from move 15',
-      '07:00 and 06:00, from move 22',
+      '✕ 07:00\u00a0and\u00a006:00, from move 22',
     ]);
     expect(texts('.timeline .mistake')).toHaveLength(1);
   });
