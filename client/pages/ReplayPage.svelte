@@ -10,10 +10,11 @@
   import { route } from '../platform/browser/navigation.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { settingOf, openSession, type Session } from '../replay/viewer/open-session.ts';
-  import { namesOn } from '../replay/library/stored-names.ts';
+  import { namesOn, seatOn } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
   import { deskOf, wayBackFromReplay } from '../replay/library/way-back.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
+  import { provideOwnSeat } from '../ui/parts/cast.ts';
   import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { withBase } from '../platform/browser/base.ts';
@@ -29,6 +30,8 @@
   const protocols = playableProtocols();
   const id = $derived(route.params.id ?? '');
   const found = $derived(open(id));
+  let ownSeat = $state<Seat | null>(null);
+  provideOwnSeat(() => ownSeat);
 
   async function open(wanted: string) {
     const kept = await findWhole(protocols, wanted);
@@ -43,6 +46,7 @@
         ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
+    ownSeat = seatOn(card);
     const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
     // The dashboard may be hiding names, so those that a player left in this browser don't stand in for the class's.
     if (team === 'unreachable') return { ...game, team: null, names: namesOn({}), note: m.library_lack_names };

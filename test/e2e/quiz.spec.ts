@@ -115,7 +115,7 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await look(phone, 'homework-puzzles', 'phone');
   const card = await instructor.openHomework('3 puzzles');
   await card.getByRole('button', { name: 'Show results' }).click();
-  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('In progress');
+  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('so far');
   await look(page, 'homework-results', 'laptop');
 });
 

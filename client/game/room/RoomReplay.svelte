@@ -1,13 +1,15 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { library } from '../../replay/library/library.ts';
   import { openStored } from '../../replay/library/store-session.ts';
   import ShareButton from '../../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
-  import { namesOn } from '../../replay/library/stored-names.ts';
+  import { namesOn, seatOn } from '../../replay/library/stored-names.ts';
   import { titleOf } from '../../replay/library/words.ts';
+  import { provideOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
@@ -24,7 +26,9 @@
   /** A replay inside the room, so that the player stays present. The model closes it when the next game begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt' | 'view'>; id: string; seq: number } = $props();
 
+  let ownSeat = $state<Seat | null>(null);
   const protocols = playableProtocols();
+  provideOwnSeat(() => ownSeat);
   const clock = new Ticking(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
@@ -39,6 +43,7 @@
     const opened = kept && (await openSession(protocols, kept.body));
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
     const { session } = opened;
+    ownSeat = seatOn(kept.card);
     const fort = model.replay?.fort ?? null;
     place = (fort === null ? placeOfEvent(session, seq) : null) ?? { fort, seq };
     if (place.fort !== fort && replayInAddress() === id) writeReplay(id, place.fort);

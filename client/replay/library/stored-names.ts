@@ -1,4 +1,5 @@
 /** The players' names for a replay. They are stored beside a game and never in it, so no file or link carries them. */
+import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Names } from '../../ui/words/named-cast.ts';
 import { library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
@@ -8,6 +9,10 @@ import { splitId } from '../../../shared/engine/judge/instances.ts';
 export function namesOn({ players = [] }: Pick<SessionSummary, 'players'>): Names {
   return new Map(players.flatMap(({ place, name }) => (place === 'red' || name === null ? [] : [[place, name]])));
 }
+
+/** Where the reader played. */
+export const seatOn = ({ seat, place }: Pick<SessionSummary, 'seat' | 'place'>): Seat | null =>
+  place === 'red' ? null : (place ?? seat);
 
 /** `session` is the server's id for the game. */
 export async function storedNames(session: string): Promise<Names> {

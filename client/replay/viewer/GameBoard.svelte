@@ -8,7 +8,7 @@
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
   import { sidesOf } from '../../ui/board/layout.ts';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { castHere, ownSeatHere } from '../../ui/parts/cast.ts';
   import { keyOf, type RoadLetter } from './letters-on-roads.ts';
   import LetterSlip from './LetterSlip.svelte';
   import type { Standing } from './replay-part.ts';
@@ -49,6 +49,9 @@
   const [SLIP, FLOOR] = [40, 60];
 
   const cast = castHere();
+  const ownSeat = ownSeatHere();
+  /** A name tells the reader which seat is theirs, but a solo game has none. */
+  const you = $derived(cast.names.size === 0 ? ownSeat() : null);
   const phone = new MediaQuery('(max-width: 36rem)');
   const laptop = new MediaQuery('(min-width: 62rem)');
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
@@ -113,7 +116,7 @@
   role="presentation"
   onclick={pick}
 >
-  <Board {...sides} {down} {sky} table={table && above} grand={!!table && laptop.current}>
+  <Board {...sides} {down} {you} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <!-- The table has an officer's round already. -->

@@ -144,6 +144,7 @@
 
   function openExport(): void {
     if (shown === 'board') wanted = 'diagram';
+    head.pause();
     exports = true;
   }
 

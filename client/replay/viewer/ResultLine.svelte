@@ -28,6 +28,7 @@
 <div class="breaks" aria-live="polite">
   {#if track.log !== null}
     <h2>{m.replay_seen_by({ who: cast.label(track.log.seat) })}</h2>
+    {#if side !== null}<p>{questionOf(side, cast)}</p>{/if}
   {:else if side !== null}
     <h2>{questionOf(side, cast)}</h2>
     {#if !withheld && story !== null}

@@ -118,8 +118,8 @@
   }
   .playhead {
     position: absolute;
-    inset: 2px 0 2px -2px;
-    border-left: 4px solid var(--ink);
+    inset: 2px 0 2px -1px;
+    border-left: 3px solid var(--ink);
     pointer-events: none;
     will-change: translate;
   }

@@ -45,7 +45,11 @@ export function questionOf({ played, line }: Side, cast: NamedCast): string {
     (one) => one.type !== 'diverted' && (one.type !== 'departed' || one.copy > 1) && !known.has(unstamped(one)),
   );
   const sent = change && letterSentBy(change);
-  const asked = sent && played.part.moveQuestion?.(sent, cast.label(sent.from));
+  // A reply may be the one that was played, and differ only in what was written down.
+  const said = (letter: Letter | null): string => JSON.stringify({ ...letter, id: null });
+  const isPlayed =
+    sent && 're' in sent && (events as readonly GameEvent[]).some((one) => said(letterSentBy(one)) === said(sent));
+  const asked = sent && !isPlayed && played.part.moveQuestion?.(sent, cast.label(sent.from));
   if (line.corrects) {
     const faults = played.verdict?.violations.filter(({ seq }) => line.corrects?.includes(seq)) ?? [];
     const who = [...new Set(faults.filter(({ world }) => !world).map(({ by }) => cast.label(by)))];

@@ -1,6 +1,7 @@
 /** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
 import { getContext, setContext } from 'svelte';
 import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
+import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { offeredProtocols } from '../../protocol.ts';
 import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
 
@@ -21,3 +22,13 @@ export function castHere(): NamedCast {
   const current = getContext<(() => NamedCast) | undefined>(CAST) ?? castGetter(() => ({}));
   return new Proxy({} as NamedCast, { get: (_, key: keyof NamedCast) => current()[key] });
 }
+
+const OWN_SEAT = Symbol('the reader’s seat');
+
+/** For a replay: the seat in which its reader played. */
+export function provideOwnSeat(seat: () => Seat | null): void {
+  setContext(OWN_SEAT, seat);
+}
+
+export const ownSeatHere = (): (() => Seat | null) =>
+  getContext<(() => Seat | null) | undefined>(OWN_SEAT) ?? (() => null);

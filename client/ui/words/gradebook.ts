@@ -39,7 +39,7 @@ export const columnDetail = (column: GradebookColumn): string => wordsOf(column)
 /** Adds the mark so far to the reason why it doesn't count. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
-  return cell.state === 'pending' && cell.computed !== null && !column.sealed
+  return cell.state === 'pending' && cell.computed !== null && !column.sealed && cell.adjustment.until !== undefined
     ? m.book_so_far({ words, mark: cell.computed })
     : words;
 }
@@ -55,7 +55,7 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
     case 'pending':
       if (column.sealed && computed !== null) return m.book_withheld({ mark: computed });
       if (adjustment.until !== undefined) return m.book_extended();
-      return computed === null ? wordsOf(column).pending() : m.book_started();
+      return computed === null ? wordsOf(column).pending() : m.book_started({ mark: computed });
     case 'excused':
       return m.book_excused();
     case 'damaged':

@@ -48,7 +48,7 @@ function movesBehind(point: Point): readonly Move[] {
 }
 
 function iconOf(point: Point): Stop['icon'] {
-  if (point.type === 'chosen') return point.before === null ? 'diamond' : 'warn';
+  if (point.type === 'chosen') return 'diamond';
   return point.type === 'mistake' ? 'warn' : point.type === 'proved' ? 'eye' : undefined;
 }
 
@@ -91,17 +91,19 @@ function reasonOf(point: Point, { tainted, armies }: Account, { label }: Cast): 
   }
 }
 
+/** A narrow stretch of the timeline drops words, and half of some labels would mislead. */
+const whole = (words: string): string => words.replaceAll(' ', '\u00a0');
+
 export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: Account): readonly Phase[] {
   if (header.letters === 'announcements') return [];
   const [first, ...others] = firstOfEachValue(chosen);
-  const phases: Phase[] = [{ seq: 0, look: 'open', words: () => m.phase_open() }];
+  const phases: Phase[] = [{ seq: 0, look: 'open', words: () => whole(m.phase_open()) }];
   if (first === undefined) return phases;
   phases.push({ seq: first.seq, look: 'chosen', words: () => m.phase_chosen(first) });
   if (knower !== undefined) phases.push({ seq: knower.seq, look: 'known', words: () => m.phase_known(knower) });
   for (const [i, { seq }] of others.entries()) {
     const values = [first, ...others.slice(0, i + 1)].map(({ value }) => value);
-    // A narrow stretch drops whole words, and half of this list would mislead.
-    phases.push({ seq, look: 'broken', words: () => `✕ ${listed(values).replaceAll(' ', '\u00a0')}` });
+    phases.push({ seq, look: 'broken', words: () => `✕ ${whole(listed(values))}` });
   }
   return phases;
 }

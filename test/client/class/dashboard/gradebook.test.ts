@@ -80,8 +80,8 @@ test('what counts is a number and what doesn’t is a word, below the class’s 
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
     ['Ann', '85', '90 was 33 · note', 'Excused', 'No mark', '80'],
-    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
-    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', 'In progress'],
+    ['Bob not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', expect.stringMatching(/^\d+ so far$/)],
+    ['Cy not on the roster', '0', '0 Incomplete', '0 Absent', 'No mark', expect.stringMatching(/^\d+ so far$/)],
     ['Zoe', '0', '0 Absent', '0 Absent', 'No mark', 'Not due'],
   ]);
   await type('Find a student', 'ann');
@@ -172,7 +172,14 @@ describe('a meeting that is still running', () => {
     ticket: { ...deskView().ticket, finishing },
     ...rest,
   });
-  const RUNNING = ['Meeting 1 still running', 'In progress', '0', 'In progress', 'No mark', '0 Absent'];
+  const RUNNING = [
+    'Meeting 1 still running',
+    expect.stringMatching(/^\d+ so far$/),
+    '0',
+    expect.stringMatching(/^\d+ so far$/),
+    'No mark',
+    '0 Absent',
+  ];
   const OVER = ['Meeting 1', '0 Incomplete', '0', '0 Incomplete', '0 Absent', '0 Absent'];
 
   test.each([
@@ -440,7 +447,7 @@ describe('a cell’s dialog', () => {
   test('warns before it discards what was typed, and again after more typing', async () => {
     await open();
     await fireEvent.click(at(2, 5));
-    screen.getAllByText(/Computed: In progress \(\d+ so far\)/);
+    screen.getAllByText(/Computed: \d+ so far/);
     const escape = () => fireEvent(screen.getByRole('dialog'), new Event('cancel', { cancelable: true }));
     expect(await escape()).toBe(true);
     await type(/^Note/, 'Was ill');

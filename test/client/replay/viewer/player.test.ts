@@ -69,7 +69,7 @@ describe('the timeline', () => {
   test('shows when a time was chosen, when someone first knew, and when agreement broke', () => {
     openDesk(stubborn);
     expect(phases()).toEqual([
-      'nothing is chosen, from move 0',
+      'nothing\u00a0is\u00a0chosen, from move 0',
       '◆ 07:00 chosen, from move 14',
       '◆ 07:00 known, from move 15',
       '✕ 07:00\u00a0and\u00a006:00, from move 22',

@@ -53,6 +53,11 @@ test('a battle that ended when the armies parted is played out once its mistake 
   expect(game.verdict.battle.armies.map(({ value }) => value)).toEqual(Array(3).fill(game.verdict.chosen[0].value));
 });
 
+test('a mistake that only the notebook shows isn’t asked about as if its reply had been another', async () => {
+  const [{ question }] = await offered(exampleSession('break-g2'), 0);
+  expect(question).toMatch(/had kept the rules\?$/);
+});
+
 test('two-phase commit asks about its mistake', async () => {
   const found = await offered(exampleSession('two-phase-commit/break-t3'), 0);
   expect(found.map(({ question }) => question)).toEqual([expect.stringMatching(/had kept the rules\?$/)]);

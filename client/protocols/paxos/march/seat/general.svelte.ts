@@ -10,7 +10,13 @@ import {
   type PageAnswer,
 } from '../../../../../shared/protocols/paxos/march/events.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-import { envelopesIn, floodedAt, pagesWith, type Pending } from '../../../../../shared/protocols/paxos/march/view.ts';
+import {
+  envelopesIn,
+  floodedAt,
+  pagesWith,
+  type MarchView,
+  type Pending,
+} from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import type { Pin } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -28,6 +34,16 @@ const isLate = ({ letter }: Pending): boolean => isVanguards(letter.id);
 /** A friend's letter comes before the vanguard's, and then the one about the fort nearest the army. */
 const byUrgency = (a: Pending, b: Pending): number =>
   Number(isLate(a)) - Number(isLate(b)) || (isLate(a) ? 0 : a.fort - b.fort);
+
+/**
+ * The friends' letters in the order in which they would open. One that finds the desk empty keeps it, however urgent the
+ * next may be. So a reload, and the instructor's view of this seat, open the letter that the general has been reading.
+ */
+function inTurn(view: MarchView): readonly Pending[] {
+  const letters = envelopesIn(view).filter((one) => !isLate(one));
+  const opened = Math.max(view.lastSentAt, letters[0]?.at ?? 0);
+  return letters.sort((a, b) => Number(a.at > opened) - Number(b.at > opened) || byUrgency(a, b));
+}
 
 export class MarchGeneral {
   /** The pages of the letter on the desk, as they were when it was opened. Only a long letter has more than one. */
@@ -58,9 +74,7 @@ export class MarchGeneral {
       const [{ pending, down }, { now }, { pending: isSending }] = [at.play.view, at, at.submission];
       untrack(() => {
         if (isSending) return;
-        const [next, other] = envelopesIn(at.play.view)
-          .filter((one) => !isLate(one))
-          .sort(byUrgency);
+        const [next, other] = inTurn(at.play.view);
         const isMoot = this.open !== null && !this.pages.some((page) => pending.includes(page));
         if (isMoot) this.pages = [];
         const isStillPaused = now < this.#pausedUntil && next !== undefined;

@@ -324,6 +324,19 @@ test('at the council a general has what they saw of each officer, and votes', as
   expect(moves).toEqual([{ type: 'accuse', seat: 'P2' }]);
 });
 
+test('a seat that is drawn afresh opens the letter that the general has been reading', async () => {
+  const night = new Night('first');
+  const { wait } = sit(night, 'A3');
+  for (const fort of [3, 1]) {
+    night.act('P1', { type: 'prepare', fort, n: 4, to: ['A3'] });
+    await wait(2000);
+  }
+  const reading = prompt();
+  cleanup();
+  await sit(night, 'A3').wait(1000);
+  expect([reading, prompt()]).toEqual([expect.stringMatching(/^Crow/), reading]);
+});
+
 test('no other letter takes the place of one whose fort is taken in the middle of a reply', async () => {
   const night = new Night('first');
   const { wait } = sit(night, 'A3');
