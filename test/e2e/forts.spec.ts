@@ -80,8 +80,9 @@ test('a fort that split can be corrected, exported and tried again', async ({ pa
     .first()
     .click();
   await expect(page.getByText(/^The vanguard is yesterday’s team/)).toBeVisible();
-  await expect(page.getByText('Vanguard', { exact: true })).toHaveCount(6);
-  await reader.button('Filter and export').click();
+  await reader.button(/^Board$/).click();
+  await expect(page.getByText('Vanguard', { exact: true }).first()).toBeVisible();
+  await fromMenu(page, 'Export diagram');
   expect(String(await download(page, /Mermaid/))).toContain('yesterday’s team, left');
   await page.goto('/replay/night/retry?as=A1');
   await expect(page.getByRole('navigation', { name: 'Retry my mistakes' })).toContainText('1 of');

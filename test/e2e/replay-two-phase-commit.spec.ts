@@ -24,12 +24,12 @@ test('records of both protocols are judged together, and a blocked game is repla
   await page.getByRole('button', { name: 'Next move' }).click();
   await expect(page).toHaveURL(/at=\d+/);
   await page.keyboard.press('End');
+  await page.getByRole('button', { name: 'Diagram' }).click();
   await expect(page.getByRole('group', { name: 'Space-time diagram' })).toHaveAccessibleDescription(
     /In doubt: general 2/,
   );
   await expect(page.locator('.timeline')).toContainText('committed');
 
-  await page.getByRole('button', { name: 'Diagram' }).click();
   await page.getByRole('button', { name: 'Filter and export' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Vector (SVG)' }).click();
@@ -70,7 +70,7 @@ test('a game in a room is debriefed, replayed from a seat and shared', async ({ 
   await general.page.goto('/replay');
   await general.page.getByRole('listitem').getByRole('link', { name: /Room/ }).click();
   await general.page.getByLabel('View as').selectOption('A1');
-  await expect(general.page.getByText(/^You’re seeing only what Ann could see/)).toBeVisible();
+  await expect(general.page.getByText('As Ann saw it')).toBeVisible();
   const link = await expiringLink(general.page, 'What general 1 saw');
   const stranger = await Person.arrive(browser, 'Sam', {});
   await stranger.page.goto(link);

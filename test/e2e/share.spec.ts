@@ -77,7 +77,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await general.button('Replay the game').click();
     await own.waitForURL(/replay=/);
     await own.goto(`/replay/${new URL(own.url()).searchParams.get('replay')}?as=A1`);
-    await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
+    await expect(own.getByText('As Bartholomew saw it')).toBeVisible();
     const { page: theirs, answers } = await stranger(browser, await expiringLink(own, 'What general 1 saw'));
     await expect(theirs.getByText('As general 1 saw it')).toBeVisible();
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toHaveCount(0);

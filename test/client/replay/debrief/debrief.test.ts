@@ -232,7 +232,7 @@ describe('whoever is led', () => {
   test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {
     await opened();
     expect(statuses()).toContain('The debrief has started, and you’re following along.');
-    const event = () => document.querySelector('.caption [aria-live]')?.getAttribute('aria-live');
+    const event = () => document.querySelector('.caption[aria-live]')?.getAttribute('aria-live');
     expect(event()).toBe('off');
     const before = statuses();
     led.take({ room: null, cursor: at(11) });

@@ -1,4 +1,5 @@
 /** The dashboard and the library tell a finished game in the words of its dawn. */
+import { isMistake } from '../../../../shared/engine/game/verdict.ts';
 import { cleanup, OFFERED, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { reviewOf } from '../../../../client/class/rooms/review.ts';
@@ -193,7 +194,8 @@ describe('a safe move that differs from the textbook’s', () => {
     ['G1', 'unsafe', true],
   ])('is not drawn as a fault at the desk: %s, which is %s', (rule, severity, isFault) => {
     const objection = { rule, severity, certain: true, sentence: rule, facts: { n: 1, promised: 2 } };
-    const { getByRole } = render(Obstacle, { submission: { obstacle: {}, objection } });
+    const warning = { ...objection, isMistake: isMistake(objection) };
+    const { getByRole } = render(Obstacle, { submission: { obstacle: {}, objection, warning } });
     expect(getByRole('alert').matches('.fault')).toBe(isFault);
   });
 });

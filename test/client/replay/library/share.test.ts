@@ -304,7 +304,7 @@ describe('the page that a link leads to', () => {
     history.replaceState(null, '', `/replay/shared?as=P1&line=1#pay.load~${lines}`);
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     render(SharedPage);
-    await screen.findByText(/^You’re seeing only what general 2 could see/);
+    await screen.findByText('As general 2 saw it');
     screen.getByRole('heading', { level: 1, name: 'Shared game, as seen by general 2: replay' });
     expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Play live from here' })).toBeNull();
@@ -335,7 +335,7 @@ describe('the page that a link leads to', () => {
     const { log } = ownSession('story-crossing', 'P1');
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     await press('Try again');
-    await screen.findByText(/^You’re seeing only what officer 1 could see/);
+    await screen.findByText('As officer 1 saw it');
     answering({ '/shared': { status: 403, body: { ok: false, code: 'bad-link', params: {} } } });
     location.hash = '#other';
     await fireEvent(window, new Event('hashchange'));

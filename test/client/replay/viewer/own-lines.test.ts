@@ -167,7 +167,7 @@ test('the lines of a debrief are saved too', async () => {
   await eventually(() => linesOf(savedLines('story-stubborn 3')).length, 1);
   cleanup();
   openDesk(exampleSession('story-stubborn'), { presents: true });
-  await screen.findByRole('option', { name: /^Corrected game/ });
+  await screen.findByRole('option', { name: /^What if officer 1/ });
 });
 
 test('a page in a frame saves moves, but deletes none', async () => {

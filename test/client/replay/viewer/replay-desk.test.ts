@@ -98,7 +98,7 @@ describe('by keyboard', () => {
     expect(press('ArrowDown', slider())).toBe(true);
     expect(head.seq).toBe(15);
     expect(press('ArrowUp', slider())).toBe(true);
-    expect(head.seq).toBe(17);
+    expect(head.seq).toBe(16);
   });
 
   test('? lists the keys', () => {

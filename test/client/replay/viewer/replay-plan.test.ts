@@ -56,7 +56,7 @@ test.each([
     expect(document.body.textContent).not.toMatch(BLAME);
     await fireEvent.keyDown(window, { key: 'ArrowRight' });
   }
-  const story = (await storyOfGame(OFFERED, card))?.();
+  const story = (await storyOfGame(OFFERED, await library.find(card.id))).story?.();
   expect(story?.charges).toEqual([]);
   expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
 });

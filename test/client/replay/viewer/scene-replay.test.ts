@@ -100,10 +100,9 @@ describe('rain', () => {
     expect(sheet).toContain('No player was to blame');
     expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
     const story = storyFor(verdict, index, 'A2');
-    expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toContain('You followed the rules.');
+    expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toBe('');
     const stopped = render(OwnVerdict, { story, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee warned you twice.');
-    expect(stopped).not.toContain('followed the rules');
     expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
   });
 
