@@ -1,4 +1,4 @@
-/** The five-week unit of docs/instructors/teaching.md, in the reader's language. */
+/** The five-week unit of docs/instructors/term.md, in the reader's language. */
 import { courseTask } from '../../../shared/class/course-work.ts';
 import type { WrittenTask } from '../../../shared/class/model/homework.ts';
 import type { Material } from '../../../shared/class/model/material.ts';
