@@ -25,6 +25,19 @@ export function withoutEntry<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key)
     : SharedMap.of(map).with(key, DELETED);
 }
 
+export function without<Value>(map: ReadonlyMap<string, Value>, keys: readonly string[]): ReadonlyMap<string, Value> {
+  return keys.reduce<ReadonlyMap<string, Value>>(withoutEntry, map);
+}
+
+export function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value, key: Key) => Value) {
+  return new Map([...map].map(([key, value]) => [key, change(value, key)]));
+}
+
+/** Replaces the item with the same id, or else goes at the end. */
+export function withItem<Item extends { readonly id: string }>(items: readonly Item[], item: Item): readonly Item[] {
+  return [...new Map([...items, item].map((one) => [one.id, one])).values()];
+}
+
 /** A map of `size` entries that are loaded when the first of them is needed. */
 export function lazyMap<Key, Value>(size: number, load: () => ReadonlyMap<Key, Value>): ReadonlyMap<Key, Value> {
   return new SharedMap(load, NO_CHANGES, size);

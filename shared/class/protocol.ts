@@ -1,7 +1,7 @@
 /** The protocols that a class can teach. */
 import { isPlayable, type FullProtocol, type BaseProtocol } from '../full-protocol.ts';
 import { type Named, protocolIn } from '../engine/game/protocol-id.ts';
-import type { ClassState } from './model/state.ts';
+import type { ClassState } from './model/class.ts';
 
 /** A class opens with a puzzle and closes with generated questions. */
 export type ClassProtocol = BaseProtocol &

@@ -8,8 +8,8 @@ import { assignmentIn } from './state/assignments.ts';
 import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
 import { marksOf } from './marks/marks.ts';
 import { withEntry } from './collections.ts';
-import type { Quizzes } from './model/questions.ts';
-import type { ClassState } from './model/state.ts';
+import { ownerOf, type Quizzes } from './model/questions.ts';
+import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';
 
@@ -95,19 +95,6 @@ export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassS
   return 'meeting' in scope ? withCurrentKeys(whole, scope) : whole;
 }
 
-/** Drops what nothing reads any more: past meetings' votes, closed rooms' missions, and deleted students' questions. */
-export function withoutLeftovers(state: ClassState): ClassState {
-  const none = new Map<string, string>();
-  return {
-    ...state,
-    quizzes: new Map([...state.quizzes].filter(([id]) => !state.deleted.has(ownerOf(id).who))),
-    missions: new Map([...state.missions].filter(([room]) => state.rooms.includes(room))),
-    discussions: state.discussions.map((one) =>
-      one.meeting < state.meeting ? { ...one, first: none, second: none } : one,
-    ),
-  };
-}
-
 /** No more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
 function isFinal(
   protocols: Outlined,
@@ -152,11 +139,4 @@ function joined(shelved: Work | undefined, own: Work): Work {
     evidence: firstAttempts(shelved.evidence, own.evidence),
     activities: { ...shelved.activities, ...own.activities, ...Object.fromEntries(done) },
   };
-}
-
-/** Reads a quiz's id, such as `ticket-3-s12`. */
-function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
-  const [purpose, text, who = ''] = quiz.split('-');
-  const number = Number(text);
-  return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };
 }

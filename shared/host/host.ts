@@ -13,7 +13,7 @@ import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
 import { classStream } from './base/stream-names.ts';
-import { evolveClass } from '../class/state/evolve.ts';
+import { evolveClass } from '../class/class.ts';
 import type { ClassReader } from './class/deps.ts';
 
 export interface Host extends RoomHost {

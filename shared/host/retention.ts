@@ -4,12 +4,10 @@
  */
 import type { LegacyGrades } from '../class/model/marks.ts';
 import { classStream, roomStream, sessionStream } from './base/stream-names.ts';
-import { KEEP_DAYS } from '../class/model/commands.ts';
-import type { ClassEvent } from '../class/model/events.ts';
+import { hasUnstoredGrades, KEEP_DAYS } from '../class/state/games.ts';
+import type { ClassEvent, ClassState } from '../class/model/class.ts';
 import type { Scope } from '../class/model/evidence.ts';
-import { hasUnstoredGrades } from '../class/state/games.ts';
 import { scopesOf } from '../class/shelves.ts';
-import type { ClassState } from '../class/model/state.ts';
 import type { RoomEvent } from '../engine/room/events.ts';
 import { inSteps } from './base/time-slicing.ts';
 import { readClass, type ReadingDeps } from './class/snapshots.ts';

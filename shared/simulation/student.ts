@@ -4,7 +4,7 @@
  */
 import { playedIn, type ClassProtocols } from '../class/protocol.ts';
 import { roundOf } from '../class/state/discussion.ts';
-import type { QuizCommand } from '../class/model/commands.ts';
+import type { QuizCommand } from '../class/model/questions.ts';
 import type { QuizView } from '../class/questions/quiz.ts';
 import { answeredBy } from '../class/model/evidence.ts';
 import type { Move } from '../engine/game/commands.ts';

@@ -5,7 +5,7 @@ import type { Marks, Grade } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { Difficulty } from '../class/marks/diagnosis.ts';
-import type { ClassState } from '../class/model/state.ts';
+import type { ClassState } from '../class/model/class.ts';
 import type { OwnResult } from '../class/questions/ticket-contents.ts';
 import { marksFor } from '../class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';

@@ -4,7 +4,7 @@ import type { MeetingSummary } from '../class/model/meetings.ts';
 import type { Agenda } from '../class/model/plan.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { Section } from '../class/model/sections.ts';
-import type { ClassState } from '../class/model/state.ts';
+import type { ClassState } from '../class/model/class.ts';
 import type { Teacher } from '../class/model/team.ts';
 import { talliesIn } from '../class/state/discussion.ts';
 import { sittingOf, ticketSittings } from '../class/state/sittings.ts';

@@ -3,7 +3,7 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
-import type { ClassCommand, StudentCommand } from '../class/model/commands.ts';
+import type { ClassCommand, StudentCommand } from '../class/model/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { letterId, milliseconds, number, numberOrNone, seat } from '../engine/game/schemas.ts';

@@ -1,5 +1,5 @@
 /** A class's decisions as a server with `compat` makes them. An instructor's command may name its sender's wire `version`. */
-import { decideStudent } from '../../shared/class/decide/class.ts';
+import { decideStudent } from '../../shared/class/class.ts';
 import { decideMixedInternal, decideRetiredStudent } from '../../shared/compat/class/decide.ts';
 import { anyInstruction } from '../../shared/compat/class/instructions.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';

@@ -1,5 +1,5 @@
 /** The state of a class, for tests of its decisions and its fold. */
-import type { ClassSettings } from '../../shared/class/model/events.ts';
+import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
 import { questionSet } from '../../shared/class/state/assignments.ts';
 import { evolveStored, type StoredClass, type StoredEvent } from '../../shared/compat/class/log.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';

@@ -1,8 +1,8 @@
 /** A class on a real server: its instructor and its students, each with a socket. */
 import { setTimeout } from 'node:timers/promises';
 import { newToken } from '../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../shared/class/model/commands.ts';
-import type { ClassSettings } from '../../shared/class/model/events.ts';
+import type { ClassCommand } from '../../shared/class/model/class.ts';
+import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
 import { CLASS_DEFAULTS } from './class-state.ts';
 import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
 import type { Answer } from '../../shared/wire/wire.ts';

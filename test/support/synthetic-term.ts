@@ -1,5 +1,5 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
-import type { ClassEvent } from '../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../shared/class/model/class.ts';
 import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';

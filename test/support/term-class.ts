@@ -2,7 +2,7 @@
 import { pino } from 'pino';
 import { expect } from 'vitest';
 import { newToken } from '../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../shared/class/model/commands.ts';
+import type { ClassCommand } from '../../shared/class/model/class.ts';
 import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import type { QuizView } from '../../shared/class/questions/quiz.ts';
 import type { RecordCommand } from '../../shared/class/students/records.ts';

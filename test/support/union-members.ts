@@ -6,7 +6,7 @@ import path from 'node:path';
 const ts = createRequire(import.meta.url)('typescript') as typeof import('typescript');
 
 const ROOT = path.join(import.meta.dirname, '../..');
-/** A protocol adds members to the engine's unions from its own files. */
+/** A protocol adds members to the engine's unions from its own files, and so does each part of a class. */
 const AUGMENTATIONS = ts.sys
   .readDirectory(path.join(ROOT, 'shared'), ['.ts'])
   .filter((file) => ts.sys.readFile(file)?.includes('\ndeclare module '));
@@ -40,7 +40,11 @@ export function fieldsOf(file: string, name: string): readonly string[] {
 
 function declaredIn(file: string, name: string) {
   const entry = path.join(ROOT, file);
-  const program = ts.createProgram([entry, ...AUGMENTATIONS], OPTIONS, host);
+  const hasClass = ts
+    .createProgram([entry], OPTIONS, host)
+    .getSourceFile(path.join(ROOT, 'shared/class/model/class.ts'));
+  const added = AUGMENTATIONS.filter((one) => hasClass !== undefined || !one.includes('/shared/class/'));
+  const program = ts.createProgram([entry, ...added], OPTIONS, host);
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(entry);
   const symbol = source && checker.tryGetMemberInModuleExports(name, checker.getSymbolAtLocation(source));

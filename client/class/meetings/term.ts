@@ -1,6 +1,7 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
 import { cellOf, homeworkColumn, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
-import { KEEP_DAYS, type ClassCommand, type KeepDays } from '../../../shared/class/model/commands.ts';
+import { KEEP_DAYS, type KeepDays } from '../../../shared/class/state/games.ts';
+import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';

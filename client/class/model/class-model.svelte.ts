@@ -3,7 +3,7 @@
  * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
-import type { ClassCommand, StudentCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand, StudentCommand } from '../../../shared/class/model/class.ts';
 import { SCHEME } from '../../../shared/class/model/marks.ts';
 import { roundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';

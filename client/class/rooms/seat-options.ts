@@ -1,5 +1,5 @@
 /** Who sits where in a class, the labels for those places, and the options for moving one student. */
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';

@@ -1,6 +1,6 @@
 /** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
 import type { Snippet, Component } from 'svelte';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { StepKind, StepOf } from '../../../shared/class/model/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WorksheetCommand } from '../../../shared/class/model/commands.ts';
+  import type { WorksheetCommand } from '../../../shared/class/model/homework.ts';
   import { itemWith } from '../../../shared/learning/course/course.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../../learning/progress/progress.svelte.ts';

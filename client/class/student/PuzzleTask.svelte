@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MOST_MOVES, type Solve, type Try } from '../../../shared/class/model/commands.ts';
+  import { MOST_MOVES, type Solve, type Try } from '../../../shared/class/model/puzzle-attempts.ts';
   import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
   import { tabMemory } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';

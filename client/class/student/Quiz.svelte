@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { QuizCommand } from '../../../shared/class/model/commands.ts';
+  import type { QuizCommand } from '../../../shared/class/model/questions.ts';
   import type { QuizView } from '../../../shared/class/questions/quiz.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { protocolOfItem } from '../../../shared/class/course-work.ts';
-  import { contentsOf, type Task } from '../../../shared/class/model/homework.ts';
-  import type { WorksheetCommand } from '../../../shared/class/model/commands.ts';
+  import { contentsOf, type Task, type WorksheetCommand } from '../../../shared/class/model/homework.ts';
   import type { WorksheetView } from '../../../shared/class/questions/worksheets.ts';
   import { itemWith } from '../../../shared/learning/course/course.ts';
   import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';

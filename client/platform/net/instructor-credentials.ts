@@ -15,7 +15,7 @@ import { forgetVisit, noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
-import type { ClassSettings } from '../../../shared/class/model/events.ts';
+import type { ClassSettings } from '../../../shared/class/parts/rooms.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();

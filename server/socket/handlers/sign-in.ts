@@ -1,5 +1,5 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
-import type { ClassState } from '../../../shared/class/model/state.ts';
+import type { ClassState } from '../../../shared/class/model/class.ts';
 import { hasRole, OWNER, type TeacherId } from '../../../shared/class/model/team.ts';
 import { waitingViews } from '../../../shared/class/students/accounts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';

@@ -1,5 +1,4 @@
 /** The activities behind a participation mark: those that a student took part in, and those that they missed. */
-import type { Excused } from '../model/events.ts';
 import {
   NO_WORK,
   workIn,
@@ -9,7 +8,7 @@ import {
   type Scope,
   type Work,
 } from '../model/evidence.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState, EventOf } from '../model/class.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { countingOf, type Counting } from './counting.ts';
 import { participationOf } from './marks.ts';
@@ -79,7 +78,10 @@ function entriesOf({ activities }: Work = NO_WORK): readonly Entry[] {
 }
 
 /** The event that gives or withdraws an excuse. Null unless the student missed that activity. `state` must include shelved work. */
-export function excuseFor(state: ClassState, excuse: Omit<Excused, 'type' | 'mark'>): Excused | null {
+export function excuseFor(
+  state: ClassState,
+  excuse: Omit<EventOf<'excused'>, 'type' | 'mark'>,
+): EventOf<'excused'> | null {
   const { meeting, who, activity, on } = excuse;
   const activities = Object.fromEntries(markedIn(state, meeting, who));
   if (activities[activity] !== false) return null;

@@ -3,7 +3,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { workIn } from '../model/evidence.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { puzzleIn, withSolutions } from '../state/puzzle-work.ts';
 import { sittingsOf } from '../state/sittings.ts';
 import { nameIn, recordsIn, type Register } from '../students/records.ts';

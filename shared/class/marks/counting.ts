@@ -2,10 +2,9 @@
  * Whether a warm-up, a vote or an exit ticket counts for the students who did nothing in it. Only the instructor decides
  * that, by leaving it open or by saying so, because otherwise one student's answer could lower a classmate's mark.
  */
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 /** The class may move on just after something has begun. Whatever is shorter than this counts against nobody. */

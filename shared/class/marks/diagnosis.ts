@@ -4,7 +4,7 @@ import type { RuleId } from '../../engine/game/verdict.ts';
 import { allConcepts, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { grouped } from '../collections.ts';
 import { isUnanswered, workIn, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { marksOf, outcomeOf } from './marks.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';

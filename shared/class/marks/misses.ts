@@ -1,9 +1,7 @@
 /** Why a student missed an activity. It explains a participation mark, and never changes one. */
-import type { StudentCommand } from '../model/commands.ts';
-import type { Participated } from '../model/events.ts';
-import { workIn, type Activity, type Miss } from '../model/evidence.ts';
+import type { ClassState, StudentCommand } from '../model/class.ts';
+import { workIn, type Activity, type Miss, type Participated } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
 import { currentDiscussion } from '../state/discussion.ts';
 import { ACTIVITIES, openActivity } from '../steps/table.ts';
 

@@ -4,11 +4,10 @@ import { NO_WORK, isUnanswered, workIn, type Scope, type Work } from '../model/e
 import { contentsOf, type Task, type Worksheet } from '../model/homework.ts';
 import type { Marks, Meeting, Schemed } from '../model/marks.ts';
 import type { Person, Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
-import { isGradedByTicket } from '../state/meetings.ts';
+import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
-import { schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { markedWork, withMissed } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
 

@@ -3,7 +3,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import type { Scope } from '../model/evidence.ts';
 import type { Meeting } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { recordOf, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';

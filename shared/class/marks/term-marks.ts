@@ -5,7 +5,7 @@ import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts'
 import type { Assignment } from '../model/homework.ts';
 import { uploadsIn, type LegacyGrades, type MarkPair, type Meeting, type Upload } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { assignmentIn, dueFor, isAssignedTo, isTaking } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';

@@ -1,9 +1,8 @@
 /** What a vote adds to the marks: participation however it ends, and evidence once its answer is revealed. */
 import type { Discussion } from '../model/discussion.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
 import { currentDiscussion, isWatching, wasRevealed } from '../state/discussion.ts';
 import { closing, offering, type OpenActivity } from './counting.ts';
 

@@ -6,7 +6,7 @@ import { uploadsIn, type ColumnId } from '../model/marks.ts';
 import type { Material } from '../model/material.ts';
 import type { MeetingPlan, MeetingSummary } from '../model/meetings.ts';
 import type { KeyedOwn, OwnQuestion } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { withoutId } from '../plan-file.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { positionIn } from '../state/meeting-list.ts';

@@ -1,7 +1,6 @@
 /** What a class's commands are decided from, and what a decision is. */
 import type { Opening } from './discussion.ts';
-import type { ClassEvent } from './events.ts';
-import type { ClassState } from './state.ts';
+import type { ClassEvent, ClassState } from './class.ts';
 import type { SectionLookup } from './sections.ts';
 import type { Student } from './people.ts';
 

@@ -9,6 +9,8 @@ import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Concept, Misconception, Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
 import type { PosedClassQuestion } from './questions.ts';
+import type { Student } from './people.ts';
+import type { Authorship } from './team.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {
@@ -186,3 +188,37 @@ function itemKey({ source }: Evidence): string {
 export function scopeKey(scope: Scope): string {
   return 'meeting' in scope ? `meeting ${scope.meeting}` : `assignment ${scope.assignment}`;
 }
+
+export type EvidenceEvent =
+  /** A later attempt at the same decision, question or vote is ignored. */
+  | { readonly type: 'observed'; readonly scope: Scope; readonly who: string; readonly evidence: readonly Evidence[] }
+  /** These students were offered an activity (`done` is false), or took part in it. Taking part is never undone. */
+  | {
+      readonly type: 'participated';
+      readonly scope: Scope;
+      readonly who: readonly string[];
+      readonly activity: Activity;
+      readonly done: boolean;
+      /** By student, for those who missed it. */
+      readonly misses?: Readonly<Record<Student, Miss>>;
+    };
+
+export type Participated = Extract<EvidenceEvent, { type: 'participated' }>;
+
+/** If it no longer counts, the students who didn't take part are no longer offered it. */
+export interface ActivityCounted {
+  readonly type: 'activity-counted';
+  readonly meeting: number;
+  readonly activity: Activity;
+  readonly on: boolean;
+}
+
+/** `question` counts the instructor's questions in that ticket or homework from 0, and `key` is an option's id. */
+export type Correction = Scope & {
+  /** The server adds it. Earlier releases didn't. */
+  readonly author?: Authorship;
+  readonly question: number;
+  readonly key: string;
+  /** The answers that were right until now stay right. */
+  readonly keep?: boolean;
+};

@@ -7,8 +7,9 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Schemed } from './marks.ts';
 import type { MeetingKey } from './meetings.ts';
 import type { Person, RecordId } from './people.ts';
-import type { KeyedOwn, OwnQuestion } from './questions.ts';
+import type { KeyedOwn, OwnQuestion, QuizCommand } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';
+import type { Solve } from './puzzle-attempts.ts';
 
 /** A class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -56,14 +57,6 @@ export interface StoredDraft {
   readonly id: number;
   readonly homework: Draft;
 }
-
-export type DraftCommand =
-  | { readonly type: 'save-draft'; readonly homework: Draft; readonly replaces?: number }
-  | { readonly type: 'drop-draft'; readonly draft: number };
-
-export type DraftEvent =
-  | (StoredDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
-  | { readonly type: 'draft-dropped'; readonly draft: number };
 
 export function withoutQuestions(task: WrittenTask): Task {
   return task.kind === 'own' ? { kind: 'own', count: task.questions.length, sealed: task.sealed } : task;
@@ -169,3 +162,15 @@ export interface Beginning {
   readonly token: string;
   readonly at: number;
 }
+
+/** Hands in a design for a task of the workshop, in its protocol's notation. */
+export interface SubmitDesign {
+  readonly type: 'design';
+  readonly item: string;
+  readonly design: string;
+}
+
+export type WorksheetCommand = QuizCommand | Solve | SubmitDesign;
+
+/** Checking a design takes a search, so the server does that before the class decides. */
+export type CheckedCommand = QuizCommand | Solve | (SubmitDesign & { readonly passes: boolean });

@@ -28,10 +28,3 @@ export interface Material<Time = number> {
 export type LocalTime = string;
 
 export const NO_MATERIAL: Material<never> = { lessons: [], meetings: [], homework: [] };
-
-/** Adds all of it or nothing. With `first`, its first meeting takes the place of the untouched one of a new class. */
-export interface AddMaterial {
-  readonly type: 'add-material';
-  readonly material: Material;
-  readonly first?: boolean;
-}

@@ -49,38 +49,3 @@ export interface MeetingSummary extends Omit<MeetingPlan, 'steps'> {
   /** Missing if it has none. */
   readonly dates?: readonly MeetingDate[];
 }
-
-/** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
-export type MeetingListCommand =
-  | { readonly type: 'name-class'; readonly name: string | null; readonly seen?: string | null }
-  | {
-      readonly type: 'set-topic';
-      readonly meeting: MeetingKey;
-      readonly topic: string | null;
-      readonly seen?: string | null;
-    }
-  | { readonly type: 'set-dates'; readonly dates: readonly DateChange[] }
-  | (PreparedMeeting & { readonly type: 'add-meeting' })
-  /** Null moves it to the end. */
-  | { readonly type: 'move-meeting'; readonly meeting: string; readonly before: string | null }
-  | { readonly type: 'remove-meeting'; readonly meeting: string; readonly replaces?: string };
-
-/** Exchanges a prepared meeting's plan, protocol, topic and homework with the current one's. `replaces` is about the current plan. */
-export interface SwapMeeting {
-  readonly type: 'swap-meeting';
-  readonly meeting: string;
-  readonly current: number;
-  readonly replaces?: string;
-}
-
-/** An event names a meeting by its number if it has one. */
-export type MeetingListEvent =
-  | { readonly type: 'class-named'; readonly name: string | null }
-  | { readonly type: 'topic-set'; readonly meeting: MeetingKey; readonly topic: string | null }
-  | { readonly type: 'dates-set'; readonly dates: readonly DateChange[] }
-  /** Replaces the prepared meeting with this id, or else goes at the end. */
-  | (PreparedMeeting & { readonly type: 'meeting-prepared' })
-  /** The plan of a numbered meeting other than the current one. */
-  | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly Step[] }
-  | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
-  | { readonly type: 'meeting-removed'; readonly meeting: string };

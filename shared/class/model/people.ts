@@ -44,3 +44,12 @@ export interface Account {
   /** What the provider or the operator vouches for. Without a `field`, it may be in any of the roster's. */
   readonly identifiers: readonly { readonly value: string; readonly field?: 'id' | 'email' | 'username' }[];
 }
+
+export interface Enrolled {
+  /** The hash of the student's token. */
+  readonly token: string;
+  /** Null while the student waits. */
+  readonly place: SeatPlace | null;
+  /** The instructor chose this place, or sent the student to wait. */
+  readonly byHand?: true;
+}

@@ -1,4 +1,4 @@
-/** The choices on which the same command differs between senders. `POLICY` in `decide/class.ts` has today's. */
+/** The choices on which the same command differs between senders. `POLICY` in `../class.ts` has today's. */
 import type { Outline } from '../../engine/game/outline.ts';
 import type { SeatPlace, Student } from './people.ts';
 import type { StoredStep } from './plan.ts';

@@ -1,5 +1,6 @@
 /** Students' attempts at a meeting's puzzle, as phones report them and as the instructor sees them. */
 import type { Student } from './people.ts';
+import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 
 export interface PuzzleReport {
   readonly puzzle: string;
@@ -30,4 +31,18 @@ export interface ShownAttempt {
   readonly at?: number;
   /** It is a model solution, rather than a student's work. */
   readonly model?: boolean;
+}
+
+export const MOST_MOVES = 200;
+
+/** Hands in a solution, in the warm-up or as homework. `moves` are named as `moveId` names them. */
+export interface Solve {
+  readonly type: 'solve';
+  readonly puzzle: PuzzleId;
+  readonly moves: readonly string[];
+}
+
+/** Shows that the student has attempted the warm-up. The moves must be legal, but needn't win. */
+export interface Try extends Omit<Solve, 'type'> {
+  readonly type: 'try';
 }

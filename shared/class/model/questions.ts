@@ -2,6 +2,7 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../learning/questions/question.ts';
+import { scopeKey } from './evidence.ts';
 
 export interface Markup {
   /**
@@ -99,3 +100,16 @@ export type Posed = Generated | { readonly own: number };
 
 /** The questions posed so far, by `quizId`. All but the last of each are answered. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
+
+export type QuizCommand =
+  /** Asks for the next question. Does nothing while one is unanswered, or after the last. */
+  | { readonly type: 'pose' }
+  /** Answers the question with this id. The first answer is final. */
+  | { readonly type: 'pick'; readonly question: string; readonly option: string };
+
+/** Reads a quiz's id, such as `ticket-3-s12`. */
+export function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
+  const [purpose, text, who = ''] = quiz.split('-');
+  const number = Number(text);
+  return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };
+}

@@ -12,7 +12,7 @@ import type {
 } from '../model/discussion.ts';
 import type { Student } from '../model/people.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import {
   currentDiscussion,
   discussionsOfMeeting,

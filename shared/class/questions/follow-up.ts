@@ -2,7 +2,7 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptOfMisconception, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { puzzleOf } from '../steps/warm-up.ts';
 import { traitsOf } from '../steps/traits.ts';

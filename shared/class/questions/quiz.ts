@@ -9,13 +9,6 @@ import { conceptsOf, type Concept, type Misconception } from '../../learning/que
 import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
 import { closing, offering } from '../marks/counting.ts';
-import type { QuizCommand } from '../model/commands.ts';
-import type { ClassDecision } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
-import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
-import type { Schemed } from '../model/marks.ts';
-import type { Student } from '../model/people.ts';
-import { EXTRA_TIME_MS } from '../model/plan.ts';
 import {
   rightOptions,
   withoutKey,
@@ -24,12 +17,17 @@ import {
   type KeyedOwn,
   type Posed,
   type PosedClassQuestion,
+  type QuizCommand,
 } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
-import { isGradedByTicket } from '../state/meetings.ts';
+import type { ClassDecision } from '../model/decision.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
+import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
+import type { Schemed } from '../model/marks.ts';
+import type { Student } from '../model/people.ts';
+import { EXTRA_TIME_MS } from '../model/plan.ts';
+import { isGradedByTicket, schemeOf, sittingOf } from '../state/sittings.ts';
 import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
-import { schemeOf, sittingOf } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 /** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */

@@ -5,7 +5,7 @@ import type { QuestionSources } from '../../learning/questions/question.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassQuestion, Posed } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { answersTo, posedIn, questionIn, ticketOf } from './quiz.ts';
 
 /** A row has one of these characters for each column, which keeps a large class's grid small on the wire. */

@@ -5,7 +5,7 @@ import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { blueprint } from './blueprint.ts';

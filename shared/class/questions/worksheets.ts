@@ -6,17 +6,15 @@ import { solves, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
-import type { BeginWorksheet, CheckedCommand, QuizCommand } from '../model/commands.ts';
+import { contentsOf, type Attempt, type CheckedCommand, type Task, type Worksheet } from '../model/homework.ts';
+import { withoutKey, type QuizCommand } from '../model/questions.ts';
 import type { ClassDecision } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn } from '../model/evidence.ts';
-import { contentsOf, MOST_ATTEMPTS, type Attempt, type Task, type Worksheet } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
-import { withoutKey } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
-import { assignmentIn, isTaking, isUniform, worksheetWith, worksheetsAt } from '../state/assignments.ts';
+import { assignmentIn, isTaking, isUniform } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { decideQuiz, quizView, type Quiz, type QuizView } from './quiz.ts';
 import type { Section } from '../model/sections.ts';
@@ -26,17 +24,6 @@ export interface WorksheetView {
   /** Null without questions. */
   readonly quiz: QuizView | null;
   readonly solved: readonly string[];
-}
-
-export function decideBeginWorksheet(state: ClassState, command: BeginWorksheet): ClassDecision {
-  const { assignment: number, person, token, at, extension, section } = command;
-  const assignment = assignmentIn(state, number);
-  if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
-  if (worksheetWith(state, number, token) !== null) return { ok: true, events: [] };
-  if (!isTaking(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
-  const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
-  if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
-  return { ok: true, events: [{ type: 'worksheet-begun', assignment: number, person, token, at }] };
 }
 
 /** `student`: the student of the class who is this person, if there is one. `now`: milliseconds since 1970. */

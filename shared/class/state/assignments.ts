@@ -5,8 +5,7 @@ import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
 import type { Role } from '../../learning/lessons/goals.ts';
 import { askingSteps } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import { memo, withEntry } from '../collections.ts';
-import type { ClassEvent, WorksheetEvent } from '../model/events.ts';
+import { memo } from '../collections.ts';
 import { workIn } from '../model/evidence.ts';
 import {
   contentsOf,
@@ -15,11 +14,12 @@ import {
   type AssignmentTerms,
   type Attempt,
   type Attempting,
+  type Draft,
   type Task,
   type Worksheet,
 } from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import type { StudentRecord } from '../students/records.ts';
 import type { Section } from '../model/sections.ts';
 
@@ -29,6 +29,15 @@ export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind:
 }
 
 type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
+
+export function draftIn({ drafts = [] }: ClassState, id: number | undefined): Draft | undefined {
+  return drafts.find((one) => one.id === id)?.homework;
+}
+
+/** What counts against `MOST_ASSIGNMENTS`. */
+export function homeworkCount({ assignments, drafts = [] }: ClassState): number {
+  return assignments.filter(({ gone }) => !gone).length + drafts.length;
+}
 
 /** Null if the assignment does not exist or was removed. */
 export function assignmentIn({ assignments }: Assigning, number: number): Assignment | null {
@@ -77,30 +86,8 @@ export function attemptsAt({ attempts }: Assigning, assignment: number): readonl
   return [...attempts.values()].filter((attempt) => attempt.assignment === assignment);
 }
 
-export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { type: 'attempted' }>): ClassState {
-  const { assignment, person, token, room, role, at, scripted, lesson } = event;
-  const byPerson = state.attemptRooms.get(assignment);
-  const rooms = byPerson?.get(person) ?? [];
-  const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
-  const attempt: Attempt = {
-    assignment,
-    person,
-    number,
-    token,
-    room,
-    role,
-    at,
-    session: null,
-    result: null,
-    ...(lesson && { lesson }),
-  };
-  return {
-    ...state,
-    attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
-    attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
-    unscored: withEntry(state.unscored, room, assignment),
-    people: Math.max(state.people, Number(person.slice(1))),
-  };
+export function attemptRoomsOf({ attempts }: Assigning, who: readonly Person[]): readonly string[] {
+  return [...attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
 }
 
 /** The people with attempts or worksheets at assignments that were not removed. `known`: from this state's snapshot. */
@@ -199,21 +186,4 @@ export function worksheetWith(state: ClassState, assignment: number, tokenHash: 
 export function isUniform(state: ClassState, number: number): boolean {
   const assignment = assignmentIn(state, number);
   return assignment !== null && 'uniform' in assignment;
-}
-
-/** How many browsers can have one worksheet open. */
-const MOST_TOKENS = 4;
-
-export function evolveWorksheets(state: ClassState, event: WorksheetEvent): ClassState {
-  const { assignment, person } = event;
-  const sheets = state.worksheets.get(assignment);
-  const known = sheets?.get(person);
-  const withSheet = (sheet: Worksheet): ClassState => ({
-    ...state,
-    worksheets: withEntry(state.worksheets, assignment, withEntry(sheets, person, sheet)),
-    people: Math.max(state.people, Number(person.slice(1))),
-  });
-  if (event.type === 'solved') return known ? withSheet({ ...known, solved: [...known.solved, event.puzzle] }) : state;
-  const sheet = known ?? { assignment, person, at: event.at, tokens: [], solved: [] };
-  return withSheet({ ...sheet, tokens: [...sheet.tokens, event.token].slice(-MOST_TOKENS) });
 }

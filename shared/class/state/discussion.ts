@@ -1,4 +1,4 @@
-/** A meeting's discussions: which one is open, and how events change them. */
+/** A meeting's discussions: which one is open, and how far it has got. */
 import { memo, withEntry } from '../collections.ts';
 import {
   STAGES,
@@ -10,9 +10,8 @@ import {
   type Votes,
   type VoteTally,
 } from '../model/discussion.ts';
-import type { DiscussionEvent } from '../model/events.ts';
 import { stepId } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { splitId } from '../../engine/judge/instances.ts';
 import { traitsAt } from '../steps/traits.ts';
 
@@ -39,11 +38,6 @@ export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
     (all, { number, first, second }) => withEntry(all, number, { first: tallyOf(first), second: tallyOf(second) }),
     state.tallies ?? new Map<number, Tallies>(),
   );
-}
-
-/** Forgets the current meeting's questions, which are the last ones. */
-export function withoutDiscussions(state: ClassState): ClassState {
-  return { ...state, discussions: state.discussions.filter(({ meeting }) => meeting !== state.meeting) };
 }
 
 /** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
@@ -95,67 +89,6 @@ export function highlightedMoment({ highlight, meeting, plan }: ClassState): str
 /** The round of voting that is open at this stage. */
 export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
-}
-
-export function evolveDiscussions(state: ClassState, event: DiscussionEvent): ClassState {
-  const { discussions, meeting } = state;
-  const step = stepId(state.plan);
-  if (event.type === 'discussion-opened') {
-    const { question, origin, film, table, since } = event;
-    const number = discussions.length + 1;
-    const opened: Discussion = {
-      number,
-      meeting,
-      step,
-      question,
-      origin,
-      ...(table && { table }),
-      ...(since !== undefined && { since }),
-      stage: 'first-vote',
-      first: new Map(),
-      second: new Map(),
-    };
-    return { ...state, discussions: [...discussions, film === undefined ? opened : { ...opened, film, shot: 0 }] };
-  }
-  if (event.type === 'shortlist-shown' || event.type === 'discussion-resumed') {
-    const own = discussionsOfStep(state);
-    const resumed = event.type === 'discussion-resumed' ? event.discussion : 0;
-    const since = 'since' in event && { since: event.since };
-    return {
-      ...state,
-      ...(event.type === 'shortlist-shown' && { highlight: { meeting, step, moment: event.moment } }),
-      discussions: discussions.map((one) =>
-        own.includes(one) ? { ...one, ...since, aside: one.number !== resumed } : one,
-      ),
-    };
-  }
-  const current = currentDiscussion(state) ?? discussions.at(-1);
-  if (current === undefined) return state;
-  return { ...state, discussions: discussions.with(current.number - 1, { ...current, ...changeIn(current, event) }) };
-}
-
-function changeIn(
-  discussion: Discussion,
-  event: Extract<
-    DiscussionEvent,
-    { type: 'shot-shown' | 'vote-corrected' | 'discussion-advanced' | 'discussion-voted' }
-  >,
-): Partial<Discussion> {
-  const { stage, film, skipped = false } = discussion;
-  if (event.type === 'shot-shown')
-    return { shot: event.shot, ...(event.since !== undefined && { since: event.since }) };
-  if (event.type === 'vote-corrected') return { question: event.question };
-  if (event.type === 'discussion-voted') {
-    const round = roundOf(stage) ?? 'first';
-    return { [round]: withEntry(discussion[round], event.student, event.option) };
-  }
-  const skips = stage === 'first-vote' && event.stage === 'revealed';
-  return {
-    stage: event.stage,
-    ...(film !== undefined && { shot: null }),
-    ...(skips !== skipped && { skipped: skips }),
-    ...(stage === 'revealed' && { seen: true }),
-  };
 }
 
 /** It stays the same when the shortlist is drawn up again. */

@@ -1,106 +1,35 @@
-/** The games of a class, from their start through their marking to their deletion. */
-import { withEntry, withoutEntry } from '../collections.ts';
-import type { ClassEvent, MarkingEvent } from '../model/events.ts';
-import { scopeKey, type Scope } from '../model/evidence.ts';
-import type { Attempt } from '../model/homework.ts';
+/** The games that a class has played, and what each counts towards. */
+import { scopeKey, type Activity, type Scope } from '../model/evidence.ts';
 import type { Marking } from '../model/marks.ts';
-import type { ClassState, Played } from '../model/state.ts';
-import { gamesIn } from '../steps/traits.ts';
-import { playActivity } from './turnout.ts';
+import type { ClassState } from '../model/class.ts';
 
-/** How many of the games that retention has deleted stay listed. */
-const LISTED_GONE = 100;
+export const KEEP_DAYS = [7, 30, 90, 365] as const;
 
-type GameEvent = Extract<ClassEvent, { type: 'played' | 'scored' | 'erased' }>;
+export type KeepDays = (typeof KEEP_DAYS)[number];
 
-export function evolveGames(state: ClassState, event: GameEvent): ClassState {
-  switch (event.type) {
-    case 'played': {
-      const { room, session, at = null, lesson = null } = event;
-      const assignment = state.attempts.get(room)?.assignment;
-      const of = assignment === undefined ? placeInMeeting(state, room) : { assignment };
-      const game: Played = { round: state.round, room, session, at, lesson, gone: false, ...of };
-      const marking = withGameToMark(state.marking, session, event.scope);
-      return { ...state, marking, played: state.played.concat(game), attempts: withAttempt(state, room, { session }) };
-    }
-    case 'scored': {
-      const { room, result } = event;
-      return { ...state, attempts: withAttempt(state, room, { result }), unscored: withoutEntry(state.unscored, room) };
-    }
-    case 'erased': {
-      const index = state.played.findIndex(({ session }) => session === event.session);
-      const game = state.played[index];
-      if (game === undefined) return state;
-      if (event.due) return { ...state, played: state.played.with(index, { ...game, gone: true }) };
-      // A game that is deleted by hand vanishes from the list, and takes its attempt and result with it.
-      const { room, session } = game;
-      const played = state.played.toSpliced(index, 1);
-      if (state.attempts.get(room)?.session !== session) return { ...state, played };
-      return {
-        ...state,
-        played,
-        attempts: withoutEntry(state.attempts, room),
-        members: withoutEntry(state.members, room),
-      };
-    }
-  }
-}
-
-/** Rooms close with their meeting, so a game keeps what it was called at the time. */
-function placeInMeeting({ rooms, missions, battles, plan }: ClassState, room: string): Partial<Played> {
-  if (!rooms.includes(room)) return {};
-  const mission = gamesIn(plan) === 'nights' ? missions.get(room) : undefined;
-  const battle = gamesIn(plan) === 'battles' ? battles?.get(room) : undefined;
-  const activity = playActivity(plan);
-  return {
-    roomNumber: rooms.indexOf(room) + 1,
-    ...(mission && { night: mission.number }),
-    ...(battle && { battle: battle.number }),
-    ...(activity && { activity }),
-  };
-}
-
-/** Every dashboard is sent the list of games, so it must not grow all term. An earlier release's games decide its grades. */
-export function withoutExpired(state: ClassState): ClassState {
-  const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
-  const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
-  if (old.size === 0) return state;
-  const played = state.played.filter(({ session }) => !old.has(session));
-  return { ...state, played, expired: new Map([...state.expired, ...old]) };
-}
-
-function withAttempt({ attempts }: ClassState, room: string, change: Partial<Attempt>): ClassState['attempts'] {
-  const attempt = attempts.get(room);
-  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
+export interface Played {
+  readonly round: number;
+  readonly room: string;
+  readonly session: string;
+  /** The number that its room had in the meeting, and the night or mission that it was. */
+  readonly roomNumber?: number;
+  readonly night?: number;
+  readonly battle?: number;
+  /** Present if the games of its step count as one activity. */
+  readonly activity?: Activity;
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
+  readonly at: number | null;
+  /** The id of the game's lesson. */
+  readonly lesson: string | null;
+  /** The game was deleted because its retention period ended. */
+  readonly gone: boolean;
+  /** The number of the assignment, for games that were attempts at one. */
+  readonly assignment?: number;
 }
 
 /** Finds a game of this class by session id. Null if it is unknown or deleted. */
 export function findGame({ played }: ClassState, session: string): Played | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;
-}
-
-export function evolveMarking(marking: Marking, event: MarkingEvent): Marking {
-  if (event.type === 'graded-by') return { ...marking, gradeBy: event.mark };
-  if (event.type === 'column-counted') {
-    const others = marking.leftOut.filter((column) => column !== event.column);
-    return { ...marking, leftOut: event.on ? others : [...others, event.column], changes: marking.changes + 1 };
-  }
-  if (event.type === 'upload-set') {
-    const byId = new Map([...(marking.uploads ?? []), event.upload].map((one) => [one.id, one]));
-    return { ...marking, uploads: [...byId.values()], changes: marking.changes + 1 };
-  }
-  const game = marking.games.get(event.session);
-  return game ? { ...marking, games: withEntry(marking.games, event.session, { ...game, marked: true }) } : marking;
-}
-
-export function withGameToMark(marking: Marking, session: string, scope: Scope | undefined): Marking {
-  return scope ? { ...marking, games: withEntry(marking.games, session, { scope, marked: false }) } : marking;
-}
-
-/** What a game that begins in this room counts towards. */
-export function scopeOfRoom({ attempts, meeting }: ClassState, room: string): Scope {
-  const assignment = attempts.get(room)?.assignment;
-  return assignment === undefined ? { meeting } : { assignment };
 }
 
 /** Whether an earlier release has graded games of this scope. Its rule then continues to give the scope's grade. */

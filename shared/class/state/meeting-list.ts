@@ -1,17 +1,9 @@
 /** Every meeting of a class: past, current and prepared. */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
-import { grouped, withEntry } from '../collections.ts';
-import type {
-  DateChange,
-  MeetingDate,
-  MeetingKey,
-  MeetingListEvent,
-  MeetingPlan,
-  MeetingSummary,
-  Schedule,
-} from '../model/meetings.ts';
+import { grouped } from '../collections.ts';
+import type { DateChange, MeetingDate, MeetingKey, MeetingPlan, MeetingSummary } from '../model/meetings.ts';
 import type { StoredStep } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
 
 /** In the order of teaching. It reads no past plan, so a snapshot's plans stay unparsed. */
@@ -65,69 +57,4 @@ export function withKnownDay(date: DateChange, known: readonly MeetingDate[] = [
   const same = known.filter(({ at }) => at === date.at);
   const day = date.day ?? (same.find(({ section }) => section === date.section) ?? same[0])?.day;
   return day === undefined ? date : { ...date, day };
-}
-
-/** Gives a prepared meeting its number. */
-export function withNumber(state: ClassState, id: string | undefined, number: number): ClassState {
-  const { upcoming = [], labels } = state;
-  const prepared = upcoming.find((one) => one.id === id);
-  if (prepared === undefined) return state;
-  return {
-    ...state,
-    upcoming: upcoming.filter((one) => one !== prepared),
-    labels: withEntry(labels, number, { id: prepared.id, topic: prepared.topic }),
-  };
-}
-
-export function evolveMeetingList(state: ClassState, event: MeetingListEvent): ClassState {
-  const { upcoming = [], labels, marking } = state;
-  const planEdits = (state.planEdits ?? 0) + 1;
-  switch (event.type) {
-    case 'class-named':
-      return { ...state, name: event.name ?? undefined };
-    case 'topic-set': {
-      const { meeting, topic } = event;
-      if (typeof meeting === 'string')
-        return { ...state, upcoming: upcoming.map((one) => (one.id === meeting ? { ...one, topic } : one)) };
-      return {
-        ...state,
-        labels: withEntry(labels, meeting, { ...labels?.get(meeting), topic }),
-        // The gradebook shows the topic.
-        marking: { ...marking, changes: marking.changes + 1 },
-      };
-    }
-    case 'dates-set':
-      return { ...state, schedule: rescheduled(meetingSummaries(state), event.dates) };
-    case 'meeting-prepared': {
-      const { id, topic, protocol, steps } = event;
-      const byId = new Map([...upcoming, { id, topic, protocol, steps }].map((one) => [one.id, one]));
-      return { ...state, planEdits, upcoming: [...byId.values()] };
-    }
-    case 'meeting-revised':
-      return { ...state, planEdits, plans: withEntry(state.plans, event.meeting, event.steps) };
-    case 'meeting-moved': {
-      const moved = upcoming.filter(({ id }) => id === event.meeting);
-      const others = upcoming.filter(({ id }) => id !== event.meeting);
-      const at = others.findIndex(({ id }) => id === event.before);
-      return { ...state, upcoming: others.toSpliced(at === -1 ? others.length : at, 0, ...moved) };
-    }
-    case 'meeting-removed': {
-      const position = positionIn(meetingSummaries(state), event.meeting);
-      return {
-        ...state,
-        upcoming: upcoming.filter(({ id }) => id !== event.meeting),
-        ...(state.schedule && { schedule: state.schedule.filter((_, i) => i + 1 !== position) }),
-      };
-    }
-  }
-}
-
-function rescheduled(meetings: readonly MeetingSummary[], changes: readonly DateChange[]): Schedule {
-  const byPosition = grouped(changes, ({ meeting }) => [positionIn(meetings, meeting)]);
-  return meetings.map(({ dates = [] }, i) => {
-    const bySection = new Map([...dates, ...(byPosition.get(i + 1) ?? [])].map((one) => [one.section, one]));
-    return [...bySection.values()].flatMap(({ section, at, day }) =>
-      at === null ? [] : { section, at, ...(day !== undefined && { day }) },
-    );
-  });
 }

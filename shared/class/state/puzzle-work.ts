@@ -4,7 +4,7 @@ import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import { classPuzzlesOf, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { withEntry } from '../collections.ts';
 import { scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { sittingOf } from './sittings.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */

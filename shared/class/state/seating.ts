@@ -6,7 +6,7 @@ import { seatingFor } from '../../engine/room/seating.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memo } from '../collections.ts';
 import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 
 export interface SeatingRules {
   readonly seats: readonly Seat[];

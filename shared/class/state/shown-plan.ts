@@ -12,7 +12,7 @@ import {
   type Step,
   type StoredStep,
 } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 
 export const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 

@@ -5,7 +5,7 @@
 import type { MarkPair, Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import type { Scope } from '../model/evidence.ts';
 import { traitsOf } from '../steps/traits.ts';
 
@@ -31,6 +31,10 @@ export function lastMeeting(state: Held): number {
 /** The scopes under which the work on a meeting or a homework is stored. */
 export function storedScopes(state: Held, scope: Scope): readonly Scope[] {
   return 'meeting' in scope ? sittingsOf(state, scope.meeting).map((meeting) => ({ meeting })) : [scope];
+}
+
+export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
+  return ticketsFrom !== null && meeting >= ticketsFrom;
 }
 
 /** The marking scheme of a sitting or a homework, as a field to pass on. */

@@ -3,19 +3,20 @@
  * part is kept aside, so that the instructor can decide at any time whether it counts.
  */
 import { withEntry } from '../collections.ts';
-import type { ActivityCounted, Participated } from '../model/events.ts';
 import {
-  NO_WORK,
   isUnanswered,
+  NO_WORK,
   scopeKey,
   workIn,
   type Activity,
+  type ActivityCounted,
+  type Participated,
   type Portfolio,
   type Scope,
   type Work,
 } from '../model/evidence.ts';
 import { gamesAt, stepAt, stepId, type Plan } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { schemeOf } from './sittings.ts';
 

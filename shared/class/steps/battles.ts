@@ -7,14 +7,45 @@ import { battleSettings, storySettings } from '../../engine/room/battle.ts';
 import { TRICKS } from '../../engine/room/battle-set.ts';
 import { ringOf } from '../../engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
-import type { BattleSet, ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { isPaused, stepId, type BattlesStep } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
 import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playing } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { gamesIn } from './traits.ts';
+import { withEntry } from '../collections.ts';
+import type { ClassPart } from '../model/class-part.ts';
+
+interface Fighting {
+  /** Each room's current battle in this sitting, by the room's code. */
+  state: { readonly battles?: ReadonlyMap<string, BattleSet> | undefined };
+  events: BattleSet;
+}
+
+/** The room is seated for its next battle, and starts it as long as its last game is still `after`. */
+export interface BattleSet {
+  readonly type: 'battle-set';
+  readonly room: string;
+  /** The room's battles are counted from 1, through all steps. */
+  readonly number: number;
+  readonly after: string | null;
+  /** The id of the step, and how many games the room has begun in it before this one. */
+  readonly step: string;
+  readonly earlier: number;
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    fighting: Fighting;
+  }
+}
+
+export const fighting: ClassPart<Fighting> = {
+  state: {},
+  events: { 'battle-set': ({ battles }, event) => ({ battles: withEntry(battles, event.room, event) }) },
+  follows: { 'meeting-ended': () => ({ battles: undefined }) },
+};
 
 const flag = v.exactOptional(v.literal(true));
 
@@ -23,13 +54,17 @@ export const battles: StepRules<BattlesStep> = {
   activity: playing,
   games: {
     // The story and the red army are written for the usual armies, and an earlier step may have had others.
-    prepare: ({ outline }, { settings, students }) => [
+    prepare: ({ settings, students }, _step, { protocol: { outline } }) => [
       { type: 'settled', settings: { ...settings, room: defaultSettings(outline) } },
       ...[...students].flatMap(([student, { place }]) => (place?.role === 'red' ? placed(student, null) : [])),
     ],
     // Who is connected matters, so the host seats everybody afterwards, as it does latecomers: see `seatWaiting`.
     seats: () => false,
     latecomer: () => null,
+    label({ battles }, room) {
+      const set = battles?.get(room);
+      return set && { battle: set.number };
+    },
   },
   // The meeting after the prepared first one goes on to the campaign.
   repeat: ({ sets, ...step }) =>

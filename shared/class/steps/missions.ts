@@ -4,12 +4,9 @@ import { campaignOutline, type Outlined, type Outline } from '../../engine/game/
 import { isProposer, type Seat } from '../../engine/game/seats.ts';
 import { CLOCKS, newSeed, FEWEST_WITH_RED, nightOf } from '../../engine/room/campaign.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
-import type { NextMission } from '../model/commands.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { isPaused, stepId, type MissionsStep } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
-import type { ClassProtocol } from '../protocol.ts';
 import {
   botSeatsIn,
   COMPANY,
@@ -27,6 +24,56 @@ import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import { gamesIn } from './traits.ts';
 import { playing } from './playing.ts';
+import { withEntry } from '../collections.ts';
+import type { ClassPart, Deciding } from '../model/class-part.ts';
+import { done } from '../model/decision.ts';
+
+interface Nights {
+  state: {
+    /** Each room's current mission, by the room's code. */
+    readonly missions: ReadonlyMap<string, MissionSet>;
+  };
+  /** A room is ready for its next mission. `present`: the students who have the class open. */
+  internalCommands: {
+    readonly type: 'next-mission';
+    readonly room: string;
+    readonly after: string | null;
+    readonly present: readonly Student[];
+  };
+  events: MissionSet;
+}
+
+/** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
+export interface MissionSet {
+  readonly type: 'mission-set';
+  readonly room: string;
+  readonly number: number;
+  readonly after: string | null;
+  /** The mission is a night of a campaign. */
+  readonly campaign?: true;
+  /** These become the room's settings, if its campaign has them. `road` is there whenever the plan has `roads`. */
+  readonly road?: string;
+  readonly clock?: string;
+  /** Identifies the step and its `firstNight`, if it has one, so that the room goes to that night only once. */
+  readonly opening?: string;
+  /** The student who commands the red army for this night only. */
+  readonly drafted?: Student;
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    nights: Nights;
+  }
+}
+
+export const nights: ClassPart<Nights> = {
+  state: { missions: new Map() },
+  internalCommands: {
+    'next-mission': (state, command, { protocols }) => done(...decideNextMission(protocols, state, command)),
+  },
+  events: { 'mission-set': ({ missions }, event) => ({ missions: withEntry(missions, event.room, event) }) },
+  trim: ({ missions, rooms }) => ({ missions: new Map([...missions].filter(([room]) => rooms.includes(room))) }),
+};
 
 export const missions: StepRules<MissionsStep> = {
   schema: (protocols) => {
@@ -38,7 +85,7 @@ export const missions: StepRules<MissionsStep> = {
     });
   },
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
-  games: { prepare: withoutLesson, seats: needsRooms, latecomer: latecomerPlace },
+  games: { prepare: withoutLesson, seats: needsRooms, latecomer: latecomerPlace, label },
   // Unless the step is optional, each night is an activity of its own.
   activity: playing,
 };
@@ -68,9 +115,14 @@ export function roadsOf({ plan, link, meeting }: ClassState): string {
 }
 
 /** An earlier step's lesson may have had another number of armies. */
-function withoutLesson({ outline }: ClassProtocol, { settings }: ClassState): readonly ClassEvent[] {
+function withoutLesson({ settings }: ClassState, _step: unknown, { protocol }: Deciding): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
-  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
+  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(protocol.outline) } }];
+}
+
+function label({ missions }: ClassState, room: string): { night: number } | undefined {
+  const set = missions.get(room);
+  return set && { night: set.number };
 }
 
 /** Fewer latecomers than this join the existing rooms rather than a room of bots. */
@@ -111,7 +163,7 @@ export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace |
 export function decideNextMission(
   protocols: Outlined,
   state: ClassState,
-  { room, after, present }: NextMission,
+  { room, after, present }: CommandOf<'next-mission'>,
 ): readonly ClassEvent[] {
   const last = state.missions.get(room);
   if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];

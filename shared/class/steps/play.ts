@@ -7,13 +7,11 @@ import { lessonId } from '../../learning/lessons/schema.ts';
 import { settingsOf } from '../../learning/lessons/settings-of.ts';
 import { roomSettings } from '../../engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
-import { botSeatFor, move, newRound } from '../decide/seats.ts';
+import { botSeatFor, move, newRound } from '../seats.ts';
 import { eventsOf } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { PlayStep } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { inTurn } from '../state/evolve.ts';
 import { returnOfDrafted } from './missions.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
@@ -25,9 +23,8 @@ export const play: StepRules<PlayStep> = {
     }),
   plays: (step) => step,
   games: {
-    prepare: (protocol, state, step, policy) =>
+    prepare: (state, step, { protocol, policy, inTurn }) =>
       inTurn(
-        protocol,
         state,
         (now) => undraft(protocol.outline, now),
         (now) => newRound(protocol.outline, now, policy),

@@ -1,6 +1,6 @@
 /** The activity of a step whose games count as one. `GameMarker` logs who took part as each game ends. */
 import { closing, type OpenActivity } from '../marks/counting.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { playActivity } from '../state/turnout.ts';
 import { gamesAt } from '../model/plan.ts';
 import type { ActivityRules } from './step-rules.ts';

@@ -4,17 +4,15 @@ import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, numberOrNone } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState, StudentCommand } from '../model/class.ts';
 import { PLAN_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
-import type { ClassState } from '../model/state.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
-import type { ClassProtocol } from '../protocol.ts';
-import type { Policy } from '../model/policy.ts';
 import type { OpenActivity } from '../marks/counting.ts';
-import type { StudentCommand } from '../model/commands.ts';
 import type { Activity, ActivityDetail, StepActivity, Work } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
+import type { Deciding } from '../model/class-part.ts';
+import type { Played } from '../state/games.ts';
 
 /** How something that students answer gets into their marks. Games are marked from their records instead. */
 export interface ActivityRules {
@@ -23,6 +21,8 @@ export interface ActivityRules {
   open(state: ClassState): OpenActivity | null;
   /** The students who have missed it so far, if the instructor says now that it counts. */
   expected(state: ClassState): readonly Student[];
+  /** Whether a student has begun it in this meeting, which their work doesn't show yet. */
+  isBegun?(outline: Outline, state: ClassState): boolean;
   /** Marking: the events that end it when the class leaves the step, in either direction. */
   close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
   /** The names that the activity may have which this command answers. An answer that comes too late explains a miss. */
@@ -48,12 +48,16 @@ export interface StepRules<Step> {
   /** Present if its traits say that the rooms play. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
-    prepare(protocol: ClassProtocol, state: ClassState, step: Step, policy: Policy): readonly ClassEvent[];
+    prepare(state: ClassState, step: Step, context: Deciding): readonly ClassEvent[];
     /** Whether the waiting students are then seated. */
     seats(outline: Outline, state: ClassState): boolean;
     /** The place of a student who arrives during the games. Null if they have to wait. */
     latecomer(outline: Outline, state: ClassState, student: Student): SeatPlace | null;
+    /** What a game that begins in this room is called. */
+    label?(state: ClassState, room: string): Pick<Played, 'night' | 'battle'> | undefined;
   };
+  /** The class is about to go to the step at this index. */
+  approach?(state: ClassState, at: number, context: Deciding): readonly ClassEvent[];
   /** The class is at the step: it has arrived, or come back, or the step has been edited. */
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
   /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */

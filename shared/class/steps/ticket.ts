@@ -1,15 +1,69 @@
 /** The exit ticket, and the wrap-up that it runs on into. `questions/quiz.ts` poses and marks its questions, as it does for homework. */
 import * as v from 'valibot';
-import { allConcepts } from '../../learning/questions/concepts.ts';
+import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';
-import { QUESTION_LIMITS } from '../model/questions.ts';
-import { closeTicket } from '../questions/quiz.ts';
+import {
+  ownerOf,
+  QUESTION_LIMITS,
+  type KeyedOwn,
+  type Posed,
+  type QuizCommand,
+  type Quizzes,
+} from '../model/questions.ts';
+import { closeTicket, decideQuiz, hasSeenTicket, quizAtStep } from '../questions/quiz.ts';
 import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
+import { withEntry } from '../collections.ts';
+import type { ClassPart, FromStudent } from '../model/class-part.ts';
+import type { ClassState } from '../model/class.ts';
+import type { ClassDecision } from '../model/decision.ts';
+
+interface Tickets {
+  state: { readonly quizzes: Quizzes };
+  studentCommands: QuizCommand;
+  events:
+    | (Posed & { readonly type: 'posed'; readonly quiz: string })
+    | {
+        readonly type: 'ticket-begun';
+        readonly size: number;
+        readonly concepts?: readonly Concept[];
+        readonly questions?: readonly KeyedOwn[];
+      };
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    tickets: Tickets;
+  }
+}
+
+export const tickets: ClassPart<Tickets> = {
+  state: { quizzes: new Map() },
+  studentCommands: { pose: decideTicket, pick: decideTicket },
+  events: {
+    posed({ quizzes }, event) {
+      const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
+      return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]) };
+    },
+    'ticket-begun'({ term, meeting }, { size, concepts, questions }) {
+      const ticketSizes = { ...term.ticketSizes, [meeting]: size };
+      const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [meeting]: questions }) };
+      const focus = concepts && { ticketConcepts: { ...term.ticketConcepts, [meeting]: concepts } };
+      return { term: { ...term, ticketSizes, ticketQuestions, ...focus } };
+    },
+  },
+  trim: ({ quizzes, deleted }) => ({ quizzes: new Map([...quizzes].filter(([id]) => !deleted.has(ownerOf(id).who))) }),
+};
+
+function decideTicket(state: ClassState, command: QuizCommand, from: FromStudent): ClassDecision {
+  const { protocols, protocol, by, now, aliases } = from;
+  return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, by, now, aliases), command);
+}
 
 const answering: ActivityRules = {
   kind: 'ticket',
   open: ({ plan }) => ({ activity: 'ticket', since: plan.since }),
   expected: ({ students }) => [...students.keys()],
+  isBegun: (outline, state) => [...state.students.keys()].some((student) => hasSeenTicket(outline, state, student)),
   close: closeTicket,
   answeredBy: ({ type }) => (type === 'pick' ? ['ticket'] : []),
   describe: () => ({ kind: 'ticket' }),

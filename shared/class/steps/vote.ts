@@ -1,9 +1,226 @@
-/** A vote on the instructor's own question, and a discussion of moments from the games. `decide/discussion.ts` runs both. */
-import type { StepBase, VoteStep } from '../model/plan.ts';
-import { keyedOwn, withoutKey } from '../model/questions.ts';
-import { currentDiscussion, wasRevealed } from '../state/discussion.ts';
+/** A vote on the instructor's own question, and a discussion of moments from the games. */
+import { stepId, type StepBase, type VoteStep } from '../model/plan.ts';
+import { keyedOwn, withoutKey, type ClassQuestion } from '../model/questions.ts';
+import {
+  currentDiscussion,
+  discussionsOfMeeting,
+  discussionsOfStep,
+  filmView,
+  highlightedMoment,
+  isDiscussStep,
+  isVotingStep,
+  momentId,
+  roundOf,
+  stageAfter,
+  stageBefore,
+  talliesIn,
+  wasRevealed,
+} from '../state/discussion.ts';
 import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
-import { electorate, isInMarks, leaveVote, openVote } from '../marks/vote-marks.ts';
+import { electorate, isInMarks, leaveVote, openVote, revealVote } from '../marks/vote-marks.ts';
+import { withEntry, without } from '../collections.ts';
+import type { ClassPart, Deciding } from '../model/class-part.ts';
+import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
+import type { Discussion, DiscussionStage, Footage, Subject, Tallies } from '../model/discussion.ts';
+import type { Student } from '../model/people.ts';
+
+interface Discussions {
+  state: {
+    readonly discussions: readonly Discussion[];
+    /** The results of past sittings' discussions, by number. A snapshot drops the votes themselves. */
+    readonly tallies?: ReadonlyMap<number, Tallies>;
+    /** The entry of a discussion's shortlist that the instructor last highlighted. */
+    readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
+  };
+  commands:
+    /** Opens the next question, unless another one than `after` is open already. 0 stands for none. */
+    | { readonly type: 'discuss'; readonly after: number }
+    /** Does nothing unless `stage` is one ahead or one back, so a double press moves once. `skip` reveals after the first vote. */
+    | {
+        readonly type: 'advance-discussion';
+        readonly discussion: number;
+        readonly stage: DiscussionStage;
+        readonly skip?: true;
+      }
+    /** Sets question `after` aside, or none for 0, and highlights an entry of the shortlist. Null stands for the default, and no `moment` for that question. */
+    | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
+    /** Opens the shortlist's highlighted entry, unless a question is open. It begins with its film, or with `ask` at the question. */
+    | { readonly type: 'open-moment'; readonly ask?: true }
+    /** Shows a picture of the film. Null shows the question. */
+    | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
+  /** Replaces the student's earlier vote in the same round. */
+  studentCommands: {
+    readonly type: 'vote';
+    readonly discussion: number;
+    /** Without it, the vote counts in whichever round is open when it arrives. */
+    readonly round?: 'first' | 'second';
+    readonly option: string;
+  };
+  events:
+    | (Subject & Footage & { readonly type: 'discussion-opened'; readonly since?: number })
+    | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
+    | { readonly type: 'shortlist-shown'; readonly moment: string | null }
+    /** The instructor's question has a new key or explanation, and keeps its votes. */
+    | { readonly type: 'vote-corrected'; readonly question: ClassQuestion }
+    /** `since`: when the film gave way to the first vote, in milliseconds since 1970. */
+    | { readonly type: 'shot-shown'; readonly shot: number | null; readonly since?: number }
+    | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
+    | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    discussions: Discussions;
+  }
+}
+
+export const discussions: ClassPart<Discussions> = {
+  state: { discussions: [] },
+  commands: {
+    discuss: openQuestion,
+    'open-moment': openQuestion,
+    'show-shortlist'(state, command, context) {
+      if (!isDiscussStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      const { after, moment = discussion && momentId(discussion) } = command;
+      const isShown = discussion === null && highlightedMoment(state) === moment;
+      return isShown || (discussion?.number ?? 0) !== after
+        ? done()
+        : done(...leaveVote(state, context.now), { type: 'shortlist-shown', moment });
+    },
+    'show-shot'(state, { discussion: number, shot }, context) {
+      if (!isDiscussStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      const film = discussion?.number === number ? filmView(state, discussion) : null;
+      const isNew = film !== null && film.shot !== shot && (shot === null || shot in film.shots);
+      const opensVote = shot === null && discussion?.stage === 'first-vote';
+      return isNew ? done({ type: 'shot-shown', shot, ...(opensVote && { since: context.now }) }) : done();
+    },
+    'advance-discussion'(state, { discussion: number, stage, skip }, context) {
+      if (!isVotingStep(state)) return refuse('no-discussion');
+      const discussion = currentDiscussion(state);
+      if (discussion?.number !== number) return done();
+      const ahead = skip === true && discussion.stage === 'first-vote' ? 'revealed' : stageAfter(discussion.stage);
+      if (stage !== ahead && stage !== stageBefore(discussion)) return done();
+      return done(
+        { type: 'discussion-advanced', stage },
+        ...(stage === 'revealed' ? revealVote(state, discussion, context.now) : []),
+      );
+    },
+  },
+  studentCommands: {
+    vote(state, vote, { by: student }) {
+      const { discussion: number, option } = vote;
+      const discussion = currentDiscussion(state);
+      const round = discussion?.number === number ? roundOf(discussion.stage) : null;
+      if (discussion === null || round === null || (vote.round ?? round) !== round)
+        return { ok: false, code: 'vote-closed' };
+      if (!discussion.question.options.some(({ id }) => id === option)) return { ok: false, code: 'no-such-option' };
+      const isSame = discussion[round].get(student) === option;
+      return { ok: true, events: isSame ? [] : [{ type: 'discussion-voted', student, option }] };
+    },
+  },
+  events: {
+    'discussion-opened'({ discussions, meeting, plan }, { question, origin, film, table, since }) {
+      const opened: Discussion = {
+        number: discussions.length + 1,
+        meeting,
+        step: stepId(plan),
+        question,
+        origin,
+        ...(table && { table }),
+        ...(since !== undefined && { since }),
+        stage: 'first-vote',
+        first: new Map(),
+        second: new Map(),
+      };
+      return { discussions: [...discussions, film === undefined ? opened : { ...opened, film, shot: 0 }] };
+    },
+    'discussion-resumed': (state, { discussion, since }) => ({ discussions: resumed(state, discussion, since) }),
+    'shortlist-shown': (state, { moment }) => ({
+      highlight: { meeting: state.meeting, step: stepId(state.plan), moment },
+      discussions: resumed(state, 0),
+    }),
+    'vote-corrected': (state, { question }) => withCurrent(state, () => ({ question })),
+    'shot-shown': (state, { shot, since }) =>
+      withCurrent(state, () => ({ shot, ...(since !== undefined && { since }) })),
+    'discussion-advanced': (state, event) =>
+      withCurrent(state, ({ stage, film, skipped = false }) => {
+        const skips = stage === 'first-vote' && event.stage === 'revealed';
+        return {
+          stage: event.stage,
+          ...(film !== undefined && { shot: null }),
+          ...(skips !== skipped && { skipped: skips }),
+          ...(stage === 'revealed' && { seen: true }),
+        };
+      }),
+    'discussion-voted': (state, { student, option }) =>
+      withCurrent(state, (discussion) => {
+        const round = roundOf(discussion.stage) ?? 'first';
+        return { [round]: withEntry(discussion[round], student, option) };
+      }),
+  },
+  follows: {
+    // Starting afresh forgets the current meeting's questions, which are the last ones.
+    stepped: ({ discussions, meeting }, { afresh }) =>
+      afresh ? { discussions: discussions.filter((one) => one.meeting !== meeting) } : {},
+    'meeting-ended': (state) => ({ tallies: talliesIn(state) }),
+    deleted: ({ discussions }, { who }) => ({
+      discussions: discussions.map(({ first, second, origin, ...rest }) => ({
+        ...rest,
+        first: without(first, who),
+        second: without(second, who),
+        origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
+      })),
+    }),
+  },
+  trim({ discussions, meeting }) {
+    const none = new Map<string, string>();
+    return {
+      discussions: discussions.map((one) => (one.meeting < meeting ? { ...one, first: none, second: none } : one)),
+    };
+  },
+};
+
+/** Whether the command opens a question, so that the host has to find a subject first. */
+export function wantsSubject(state: ClassState, command: ClassCommand): boolean {
+  const open = isDiscussStep(state) ? (currentDiscussion(state)?.number ?? 0) : null;
+  return command.type === 'open-moment' ? open === 0 : command.type === 'discuss' && open === command.after;
+}
+
+export function opening({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
+  if (subject === undefined) return [];
+  return [
+    'resume' in subject
+      ? { type: 'discussion-resumed', discussion: subject.resume, since }
+      : { type: 'discussion-opened', ...subject, since },
+  ];
+}
+
+function openQuestion(
+  state: ClassState,
+  command: CommandOf<'discuss' | 'open-moment'>,
+  context: Deciding,
+): ClassDecision {
+  if (!isDiscussStep(state)) return refuse('no-discussion');
+  const opened = wantsSubject(state, command) ? opening(context) : [];
+  const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];
+  return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
+}
+
+/** Sets the step's questions aside, except the one with this number. */
+function resumed(state: ClassState, number: number, since?: number): readonly Discussion[] {
+  const own = discussionsOfStep(state);
+  return state.discussions.map((one) =>
+    own.includes(one) ? { ...one, ...(since !== undefined && { since }), aside: one.number !== number } : one,
+  );
+}
+
+function withCurrent(state: ClassState, change: (current: Discussion) => Partial<Discussion>): Partial<ClassState> {
+  const current = currentDiscussion(state) ?? state.discussions.at(-1);
+  return current ? { discussions: state.discussions.with(current.number - 1, { ...current, ...change(current) }) } : {};
+}
 
 const voting: ActivityRules = {
   kind: 'vote',
@@ -13,6 +230,7 @@ const voting: ActivityRules = {
     // Voters are credited when the vote ends, so until then everyone would seem to have missed it.
     return asked !== null && (wasRevealed(asked) || isInMarks(state, asked)) ? electorate(state) : [];
   },
+  isBegun: (_outline, state) => discussionsOfMeeting(state).some(({ first, second }) => first.size + second.size > 0),
   close: (_outline, state, now) => leaveVote(state, now),
   answeredBy: (command) => (command.type === 'vote' ? [`vote ${command.discussion}`] : []),
   describe(_protocols, { discussions }, { activity }) {

@@ -3,24 +3,95 @@ import * as v from 'valibot';
 import type { Outline } from '../../engine/game/outline.ts';
 import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { closing, offering, type OpenActivity } from '../marks/counting.ts';
-import type { ShowAttempt, ShowSolution, Solve, Try } from '../model/commands.ts';
+import type { ShownAttempt, Solve, Try } from '../model/puzzle-attempts.ts';
 import type { ClassDecision } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
+import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { workIn, type Activity } from '../model/evidence.ts';
 import { contentsOf } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import { namedPuzzle, stepId, type Plan, type StoredStep, type WarmUpStep } from '../model/plan.ts';
-import type { ShownAttempt } from '../model/puzzle-attempts.ts';
-import { currentWarmUp, type ClassState } from '../model/state.ts';
-import type { ClassProtocol } from '../protocol.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { defaultPuzzle, puzzleIn } from '../state/puzzle-work.ts';
 import { meetingsIn } from '../state/meeting-list.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
 import { traitsAt } from './traits.ts';
+import { mapped, withEntry, without } from '../collections.ts';
+import type { ClassPart, Deciding, FromStudent } from '../model/class-part.ts';
+
+interface WarmUps {
+  state: {
+    readonly warmUp: WarmUp;
+    /** The same for each puzzle that a step of this meeting names. */
+    readonly namedWarmUps?: ReadonlyMap<string, WarmUp> | undefined;
+  };
+  commands:
+    /** Projects moves in the current puzzle. It doesn't say whose they are. */
+    | { readonly type: 'show-attempt'; readonly puzzle: string; readonly attempt: ShownAttempt }
+    | { readonly type: 'show-solution'; readonly on: boolean };
+  studentCommands: Solve | Try;
+  events:
+    | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
+    /** With neither a student nor an attempt, it clears the projector. */
+    | { readonly type: 'solution-shown'; readonly student: Student | null; readonly attempt?: ShownAttempt };
+}
+
+export interface WarmUp {
+  /** Each student's shortest solution as move ids, in the order in which they first solved the puzzle. */
+  readonly solutions: ReadonlyMap<Student, readonly string[]>;
+  /** What is on the projector. Only `show-solution` says whose it is. */
+  readonly shown: (ShownAttempt & { readonly student?: Student }) | null;
+}
+
+const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
+
+declare module '../model/class.ts' {
+  interface Parts {
+    warmUps: WarmUps;
+  }
+}
+
+export const warmUps: ClassPart<WarmUps> = {
+  state: { warmUp: NO_WARM_UP },
+  commands: { 'show-attempt': decideShowAttempt, 'show-solution': decideShowSolution },
+  studentCommands: { solve: decideWarmUp, try: decideWarmUp },
+  events: {
+    'warmed-up'(state, { student, moves }) {
+      const { solutions, shown } = currentWarmUp(state);
+      return withWarmUp(state, { solutions: withEntry(solutions, student, moves), shown });
+    },
+    'solution-shown'(state, { student, attempt = null }) {
+      const { solutions } = currentWarmUp(state);
+      const shown = student === null ? attempt : { student, moves: solutions.get(student) ?? [] };
+      return withWarmUp(state, { solutions, shown });
+    },
+  },
+  follows: {
+    'meeting-ended': ({ namedWarmUps }) => ({ warmUp: NO_WARM_UP, namedWarmUps: namedWarmUps && new Map() }),
+    deleted({ warmUp, namedWarmUps }, { who }) {
+      const unsolved = ({ solutions, shown }: WarmUp): WarmUp => ({
+        solutions: without(solutions, who),
+        shown: who.includes(shown?.student ?? '') ? null : shown,
+      });
+      return { warmUp: unsolved(warmUp), namedWarmUps: namedWarmUps && mapped(namedWarmUps, unsolved) };
+    },
+  },
+};
+
+export function currentWarmUp({ plan, warmUp, namedWarmUps }: ClassState): WarmUp {
+  const puzzle = namedPuzzle(plan);
+  return puzzle === undefined ? warmUp : (namedWarmUps?.get(puzzle) ?? NO_WARM_UP);
+}
+
+function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
+  const puzzle = namedPuzzle(state.plan);
+  if (puzzle === undefined) return { warmUp };
+  return { namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
+}
 
 export const warmUp: StepRules<WarmUpStep> = {
   schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
+  approach: (state, at, { protocol, policy }) =>
+    policy.skipsSetPuzzles ? nameFreshPuzzle(protocol.outline, state, at) : [],
   activity: {
     kind: 'warm-up',
     open: openWarmUp,
@@ -39,7 +110,7 @@ export const warmUp: StepRules<WarmUpStep> = {
  * If the step at this index is a warm-up whose default puzzle the class has been set elsewhere, names one that it hasn't.
  * Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
  */
-export function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
+function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
   const { plan } = state;
   const unnamed = [...plan.steps.keys()].filter((index) => takesDefault(plan.steps[index]));
   if (!unnamed.includes(at)) return [];
@@ -94,11 +165,10 @@ export interface OwnWarmUp {
   readonly moves: readonly string[] | null;
 }
 
-export function decideWarmUp(
-  protocol: ClassProtocol,
+function decideWarmUp(
   state: ClassState,
   { type, puzzle, moves }: Solve | Try,
-  student: Student,
+  { protocol, by: student }: FromStudent,
 ): ClassDecision {
   if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
   if (type === 'try') {
@@ -115,7 +185,7 @@ export function decideWarmUp(
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
 }
 
-export function decideShowSolution(state: ClassState, { on }: ShowSolution): ClassDecision {
+function decideShowSolution(state: ClassState, { on }: CommandOf<'show-solution'>): ClassDecision {
   const { solutions, shown } = currentWarmUp(state);
   if (on ? shown?.student !== undefined : shown === null) return { ok: true, events: [] };
   if (!on) return { ok: true, events: [{ type: 'solution-shown', student: null }] };
@@ -124,10 +194,10 @@ export function decideShowSolution(state: ClassState, { on }: ShowSolution): Cla
   return { ok: true, events: [{ type: 'solution-shown', student: shortest[0] }] };
 }
 
-export function decideShowAttempt(
-  protocol: ClassProtocol,
+function decideShowAttempt(
   state: ClassState,
-  { puzzle, attempt }: ShowAttempt,
+  { puzzle, attempt }: CommandOf<'show-attempt'>,
+  { protocol }: Deciding,
 ): ClassDecision {
   const { moves, at = 0, model = false } = attempt;
   if (puzzle !== openPuzzle(protocol.outline, state) || at > moves.length || !isAttempt([protocol], puzzle, moves))

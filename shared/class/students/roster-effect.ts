@@ -1,7 +1,7 @@
 /** What an upload does to a class. It compares the registers before and after, so a preview can't differ from the upload. */
 import { grouped } from '../collections.ts';
 import type { Section } from '../model/sections.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { nameIn, recordOf, recordsIn, rosterOf, type NameOf, type Register } from './records.ts';
 import { textOf, type RosterEntry } from './roster.ts';
 import { listedSection, sectionOf, sectionsIn } from './sections.ts';

@@ -1,7 +1,7 @@
 /** Which section each student is in: the one that an instructor moved them to, or else the roster's. */
 import { memo } from '../collections.ts';
 import { NO_SECTION_EDITS, type Section, type SectionLookup } from '../model/sections.ts';
-import type { ClassState } from '../model/state.ts';
+import type { ClassState } from '../model/class.ts';
 import { recordOf, recordsIn, type RecordView, type Register } from './records.ts';
 import { sectionIn } from './roster.ts';
 

@@ -1,6 +1,6 @@
 /** A class that clients of every wire version can share. It translates commands on their way in, and views on their way out. */
-import type { Instruction } from '../../class/decide/instruction.ts';
-import type { ClassCommand, InternalClassCommand } from '../../class/model/commands.ts';
+import type { Instruction } from '../../class/instruction.ts';
+import type { ClassCommand, InternalClassCommand } from '../../class/model/class.ts';
 import type { Student } from '../../class/model/people.ts';
 import { stepId } from '../../class/model/plan.ts';
 import { shownPlan } from '../../class/state/shown-plan.ts';

@@ -1,6 +1,6 @@
 /** The class commands that only older clients send, with their schemas. */
 import * as v from 'valibot';
-import type { ClassCommand, StudentCommand } from '../../class/model/commands.ts';
+import type { ClassCommand, StudentCommand } from '../../class/model/class.ts';
 import { PLAN_LIMITS } from '../../class/model/plan.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

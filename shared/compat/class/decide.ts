@@ -1,6 +1,6 @@
 /** Decides the students' retired commands, and limits the class's own commands for polls and older clients. */
-import { decideClassInternal } from '../../class/decide/internal.ts';
-import type { InternalClassCommand } from '../../class/model/commands.ts';
+import { decideClassInternal } from '../../class/class.ts';
+import type { InternalClassCommand } from '../../class/model/class.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';

@@ -2,7 +2,7 @@
  * Release 0.5.0 put a student with "A and B" or "A, B" in section A, if A and B were both other students' sections. Its stored
  * rosters and its clients' uploads are read in that way once, so that no later upload moves these students.
  */
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { rosterOf, withRecords, type Register } from '../../class/students/records.ts';
 import {
   meetingWith,

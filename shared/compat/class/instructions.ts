@@ -1,17 +1,16 @@
 /** Translates an instructor's command of any wire version into an instruction for today's host. */
-import { decideClass, POLICY, withProtocol } from '../../class/decide/class.ts';
-import { instructionFor, type Instruction } from '../../class/decide/instruction.ts';
-import { effectOf, repeatedPlan, roomsForStep } from '../../class/decide/plan.ts';
-import { isStale } from '../../class/decide/meeting-list.ts';
-import { nextRound, placedByHand } from '../../class/decide/seats.ts';
-import type { ClassCommand } from '../../class/model/commands.ts';
+import { decideClass, deciding, POLICY } from '../../class/class.ts';
+import { withProtocol } from '../../class/parts/rooms.ts';
+import { instructionFor, type Instruction } from '../../class/instruction.ts';
+import { effectOf, repeatedPlan, roomsForStep } from '../../class/parts/plan.ts';
+import { isStale } from '../../class/parts/meeting-list.ts';
+import { nextRound, placedByHand } from '../../class/seats.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
 import { isPaused, stepId, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { digestOf } from '../../class/plan-edits.ts';
-import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
+import type { ClassProtocols } from '../../class/protocol.ts';
 import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { placesIn } from '../../class/state/seating.ts';
@@ -37,6 +36,7 @@ import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
 import { fitted, startedBy, withHiddenFields } from '../wire/steps.ts';
+import type { Deciding } from '../../class/model/class-part.ts';
 
 /** What the release that has this wire version did. */
 function policyOf(version: number): Policy {
@@ -193,24 +193,19 @@ function retiredInstruction(
     endsSitting: () => false,
     endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
     newRooms(state, context) {
-      const protocol = meetingProtocol(protocols, state);
-      return roomsForStep(protocol, state, step && oldChangeFor(protocol, state, step, context, policy));
+      const all = deciding(protocols, state, context, policy);
+      return roomsForStep(state, step && oldChangeFor(state, step, all), all);
     },
-    decide: (state, context) => forHost(decideRetired(protocols, state, command, { ...context, ...games() }, policy)),
+    decide: (state, context) =>
+      forHost(decideRetired(state, command, { ...deciding(protocols, state, context, policy), ...games() })),
   };
 }
 
-function decideRetired(
-  protocols: ClassProtocols,
-  state: StoredClass,
-  command: RetiredCommand,
-  context: DecisionContext & PolledGames,
-  policy: Policy,
-): StoredDecision {
-  const protocol = meetingProtocol(protocols, state);
+function decideRetired(state: StoredClass, command: RetiredCommand, context: Deciding & PolledGames): StoredDecision {
+  const { protocol, policy } = context;
   switch (command.type) {
     case 'step':
-      return takeOldStep(protocol, state, command, context, policy);
+      return takeOldStep(state, command, context);
     case 'plan': {
       if (!(state.plan.at in command.steps)) return refuse('unknown-step');
       const { protocol: id = protocol.outline.id } = command;
@@ -220,7 +215,7 @@ function decideRetired(
       const current = steps[state.plan.at];
       const isNew = current?.kind === 'battles' && gamesIn(state.plan) !== 'battles' && !isPaused(state.plan);
       const events = [{ type: 'planned', steps, ...(isNew && { startedAs: policy.shown(current) }) }] as const;
-      return withProtocol(protocols, state, { ...command, steps }, { ok: true, events }, context);
+      return withProtocol(state, { ...command, steps }, { ok: true, events }, context);
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');

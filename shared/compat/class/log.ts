@@ -1,6 +1,6 @@
 /** A class's log may have the events of polls and progress sheets. Their fold wraps today's, which keeps their fields. */
-import type { ClassEvent } from '../../class/model/events.ts';
-import { evolveClass } from '../../class/state/evolve.ts';
+import type { ClassEvent } from '../../class/model/class.ts';
+import { evolveClass } from '../../class/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { WireRefusal } from '../../wire/refusal.ts';
 import { evolveEarlierWork } from '../grades/earlier-work.ts';

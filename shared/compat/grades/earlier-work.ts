@@ -1,7 +1,6 @@
 /** Finds the homework that was done up to release 0.3.0, which the gradebook still counts by that release's rules. */
 import { withEntry, withoutEntry } from '../../class/collections.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import { isUniform } from '../../class/state/assignments.ts';
 
 type Begun = Extract<ClassEvent, { type: 'attempted' | 'worksheet-begun' }>;

@@ -1,6 +1,6 @@
 /** The grades that an earlier release gave for a class's first meeting and its homework. The gradebook keeps them. */
 import type { LegacyGrades } from '../../class/model/marks.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { assignmentIn, attemptsAt, questionCount } from '../../class/state/assignments.ts';
 import { activityByGame } from '../../host/class/student-activity.ts';
 import { isBetter, type Result } from '../../learning/lessons/result.ts';

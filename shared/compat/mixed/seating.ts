@@ -2,14 +2,12 @@
  * Older clients in a class that is on the march. Each room plays the newest missions that all its clients know: the
  * march, the old campaign or the ladder. Older clients sit together, so that few classmates miss the march.
  */
-import { move } from '../../class/decide/seats.ts';
-import type { NextMission } from '../../class/model/commands.ts';
+import { afterEvents } from '../../class/class.ts';
+import { move } from '../../class/seats.ts';
 import { eventsOf } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassEvent, ClassState, CommandOf } from '../../class/model/class.ts';
 import type { SeatPlace, Student } from '../../class/model/people.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
-import { afterEvents } from '../../class/state/evolve.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { decideNextMission, latecomerPlace, outlineInPlay } from '../../class/steps/missions.ts';
 import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
@@ -45,13 +43,13 @@ export function canPlayIn(state: ClassState, room: string, version: number | und
 export function decideKnownMission(
   protocols: ClassProtocols,
   state: ClassState,
-  command: NextMission,
+  command: CommandOf<'next-mission'>,
   { versionOf, teachersVersion }: Versions,
 ): readonly ClassEvent[] {
   const events = decideNextMission(protocols, state, command);
   if (!isMarching(protocols, state)) return events;
   const needed = neededIn(state, command.room);
-  const seated = placesIn(afterEvents(meetingProtocol(protocols, state), state, events), command.room);
+  const seated = placesIn(afterEvents(protocols, state, events), command.room);
   const oldest = Math.min(
     // After a restart, a room goes on as it was until its students are back.
     ...[...seated.keys()].map((student) => versionOf(student) ?? needed ?? MARCH_SINCE),
@@ -128,7 +126,7 @@ export function decideSeatOlder(
   if (!isMarching(protocols, state) || !state.students.has(student)) return [];
   const protocol = meetingProtocol(protocols, state);
   const roomed: readonly ClassEvent[] = fresh === null ? [] : [{ type: 'roomed', room: fresh }];
-  const grown = afterEvents(protocol, state, roomed);
+  const grown = afterEvents(protocols, state, roomed);
   const place = knownPlace(protocols, grown, versions.versionOf(student), versions);
   return [...roomed, ...eventsOf(move(protocol.outline, grown, student, place))];
 }

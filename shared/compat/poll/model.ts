@@ -1,6 +1,6 @@
 /** The poll's questions, answers and events, and its part of a class's state. */
 import type { SeatPlace, Student } from '../../class/model/people.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 
 export interface ClassWithPolls extends ClassState {

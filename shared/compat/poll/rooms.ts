@@ -1,6 +1,6 @@
 /** What a poll does to the rooms of a class: it reads their games, pauses them, and ends them before it shows the answers. */
 import { memo } from '../../class/collections.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { ClassLog } from '../../host/class/class-log.ts';
 import { ClassRooms, LAST_ORDERS } from '../../host/class/class-rooms.ts';
 import type { Room } from '../../host/room/room.ts';

@@ -1,13 +1,9 @@
 /** The `step` command, with which older clients take a class through its rounds. */
-import { opening } from '../../class/decide/discussion.ts';
-import { takeStep, type StepChange } from '../../class/decide/plan.ts';
-import { newRound } from '../../class/decide/seats.ts';
-import type { DecisionContext } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
+import { opening } from '../../class/steps/vote.ts';
+import { takeStep, type StepChange } from '../../class/parts/plan.ts';
+import { newRound } from '../../class/seats.ts';
+import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import { gamesAt, isPaused, type Plan, type StoredStep } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
-import type { ClassProtocol } from '../../class/protocol.ts';
-import { inTurn } from '../../class/state/evolve.ts';
 import { settleFor, undraft } from '../../class/steps/play.ts';
 import { rulesOf } from '../../class/steps/table.ts';
 import { done, refuse, type StoredDecision } from '../class/log.ts';
@@ -15,24 +11,19 @@ import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
 import { oldKind, type OldGo } from './model.ts';
-import type { Policy } from '../../class/model/policy.ts';
 import { gamesIn, traitsOf } from '../../class/steps/traits.ts';
+import type { Deciding } from '../../class/model/class-part.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
-export function oldChangeFor(
-  protocol: ClassProtocol,
-  state: ClassState,
-  { from, to, campaign }: OldGo,
-  { playing }: DecisionContext,
-  policy: Policy,
-): StepChange | null {
+export function oldChangeFor(state: ClassState, { from, to, campaign }: OldGo, context: Deciding): StepChange | null {
+  const { protocol, policy, playing } = context;
   const { plan } = state;
   const planned = plan.steps[to];
   if (from !== plan.at || planned === undefined) return null;
   // Battles that today's pages have started go on as battles.
   const step = playing.size > 0 && gamesIn(plan) === 'battles' ? planned : policy.shown(planned);
   const startedAs = step !== planned && traitsOf(step).games !== null && { startedAs: step };
-  const events = playing.size > 0 ? [] : prepare(protocol, state, step, to, policy);
+  const events = playing.size > 0 ? [] : prepare(state, step, to, context);
   return {
     prepare: () => events,
     seats: (now) => step.kind === 'sit' || (rulesOf(step).games?.seats(protocol.outline, now) ?? false),
@@ -41,16 +32,10 @@ export function oldChangeFor(
 }
 
 /** Every step ends the poll that is on, and an `ask` step begins a new one. */
-export function takeOldStep(
-  protocol: ClassProtocol,
-  state: ClassWithPolls,
-  command: OldGo,
-  context: DecisionContext & PolledGames,
-  policy: Policy,
-): StoredDecision {
+export function takeOldStep(state: ClassWithPolls, command: OldGo, context: Deciding & PolledGames): StoredDecision {
   const { steps, at } = state.plan;
   const { from, to } = command;
-  const change = oldChangeFor(protocol, state, command, context, policy);
+  const change = oldChangeFor(state, command, context);
   if (change === null) return at === from ? refuse('unknown-step') : done();
   const ask = askThatIsOn(state);
   const thawed = ask && ({ type: 'thawed', ask: ask.number } as const);
@@ -61,23 +46,17 @@ export function takeOldStep(
   return done(
     ...(thawed ? [thawed] : []),
     ...(asked?.ok ? asked.events : []),
-    ...takeStep(protocol, state, { ...change, stepped: { ...change.stepped, step } }, context, policy),
+    ...takeStep(state, { ...change, stepped: { ...change.stepped, step } }, context),
     ...opening(context),
   );
 }
 
-function prepare(
-  protocol: ClassProtocol,
-  state: ClassState,
-  step: StoredStep,
-  at: number,
-  policy: Policy,
-): readonly ClassEvent[] {
+function prepare(state: ClassState, step: StoredStep, at: number, context: Deciding): readonly ClassEvent[] {
+  const { protocol, inTurn } = context;
   if (step.kind === 'missions') return newRound(protocol.outline, state);
-  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(protocol, state, step, policy) ?? [];
+  if (step.kind !== 'sit') return rulesOf(step).games?.prepare(state, step, context) ?? [];
   const game = state.plan.steps.slice(at).find((one) => one.kind === 'play');
   return inTurn(
-    protocol,
     state,
     (now) => undraft(protocol.outline, now),
     (now) => (game === undefined ? [] : settleFor(protocol, now, game)),

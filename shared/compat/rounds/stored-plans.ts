@@ -2,9 +2,8 @@
  * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
  * is stored for as long as older clients run it. Today's pages see its `shownPlan`, and their first command stores that.
  */
-import type { ClassCommand } from '../../class/model/commands.ts';
+import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import { PLANS, minutesOf, stepId, type StoredStep } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { isHidden, isRetired, shownPlan } from '../../class/state/shown-plan.ts';
 import { RECORDS_SINCE } from '../../wire/wire.ts';

@@ -2,9 +2,8 @@
  * The steps of a plan, for a client that doesn't know all of their fields. It is shown a step of battles as a `play` step, in
  * which the rooms play what they are set up for. If it sends a step back, the step gets what the client didn't know again.
  */
-import type { ClassCommand } from '../../class/model/commands.ts';
+import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import { PLAN_LIMITS, type Step, type StoredStep } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { canonical, digestOf } from '../../class/plan-edits.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
 import { shownSteps } from '../../class/state/shown-plan.ts';

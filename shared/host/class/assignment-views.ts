@@ -1,5 +1,5 @@
 /** Views of assignments, for the instructor and for anybody with the link. */
-import { homeworkOf } from '../../class/decide/homework.ts';
+import { homeworkOf } from '../../class/parts/homework.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import {
   assignmentIn,
@@ -19,7 +19,7 @@ import { memo } from '../../class/collections.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import { findGame } from '../../class/state/games.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { forPlayers } from '../../learning/lessons/for-players.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';

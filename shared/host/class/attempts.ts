@@ -4,10 +4,9 @@
  */
 import { marksIn } from '../../class/marks/scope-marks.ts';
 import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
-import type { InternalClassCommand } from '../../class/model/commands.ts';
+import type { ClassState, InternalClassCommand } from '../../class/model/class.ts';
 import type { Assignment, Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import {
   againstAttempt,

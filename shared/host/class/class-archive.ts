@@ -5,12 +5,12 @@ import {
   scopesOf,
   settledIn,
   stocked,
-  withoutLeftovers,
   withoutShelved,
   withShelf,
   type Shelf,
 } from '../../class/shelves.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import { withoutLeftovers } from '../../class/class.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { sizeOf, type Append } from '../base/store.ts';
 import type { ClassDeps } from './deps.ts';
 import {

@@ -1,5 +1,5 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import {
   currentBattle,

@@ -1,8 +1,13 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
 import { lateMiss, withMisses } from '../../class/marks/misses.ts';
 import type { Activity } from '../../class/model/evidence.ts';
-import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/model/commands.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type {
+  ClassCommand,
+  ClassEvent,
+  ClassState,
+  InternalClassCommand,
+  StudentCommand,
+} from '../../class/model/class.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { LogBudget, type Payer } from '../base/log-budget.ts';
@@ -14,7 +19,6 @@ import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
 import { traitsAt } from '../../class/steps/traits.ts';
 
 interface Listeners {

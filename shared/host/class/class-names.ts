@@ -17,7 +17,7 @@ import {
 } from '../../class/students/records.ts';
 import type { RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
 import { isNamesake, numbered } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';

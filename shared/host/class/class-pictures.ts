@@ -2,7 +2,7 @@
  * The pictures of classes (ADR 43). Each is a stream of one line, whose names are the classes that hold it. A class's
  * album lists the pictures that it holds. A picture is deleted when its last holder lets go of it.
  */
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Picture } from '../../class/pictures.ts';
 import { picturesIn } from '../../files/picture.ts';
 import { MEGABYTE } from '../../files/text-file.ts';

@@ -1,5 +1,5 @@
 /** Takes a class out of the store, when its retention period ends or its owner deletes it. */
-import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassEvent } from '../../class/model/class.ts';
 import type { Scope } from '../../class/model/evidence.ts';
 import type { Store } from '../base/store.ts';
 import { classStream, roomStream, rosterStream, sessionStream } from '../base/stream-names.ts';

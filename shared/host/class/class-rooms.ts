@@ -1,11 +1,11 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { decideClassInternal } from '../../class/decide/internal.ts';
+import { decideClassInternal } from '../../class/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
 import { outlineInPlay, decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
 import { isPaused } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';

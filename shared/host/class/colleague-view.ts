@@ -1,6 +1,7 @@
 /** Narrows the owner's view of a class to what a colleague may see. */
 import { hasRole, type Teacher } from '../../class/model/team.ts';
-import { currentWarmUp, type ClassState } from '../../class/model/state.ts';
+import { currentWarmUp } from '../../class/steps/warm-up.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { recordsIn } from '../../class/students/records.ts';
 import type { DeskView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';

@@ -4,9 +4,8 @@ import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { LegacyGrades } from '../../class/model/marks.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import type { Register } from '../../class/students/records.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 

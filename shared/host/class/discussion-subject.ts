@@ -15,11 +15,11 @@ import {
   type RankedSubject,
 } from '../../class/questions/instructive-moments.ts';
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
-import { sessionsIn, findGame } from '../../class/state/games.ts';
+import { findGame, sessionsIn, type Played } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
 import type { Upset } from '../../class/part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
-import type { ClassState, Played } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';

@@ -3,7 +3,7 @@
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
 import { peopleIn } from '../../class/state/assignments.ts';
-import type { InternalClassCommand } from '../../class/model/commands.ts';
+import type { InternalClassCommand } from '../../class/model/class.ts';
 import type { Student, RecordId } from '../../class/model/people.ts';
 import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';

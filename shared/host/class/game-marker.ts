@@ -1,23 +1,23 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent, lastMinutePlayers, type GameActivity } from '../../class/marks/activity-by-person.ts';
 import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
-import type { MarkGame } from '../../class/model/commands.ts';
 import {
   hasEvidence,
   workIn,
   type Activity,
   type Evidence,
+  type EvidenceEvent,
   type Miss,
   type Scope,
 } from '../../class/model/evidence.ts';
+import type { CommandOf } from '../../class/model/class.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { EvidenceEvent } from '../../class/model/events.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
-import { isGradedByTicket } from '../../class/state/meetings.ts';
+import { isGradedByTicket } from '../../class/state/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
-import type { Played } from '../../class/model/state.ts';
+import type { Played } from '../../class/state/games.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
 import { lessonWith } from '../../learning/lessons/built-in.ts';
@@ -37,7 +37,7 @@ interface ReadGame {
   readonly session: string;
   readonly events: number;
   /** The evidence depends on the marks of earlier games, so this is called at the moment of marking. */
-  readonly find: () => MarkGame['found'];
+  readonly find: () => CommandOf<'mark'>['found'];
 }
 
 export class GameMarker {
@@ -124,7 +124,7 @@ export class GameMarker {
     room: RoomState,
     activity: GameActivity,
     byMember: ReadonlyMap<Member, readonly Evidence[]>,
-  ): MarkGame['found'] {
+  ): CommandOf<'mark'>['found'] {
     const { session } = game;
     const students = this.#log.decided.members.get(room.code) ?? new Map<Member, string>();
     const observed = [...byMember].flatMap(([member, found]) => {

@@ -1,6 +1,7 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '../../class/marks/blocked-moves.ts';
-import type { ClassState, Played } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import type { Played } from '../../class/state/games.ts';
 import { isPlayed } from '../../class/protocol.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { readRecord } from '../../engine/judge/judge.ts';

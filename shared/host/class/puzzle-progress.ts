@@ -5,9 +5,9 @@
 import { workIn } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { AttemptChanges, PuzzleAttempt, PuzzleReport } from '../../class/model/puzzle-attempts.ts';
-import { currentWarmUp, type ClassState } from '../../class/model/state.ts';
+import { currentWarmUp, openPuzzle, warmUpActivity } from '../../class/steps/warm-up.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
-import { openPuzzle, warmUpActivity } from '../../class/steps/warm-up.ts';
 import { isAttempt } from '../../learning/puzzles/puzzles.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { ClassDeps } from './deps.ts';

@@ -2,7 +2,7 @@
  * What an operator can do for an instructor who has lost their link. It works on the store alone, so that no game is
  * resumed. A server that shares the store notices the new lines, and makes everybody enter again.
  */
-import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassEvent } from '../../class/model/class.ts';
 import { OWNER } from '../../class/model/team.ts';
 import { teacherWith } from '../../class/state/students.ts';
 import { recordsIn } from '../../class/students/records.ts';

@@ -1,5 +1,5 @@
 /** The retention periods of a class, in days. They combine the server's defaults with the instructor's choice. */
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { Keeping } from '../../wire/class-view.ts';
 import type { HostLimits } from '../base/deps.ts';
 

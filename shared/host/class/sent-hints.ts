@@ -1,6 +1,6 @@
 /** The hints that instructors have sent. They are held only in memory, so they can't affect a mark. */
 import type { Student } from '../../class/model/people.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import type { StudentView } from '../../wire/class-view.ts';
 
 interface Hint {

@@ -6,7 +6,8 @@ import { peopleIn } from '../../class/state/assignments.ts';
 import type { Person } from '../../class/model/people.ts';
 import { scopeKey, type Scope } from '../../class/model/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
-import { NO_CLASS, type ClassState } from '../../class/model/state.ts';
+import { NO_CLASS } from '../../class/class.ts';
+import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
@@ -15,7 +16,6 @@ import { classStream, shelfStream, snapshotStream } from '../base/stream-names.t
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { pack, unpack } from './packed-text.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
 import type { ClassReader } from './deps.ts';
 
 /** Raise the number whenever the same log would give another state, other shelves or another digest. */

@@ -1,6 +1,7 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
-import type { ClassState, Played } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import type { Played } from '../../class/state/games.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ActivityDeps } from './deps.ts';

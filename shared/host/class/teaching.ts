@@ -1,11 +1,10 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import type { Instruction } from '../../class/decide/instruction.ts';
-import { gamesStep } from '../../class/decide/plan.ts';
+import type { Instruction } from '../../class/instruction.ts';
+import { gamesStep } from '../../class/parts/plan.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { Opening } from '../../class/model/discussion.ts';
-import type { ClassEvent } from '../../class/model/events.ts';
+import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import { isPaused, stepId } from '../../class/model/plan.ts';
-import type { ClassState } from '../../class/model/state.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';

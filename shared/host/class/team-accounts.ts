@@ -3,7 +3,7 @@
  * together with their link. The rows here only lead to it, so a row whose token is gone means nothing.
  */
 import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import { teacherWith } from '../../class/state/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';

@@ -1,5 +1,5 @@
 /** The teaching team of a running class: whose token is whose, what each member sees, and the owner's changes to it. */
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState } from '../../class/model/class.ts';
 import {
   hasRole,
   MOST_COLLEAGUES,

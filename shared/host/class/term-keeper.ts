@@ -3,9 +3,8 @@ import type { EarlierGrades } from '../../class/marks/term-marks.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { ClassState } from '../../class/model/state.ts';
+import type { ClassState, CommandOf } from '../../class/model/class.ts';
 import { hasUnstoredGrades } from '../../class/state/games.ts';
-import type { TermRecord } from '../../class/model/events.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -104,7 +103,9 @@ export class TermKeeper {
     return this.record({ type: 'legacy-graded', grades: await this.legacyGrades() });
   }
 
-  record(record: TermRecord): Promise<Refused | null> {
+  record(
+    record: CommandOf<'went-home' | 'legacy-graded' | 'passphrase-set' | 'colleague-set' | 'visited'>,
+  ): Promise<Refused | null> {
     return this.#log.record(record);
   }
 }

@@ -2,7 +2,8 @@
 import type { GameState } from '../../engine/game/state.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
-import type { BattleSet, MissionSet } from '../../class/model/events.ts';
+import type { BattleSet } from '../../class/steps/battles.ts';
+import type { MissionSet } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';

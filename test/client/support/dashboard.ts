@@ -2,7 +2,7 @@
 import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { SeatPlace, Student } from '../../../shared/class/model/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';

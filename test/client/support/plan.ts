@@ -1,5 +1,5 @@
 import { PLANS, type Agenda, type Step } from '../../../shared/class/model/plan.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { shownSteps } from '../../../shared/class/state/shown-plan.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 

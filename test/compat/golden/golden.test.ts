@@ -3,11 +3,11 @@
  * type of event gets a line at the end of one of them; `npx vitest run test/compat/golden -u` then writes the new states. If the
  * state of a class changes for the same lines, raise `VERSION` in `shared/host/class/snapshots.ts`.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import type { StoredEvent } from '../../../shared/compat/class/log.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
@@ -41,6 +41,16 @@ const eventsOf = <Event>(name: string): readonly Event[] =>
 const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
+/** The order of a class's fields follows that of its parts, and means nothing, so the file keeps its own. */
+async function expectClass(name: string, state: object): Promise<void> {
+  const file = fileOf(`${name}.state.json`);
+  const order = Object.keys(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}).map((key) => [
+    key,
+    undefined,
+  ]);
+  await expect(written({ ...Object.fromEntries(order), ...state })).toMatchFileSnapshot(file);
+}
+
 test.each(ROOMS)('the log of a room still loads: %s', async (name) => {
   const state = eventsOf<RoomEvent>(name).reduce((state, event) => evolveRoom(PROTOCOLS, state, event), NO_ROOM);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
@@ -51,14 +61,11 @@ test.each(EARLY_CLASSES)('the log of a class still loads: %s', async (name) => {
   // Today's fold keeps more of the past than these files record.
   expect([...(state.plans?.values() ?? [])]).toEqual(state.plan.previous ? [state.plan.previous] : []);
   const played = state.played.map((game) => ({ ...game, roomNumber: undefined, night: undefined }));
-  await expect(
-    written({ ...state, played, plans: undefined, planEdits: undefined, tallies: undefined }),
-  ).toMatchFileSnapshot(fileOf(`${name}.state.json`));
+  await expectClass(name, { ...state, played, plans: undefined, planEdits: undefined, tallies: undefined });
 });
 
 test.each(CLASSES)('the log of a later class still loads: %s', async (name) => {
-  const state = eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS);
-  await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
+  await expectClass(name, eventsOf<StoredEvent>(name).reduce(withEvent, NO_CLASS));
 });
 
 test.each(GAMES)('the record of a game still loads: %s', async (name) => {

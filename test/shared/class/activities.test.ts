@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { workForVersion } from '../../../shared/compat/wire/own-questions.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';

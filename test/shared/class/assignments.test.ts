@@ -1,15 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { attemptsAt, peopleIn, spareAttempt } from '../../../shared/class/state/assignments.ts';
 import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type Attempting } from '../../../shared/class/model/homework.ts';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
-import { decideClass } from '../../../shared/class/decide/class.ts';
-import { decideClassInternal } from '../../../shared/class/decide/internal.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
+import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import type { ClassDecision } from '../../../shared/class/model/decision.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS, type ClassState } from '../../../shared/class/model/state.ts';
-import { evolveClass } from '../../../shared/class/state/evolve.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Result } from '../../../shared/learning/lessons/result.ts';
 

@@ -6,7 +6,7 @@ import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../suppo
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const STEPS = ['arrive', 'missions', 'look-back', 'missions', 'play'].map((kind) => ({ kind, minutes: null }));

@@ -5,7 +5,7 @@ import { PLANS } from '../../../shared/class/model/plan.ts';
 import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 

@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import type { ClassRefusal, DecisionContext, ClassDecision } from '../../../shared/class/model/decision.ts';
 import { MOST_LESSONS } from '../../../shared/class/model/homework.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import {
   decideAnyClass,
@@ -13,7 +12,7 @@ import {
 import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS, type ClassState } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { reveal } from '../../../shared/compat/poll/poll.ts';

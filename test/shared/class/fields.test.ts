@@ -21,7 +21,7 @@ const DESK = `
   recoverable waitingAccounts lan stalled`;
 
 test('each field of a class has been checked against the end of a sitting and the deletion of a student', () => {
-  expect(fieldsOf('shared/class/model/state.ts', 'ClassState')).toEqual(sorted(STATE));
+  expect(fieldsOf('shared/class/model/class.ts', 'ClassState')).toEqual(sorted(STATE));
 });
 
 test('each field of the dashboard’s view has been checked against an assistant’s sections', () => {
@@ -33,5 +33,5 @@ test.each([
   ['StudentCommand', 'studentCommands'],
 ])('every %s has a schema', (union, list) => {
   const types = classSchemas(PROTOCOLS, code)[list].flatMap(({ entries: { type } }) => type.options ?? type.literal);
-  expect([...new Set(types)].sort()).toEqual(unionMembers('shared/class/model/commands.ts', union, 'type'));
+  expect([...new Set(types)].sort()).toEqual(unionMembers('shared/class/model/class.ts', union, 'type'));
 });

@@ -1,6 +1,6 @@
 /** A warm-up is a puzzle that the class hasn't been set before. */
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { openPuzzle } from '../../../shared/class/steps/warm-up.ts';
 import { outline } from '../../../shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';

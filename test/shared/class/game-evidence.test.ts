@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evolvePortfolio } from '../../../shared/class/state/evolve.ts';
+import { evolvePortfolio } from '../../../shared/class/parts/marks.ts';
 import { workIn } from '../../../shared/class/model/evidence.ts';
 import { evidenceIn } from '../../../shared/class/marks/game-evidence.ts';
 import { blockedMoves } from '../../../shared/class/marks/blocked-moves.ts';

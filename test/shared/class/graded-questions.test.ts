@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { blueprint, coveringBlueprint } from '../../../shared/class/questions/blueprint.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { meetingsOf, marksFor } from '../../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
 import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../support/class-decisions.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { decideWorksheet } from '../../../shared/class/questions/worksheets.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, isCore, allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';

@@ -1,6 +1,6 @@
 /** Which campaign a class's missions are, and how the march seats a class. */
 import { beforeEach, expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { outlineInPlay } from '../../../shared/class/steps/missions.ts';
 import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';

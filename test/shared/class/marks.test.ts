@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { answerEvidence, workIn, type Evidence } from '../../../shared/class/model/evidence.ts';
-import { evolvePortfolio } from '../../../shared/class/state/evolve.ts';
-import type { EvidenceEvent } from '../../../shared/class/model/events.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { answerEvidence, workIn, type Evidence, type EvidenceEvent } from '../../../shared/class/model/evidence.ts';
+import { evolvePortfolio } from '../../../shared/class/parts/marks.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { CONCEPTS, type Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';

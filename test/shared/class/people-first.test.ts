@@ -1,6 +1,6 @@
 /** Nobody shares a seat or watches while a bot has one. */
 import { expect, test } from 'vitest';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { meetingProtocol } from '../../../shared/class/protocol.ts';
 import { placesIn, seatsIn } from '../../../shared/class/state/seating.ts';
 import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';

@@ -1,14 +1,13 @@
 /** The plan of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
-import type { ClassCommand } from '../../../shared/class/model/commands.ts';
+import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
 import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../../shared/class/model/plan.ts';
 import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../support/class-decisions.ts';
 import { sceneOf } from '../../../shared/compat/wire/views.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS, type ClassState } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
 const TRUTH = { chosen: [], open: true, known: [] };

@@ -1,15 +1,13 @@
 /** Moving through a plan in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { gamesOf } from '../../../shared/class/decide/plan.ts';
-import { decideClass } from '../../../shared/class/decide/class.ts';
+import { gamesOf } from '../../../shared/class/parts/plan.ts';
+import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
 import { PLANS, FIRST_STEPS } from '../../../shared/class/model/plan.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
-import { evolveClass } from '../../../shared/class/state/evolve.ts';
 import { planSteps, STEP_KINDS } from '../../../shared/class/steps/table.ts';
 import { upgrade } from '../../../shared/compat/rounds/stored-plans.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';

@@ -5,7 +5,7 @@ import { systemClock } from '../../../server/system/system-clock.ts';
 import { deleteOld, type RetentionOptions } from '../../../shared/host/retention.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { keepingAt } from '../../../shared/host/class/retention-policy.ts';

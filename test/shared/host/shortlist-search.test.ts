@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { NO_CLASS } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { judgeGame } from '../../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../../shared/host/base/stream-names.ts';
 import { chosenSubject, shortlistOf } from '../../../shared/host/class/discussion-subject.ts';

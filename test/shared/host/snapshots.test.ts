@@ -1,13 +1,13 @@
 /** A class that is opened from a snapshot answers exactly as one that replays its whole log. */
 import { describe, expect, test } from 'vitest';
 import { assignmentIn, worksheetsAt } from '../../../shared/class/state/assignments.ts';
-import type { ClassEvent } from '../../../shared/class/model/events.ts';
+import type { ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { scopeKey, workIn } from '../../../shared/class/model/evidence.ts';
 import { conceptsToRevisit } from '../../../shared/class/marks/diagnosis.ts';
 import { meetingsOf, marksIn, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../../shared/class/collections.ts';
 import { scopesOf } from '../../../shared/class/shelves.ts';
-import { NO_CLASS, type ClassState } from '../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { NO_METRICS } from '../../../shared/host/base/deps.ts';
 import { GroupCommit } from '../../../shared/host/base/group-commit.ts';

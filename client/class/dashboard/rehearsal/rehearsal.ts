@@ -2,7 +2,7 @@
  * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
-import type { RehearsalStatus } from '../../../../shared/class/model/events.ts';
+import type { RehearsalStatus } from '../../../../shared/class/parts/team.ts';
 import type { Step } from '../../../../shared/class/model/plan.ts';
 import type { Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';

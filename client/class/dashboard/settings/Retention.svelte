@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { KEEP_DAYS } from '../../../../shared/class/model/commands.ts';
+  import { KEEP_DAYS } from '../../../../shared/class/state/games.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';

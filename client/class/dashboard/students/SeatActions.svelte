@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClassCommand } from '../../../../shared/class/model/commands.ts';
+  import type { ClassCommand } from '../../../../shared/class/model/class.ts';
   import { hasSeats } from '../../../../shared/engine/game/outline.ts';
   import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { ClassSettings } from '../../../../shared/class/model/events.ts';
+  import type { ClassSettings } from '../../../../shared/class/parts/rooms.ts';
   import type { Leftovers } from '../../../../shared/class/model/people.ts';
   import { isSeatedByCompany } from '../../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';

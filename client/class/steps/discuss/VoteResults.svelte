@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassCommand } from '../../../../shared/class/model/commands.ts';
+  import type { ClassCommand } from '../../../../shared/class/model/class.ts';
   import { isOwn } from '../../../../shared/class/model/questions.ts';
   import { roundOf, tallyOf } from '../../../../shared/class/state/discussion.ts';
   import type { DeskDiscussion } from '../../../../shared/class/questions/discussion-views.ts';

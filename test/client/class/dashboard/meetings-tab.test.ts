@@ -10,10 +10,8 @@ import {
   storedEdits,
 } from '../../../../client/class/model/unsaved-plan.ts';
 import paxos from '../../../../client/protocols/paxos/index.ts';
-import { decideClass } from '../../../../shared/class/decide/class.ts';
+import { decideClass, evolveClass, NO_CLASS } from '../../../../shared/class/class.ts';
 import { BATTLE_PLANS, minutesOf, newPlan, PLANS, withIds } from '../../../../shared/class/model/plan.ts';
-import { NO_CLASS } from '../../../../shared/class/model/state.ts';
-import { evolveClass } from '../../../../shared/class/state/evolve.ts';
 import { findMeeting, meetingsIn, meetingSummaries } from '../../../../shared/class/state/meeting-list.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { meetingView } from '../../../../shared/wire/meeting-view.ts';

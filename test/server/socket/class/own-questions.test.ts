@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { StudentCommand } from '../../../../shared/class/model/commands.ts';
+import type { StudentCommand } from '../../../../shared/class/model/class.ts';
 import type { DiscussionStage } from '../../../../shared/class/model/discussion.ts';
 import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Step } from '../../../../shared/class/model/plan.ts';

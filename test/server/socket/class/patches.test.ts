@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { InProcessServer, type Line } from '../../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import type { ClassCommand } from '../../../../shared/class/model/commands.ts';
+import type { ClassCommand } from '../../../../shared/class/model/class.ts';
 import { stageAfter } from '../../../../shared/class/state/discussion.ts';
 import { PLANS } from '../../../../shared/class/model/plan.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';

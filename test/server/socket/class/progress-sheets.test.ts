@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { NO_CLASS } from '../../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../../shared/class/class.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { sheetViews, NO_SHEETS, type SheetView, type Sheet } from '../../../../shared/compat/sheets/sheets.ts';

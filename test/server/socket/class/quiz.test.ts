@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
-import type { StudentCommand, WorksheetCommand } from '../../../../shared/class/model/commands.ts';
+import type { StudentCommand } from '../../../../shared/class/model/class.ts';
+import type { WorksheetCommand } from '../../../../shared/class/model/homework.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { moveId } from '../../../../shared/protocols/paxos/puzzles/moves.ts';

@@ -1,9 +1,9 @@
 /** Records under strain: work between a merge and its undo, simultaneous requests, and a server that stops halfway. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import type { ClassEvent } from '../../../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../../../shared/class/model/class.ts';
 import { evolveStored } from '../../../../shared/compat/class/log.ts';
-import { NO_CLASS } from '../../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../../shared/class/class.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { eventually } from '../../../support/eventually.ts';

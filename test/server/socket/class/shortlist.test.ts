@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
 import type { DiscussionStage } from '../../../../shared/class/model/discussion.ts';
-import type { ClassEvent } from '../../../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../../../shared/class/model/class.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { classStream } from '../../../../shared/host/base/stream-names.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Guess, GroundTruth } from '../../../../shared/compat/poll/model.ts';
 import { questionResults } from '../../../../shared/compat/poll/question-results.ts';
-import type { ClassEvent } from '../../../../shared/class/model/events.ts';
+import type { ClassEvent } from '../../../../shared/class/model/class.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
-import { NO_CLASS } from '../../../../shared/class/model/state.ts';
+import { NO_CLASS } from '../../../../shared/class/class.ts';
 import type { Proposer } from '../../../../shared/engine/game/seats.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };

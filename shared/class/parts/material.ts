@@ -1,43 +1,51 @@
 /** Adds material to a class through the commands that an instructor would send, so the same rules and limits apply. */
-import type { ClassCommand } from '../model/commands.ts';
+import type { ClassPart } from '../model/class-part.ts';
+import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, type ClassDecision } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
 import { uploadColumn } from '../model/marks.ts';
-import type { AddMaterial, Weights } from '../model/material.ts';
+import type { Material, Weights } from '../model/material.ts';
 import type { MeetingKey } from '../model/meetings.ts';
 import { FIRST_STEPS, preparedPlans, withIds, type Step, type StoredStep } from '../model/plan.ts';
-import type { ClassState } from '../model/state.ts';
 import { digestOf } from '../plan-edits.ts';
 import { withoutId } from '../plan-file.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
-import { evolveClass } from '../state/evolve.ts';
 import { hasSittingBegun } from '../state/games.ts';
 import { meetingSummaries, withKnownDay } from '../state/meeting-list.ts';
 import { decideUpload } from './marks.ts';
 
-type Change = ClassCommand | ((state: ClassState) => ClassDecision);
-
-export function addMaterial(
-  protocols: ClassProtocols,
-  state: ClassState,
-  command: AddMaterial,
-  decide: (state: ClassState, command: ClassCommand) => ClassDecision,
-): ClassDecision {
-  const events: ClassEvent[] = [];
-  let now = state;
-  for (const change of changesFor(protocols, state, command)) {
-    const decision = typeof change === 'function' ? change(now) : decide(now, change);
-    if (!decision.ok) return decision;
-    for (const event of decision.events) now = evolveClass(protocols, now, event);
-    events.push(...decision.events);
-  }
-  return done(...events);
+interface Adding {
+  /** Adds all of it or nothing. With `first`, its first meeting takes the place of the untouched one of a new class. */
+  commands: { readonly type: 'add-material'; readonly material: Material; readonly first?: boolean };
 }
+
+declare module '../model/class.ts' {
+  interface Parts {
+    material: Adding;
+  }
+}
+
+export const material: ClassPart<Adding> = {
+  commands: {
+    'add-material'(state, command, { protocols, decide, after }) {
+      const events: ClassEvent[] = [];
+      let now = state;
+      for (const change of changesFor(protocols, state, command)) {
+        const decision = typeof change === 'function' ? change(now) : decide(now, change);
+        if (!decision.ok) return decision;
+        now = after(now, decision.events);
+        events.push(...decision.events);
+      }
+      return done(...events);
+    },
+  },
+};
+
+type Change = ClassCommand | ((state: ClassState) => ClassDecision);
 
 function* changesFor(
   protocols: ClassProtocols,
   state: ClassState,
-  { material, first }: AddMaterial,
+  { material, first }: CommandOf<'add-material'>,
 ): Generator<Change> {
   const { name, start, meetings, weights } = material;
   if (name !== undefined) yield { type: 'name-class', name };
@@ -71,8 +79,8 @@ function* weighing({ gradeBy, leftOutMeetings, columns }: Weights, earlierColumn
   for (const meeting of leftOutMeetings) yield { type: 'count-column', column: `meeting_${meeting}`, on: false };
   for (const [i, { leftOut, ...changes }] of columns.entries()) {
     const column = uploadColumn(earlierColumns + i + 1);
-    yield ({ marking }) => decideUpload(marking, { type: 'add-upload', title: changes.title });
-    yield ({ marking }) => decideUpload(marking, { type: 'set-upload', column, changes });
+    yield (now) => decideUpload(now, { type: 'add-upload', title: changes.title });
+    yield (now) => decideUpload(now, { type: 'set-upload', column, changes });
     yield { type: 'count-column', column, on: !leftOut };
   }
 }

@@ -1,20 +1,19 @@
 /** An instructor's command as the host runs it: what it needs from outside the class's log, and its decision. */
-import type { ClassCommand, CorrectKey } from '../model/commands.ts';
-import type { ClassDecision, DecisionContext } from '../model/decision.ts';
-import type { ClassState } from '../model/state.ts';
-import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
-import { hasSittingBegun } from '../state/games.ts';
-import { decideClass, POLICY } from './class.ts';
-import { wantsSubject } from './discussion.ts';
-import { schemeAfter } from './marks.ts';
-import { changeFor, effectOf, roomsForStep } from './plan.ts';
+import type { ClassCommand, ClassState, CommandOf } from './model/class.ts';
+import type { ClassDecision, DecisionContext } from './model/decision.ts';
+import type { ClassProtocols } from './protocol.ts';
+import { hasSittingBegun } from './state/games.ts';
+import { decideClass, deciding, POLICY } from './class.ts';
+import { wantsSubject } from './steps/vote.ts';
+import { schemeAfter } from './parts/marks.ts';
+import { changeFor, effectOf, roomsForStep } from './parts/plan.ts';
 import { roomsToSeat } from './seats.ts';
 
 /** The members are functions of the state, because other commands can change it while the host waits for the store. */
 export interface Instruction {
   readonly type: string;
   /** The meeting or homework whose shelved answers the decision reads. */
-  readonly recalls: CorrectKey | null;
+  readonly recalls: CommandOf<'correct-key'> | null;
   /** If the command opens a question, where the host finds it. */
   readonly subject: (state: ClassState) => 'best' | 'highlighted' | null;
   /** Whether it begins a sitting in which only those who are connected are present. */
@@ -52,9 +51,9 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
       return effect === 'start' || effect === 'end';
     },
     newRooms(state, context) {
-      const protocol = meetingProtocol(protocols, state);
-      if (type === 'go') return roomsForStep(protocol, state, changeFor(protocols, state, command, context, policy));
-      return type === 'seat' ? roomsToSeat(protocol.outline, state, command.all) : 0;
+      const all = deciding(protocols, state, context, policy);
+      if (type === 'go') return roomsForStep(state, changeFor(state, command, all), all);
+      return type === 'seat' ? roomsToSeat(all.protocol.outline, state, command.all) : 0;
     },
     decide,
   };

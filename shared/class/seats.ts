@@ -1,9 +1,8 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import { hasSeats, type Outline } from '../../engine/game/outline.ts';
-import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from '../model/decision.ts';
-import type { ClassEvent } from '../model/events.ts';
-import type { SeatPlace, Student } from '../model/people.ts';
-import type { ClassState, Enrolled } from '../model/state.ts';
+import { hasSeats, type Outline } from '../engine/game/outline.ts';
+import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from './model/decision.ts';
+import type { ClassEvent, ClassState } from './model/class.ts';
+import type { Enrolled, SeatPlace, Student } from './model/people.ts';
 import {
   botSeatsIn,
   COMPANY,
@@ -18,10 +17,10 @@ import {
   spread,
   type Board,
   type SeatingRules,
-} from '../state/seating.ts';
-import { FEWEST_IN_NEW_ROOM } from '../steps/missions.ts';
-import { gamesIn } from '../steps/traits.ts';
-import type { Policy } from '../model/policy.ts';
+} from './state/seating.ts';
+import { FEWEST_IN_NEW_ROOM } from './steps/missions.ts';
+import { gamesIn } from './steps/traits.ts';
+import type { Policy } from './model/policy.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
 export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {

@@ -1,0 +1,148 @@
+/** Puts a class together from its parts, and hands each event and command to those that handle it. */
+import type { Outlined } from '../engine/game/outline.ts';
+import type { ClassPart, Deciding, FromServer, FromStudent, Handler } from './model/class-part.ts';
+import type {
+  ClassCommand,
+  ClassEvent,
+  ClassState,
+  InternalClassCommand,
+  Parts,
+  StudentCommand,
+} from './model/class.ts';
+import { refuse, type ClassDecision, type DecisionContext } from './model/decision.ts';
+import type { Student } from './model/people.ts';
+import { withNextPuzzles } from './model/plan.ts';
+import type { Policy } from './model/policy.ts';
+import { answerKeys } from './parts/answer-keys.ts';
+import { attempts } from './parts/attempts.ts';
+import { games } from './parts/games.ts';
+import { homework } from './parts/homework.ts';
+import { marks } from './parts/marks.ts';
+import { material } from './parts/material.ts';
+import { meetingList } from './parts/meeting-list.ts';
+import { plan, repeatedPlan } from './parts/plan.ts';
+import { rooms } from './parts/rooms.ts';
+import { roster } from './parts/roster.ts';
+import { sections } from './parts/sections.ts';
+import { team } from './parts/team.ts';
+import { term } from './parts/term.ts';
+import { meetingProtocol, type ClassProtocols } from './protocol.ts';
+import { rotated } from './state/seating.ts';
+import { isStudent } from './state/students.ts';
+import { STEP_PARTS } from './steps/table.ts';
+
+/** Each handler is only ever given its own type of event or command. */
+interface AnyPart {
+  readonly state?: Partial<ClassState>;
+  readonly events?: Record<string, Handler<ClassEvent, Outlined, Partial<ClassState>>>;
+  readonly follows?: AnyPart['events'];
+  readonly commands?: Record<string, Handler<ClassCommand, Deciding>>;
+  readonly studentCommands?: Record<string, Handler<StudentCommand, FromStudent>>;
+  readonly internalCommands?: Record<string, Handler<InternalClassCommand, FromServer>>;
+  readonly trim?: (state: ClassState) => Partial<ClassState>;
+}
+
+const PARTS = Object.values({
+  ...{ team, roster, sections, rooms, games, term, meetingList, plan, homework, attempts, marks, answerKeys, material },
+  ...STEP_PARTS,
+} satisfies { [Name in keyof Parts]: ClassPart<Parts[Name]> }) as readonly AnyPart[];
+
+/** Looks up the parts' handlers for a type, of which there is at least one. */
+function handlers<One>(tableOf: (part: AnyPart) => Record<string, One> | undefined): (type: string) => [One, ...One[]] {
+  const byType = new Map<string, [One, ...One[]]>();
+  for (const [type, one] of PARTS.flatMap((part) => Object.entries(tableOf(part) ?? {})))
+    byType.set(type, [one, ...(byType.get(type) ?? [])]);
+  return (type) => {
+    const found = byType.get(type);
+    if (found === undefined) throw new RangeError(`No part of a class handles ${type}`);
+    return found;
+  };
+}
+
+const foldsOf = handlers(({ events, follows }) => ({ ...events, ...follows }));
+const commandsOf = handlers((part) => part.commands);
+const studentCommandsOf = handlers((part) => part.studentCommands);
+const internalCommandsOf = handlers((part) => part.internalCommands);
+
+/** The state before the first event. */
+export const NO_CLASS = Object.assign({}, ...PARTS.map((part) => part.state)) as ClassState;
+
+export const POLICY: Policy = {
+  countedBy: 'instructor',
+  countsEarlier: true,
+  marches: true,
+  shown: (step) => step,
+  rotation: rotated,
+  keepsPairs: false,
+  takesPreparedMeeting: true,
+  skipsSetPuzzles: true,
+  nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)),
+};
+
+/** Every part sees the state from before the event, so their order doesn't matter. If none changes it, it is the same object. */
+export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
+  return foldsOf(event.type).reduce((now, fold) => {
+    const changes = fold(state, event, protocols);
+    return Object.keys(changes).length === 0 ? now : { ...now, ...changes };
+  }, state);
+}
+
+export function afterEvents(protocols: Outlined, state: ClassState, events: readonly ClassEvent[]): ClassState {
+  return events.reduce((now, event) => evolveClass(protocols, now, event), state);
+}
+
+export function withoutLeftovers(state: ClassState): ClassState {
+  return PARTS.reduce((now, { trim }) => ({ ...now, ...trim?.(state) }), state);
+}
+
+export function deciding(
+  protocols: ClassProtocols,
+  state: ClassState,
+  context: DecisionContext,
+  policy: Policy,
+): Deciding {
+  const after: Deciding['after'] = (now, events) => afterEvents(protocols, now, events);
+  const inTurn: Deciding['inTurn'] = (now, ...decisions) =>
+    decisions.flatMap((decide) => {
+      const events = decide(now);
+      now = after(now, events);
+      return events;
+    });
+  const decide: Deciding['decide'] = (now, command) => decideClass(protocols, now, command, context);
+  return { ...context, protocols, protocol: meetingProtocol(protocols, state), policy, after, inTurn, decide };
+}
+
+export function decideClass(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: ClassCommand,
+  context: DecisionContext,
+  policy = POLICY,
+): ClassDecision {
+  const [decide] = commandsOf(command.type);
+  return decide(state, command, deciding(protocols, state, context, policy));
+}
+
+export function decideStudent(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: StudentCommand,
+  by: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): ClassDecision {
+  if (!(command.type === 'leave' ? isStudent(state, by) : state.students.has(by))) return refuse('unknown-student');
+  const [decide] = studentCommandsOf(command.type);
+  return decide(state, command, { protocols, protocol: meetingProtocol(protocols, state), by, now, aliases });
+}
+
+/** `mostStudents` is a limit of the server. */
+export function decideClassInternal(
+  protocols: ClassProtocols,
+  state: ClassState,
+  command: InternalClassCommand,
+  mostStudents: number,
+): ClassDecision {
+  const [decide] = internalCommandsOf(command.type);
+  return decide(state, command, { protocols, mostStudents });
+}

@@ -1,0 +1,123 @@
+/** Corrects the key of an instructor's question in an exit ticket or homework, and marks everybody's answers to it again. */
+import type { Outlined } from '../../engine/game/outline.ts';
+import { withEntry } from '../collections.ts';
+import { meetingMarks } from '../marks/scope-marks.ts';
+import type { ClassPart } from '../model/class-part.ts';
+import type { ClassState, CommandOf, EventOf } from '../model/class.ts';
+import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
+import { scopeKey, workIn, type Correction } from '../model/evidence.ts';
+import type { ColumnId } from '../model/marks.ts';
+import type { Student } from '../model/people.ts';
+import type { StoredStep } from '../model/plan.ts';
+import { rightOptions, type KeyedOwn, type OwnQuestion } from '../model/questions.ts';
+import type { Authorship } from '../model/team.ts';
+import { correctedOptions, ownQuestionsIn, withCurrentKeys } from '../state/answer-keys.ts';
+import { sittingOf, ticketSittings } from '../state/sittings.ts';
+import { changed } from './marks.ts';
+
+interface AnswerKeys {
+  state: {
+    /** Who has corrected the key of an instructor's question. */
+    readonly keyCorrections?: readonly (Authorship & { readonly column: ColumnId })[];
+  };
+  /** `seen`: the options that the sender saw counted as right. */
+  commands: Correction & { readonly type: 'correct-key'; readonly seen?: readonly string[] };
+  /** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
+  events: Correction & { readonly type: 'key-corrected'; readonly understanding?: Readonly<Record<Student, number>> };
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    answerKeys: AnswerKeys;
+  }
+}
+
+export const answerKeys: ClassPart<AnswerKeys> = {
+  state: {},
+  commands: {
+    'correct-key'(state, command, { protocols, recalled = state }) {
+      const commands =
+        'meeting' in command
+          ? ticketSittings(state, command.meeting).map((meeting) => ({ ...command, meeting }))
+          : [command];
+      const decisions = commands.map((one) => correctStoredKey(protocols, state, one, recalled));
+      if (decisions.length === 0) return refuse('not-offered');
+      return decisions.find(({ ok }) => !ok) ?? done(...decisions.flatMap(eventsOf));
+    },
+  },
+  events: {
+    'key-corrected': (state, event) => (ownQuestionsIn(state, event)[event.question] ? evolveKeys(state, event) : {}),
+  },
+};
+
+/** Corrects the key in one sitting or homework. */
+function correctStoredKey(
+  protocols: Outlined,
+  state: ClassState,
+  { seen, ...command }: CommandOf<'correct-key'>,
+  recalled: ClassState,
+): ClassDecision {
+  const question = ownQuestionsIn(state, command)[command.question];
+  if (question?.options.some(({ id }) => id === command.key) !== true) return refuse('not-offered');
+  if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
+  if (seen !== undefined && seen.join() !== rightOptions(question).join()) return refuse('changed-meanwhile');
+  const event = { ...command, type: 'key-corrected' } as const;
+  if ('assignment' in event || event.meeting === state.meeting) return done(event);
+  const { meeting } = event;
+  const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
+  const corrected = evolveKeys({ ...state, portfolio }, event);
+  const marks = [...workIn(corrected.portfolio, { meeting })].map(
+    ([who, work]) => [who, meetingMarks(protocols, corrected, meeting, work).understanding] as const,
+  );
+  return done({ ...event, understanding: Object.fromEntries(marks) });
+}
+
+function evolveKeys(state: ClassState, event: EventOf<'key-corrected'>): ClassState {
+  const before = ownQuestionsIn(state, event);
+  const question = before[event.question];
+  if (question === undefined) return state;
+  const alsoRight = correctedOptions(question, event).slice(1);
+  const rekeyed = { ...question, key: event.key, alsoRight, corrections: (question.corrections ?? 0) + 1 };
+  const questions = before.with(event.question, rekeyed);
+  const changes =
+    'meeting' in event
+      ? rekeyTicket(state, event, question, questions)
+      : { assignments: state.assignments.map((one, i) => (i + 1 === event.assignment ? { ...one, questions } : one)) };
+  const column = 'meeting' in event ? `meeting_${event.meeting}` : `homework_${event.assignment}`;
+  const signed = event.author && { keyCorrections: [...(state.keyCorrections ?? []), { ...event.author, column }] };
+  return withCurrentKeys({ ...state, ...changes, ...signed, marking: changed(state.marking) }, event);
+}
+
+function rekeyTicket(
+  state: ClassState,
+  { meeting, key, understanding = {} }: Extract<EventOf<'key-corrected'>, { meeting: number }>,
+  question: KeyedOwn,
+  questions: readonly KeyedOwn[],
+): Pick<ClassState, 'term' | 'plan' | 'plans' | 'planEdits'> {
+  const { term, plan, plans } = state;
+  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions };
+  const ended = term.ended.map((one, i) => {
+    if (i + 1 !== meeting) return one;
+    const marks = Object.entries(one.marks).map(
+      ([who, pair]) => [who, { ...pair, understanding: understanding[who] ?? pair.understanding }] as const,
+    );
+    return { ...one, marks: Object.fromEntries(marks) };
+  });
+
+  // The plan may be saved or used again, so it gets the right key too.
+  const wording = JSON.stringify([question.text, question.options.map(({ text }) => text)]);
+  const answer = question.options.findIndex(({ id }) => id === key);
+  const corrected = (step: StoredStep): StoredStep => {
+    if (!('questions' in step)) return step;
+    const isIt = (one: OwnQuestion) => JSON.stringify([one.text, one.options]) === wording;
+    return { ...step, questions: step.questions.map((one) => (isIt(one) ? { ...one, answer } : one)) };
+  };
+
+  const held = sittingOf(state, meeting).meeting;
+  const past = plans?.get(held);
+  return {
+    term: { ...term, ticketQuestions, ended },
+    plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
+    ...(past && { plans: withEntry(plans, held, past.map(corrected)), planEdits: (state.planEdits ?? 0) + 1 }),
+  };
+}

@@ -1,0 +1,227 @@
+/** Students' work on homework: their attempts at its lessons, and the worksheets of its questions and puzzles. */
+import type { Role } from '../../learning/lessons/goals.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import type { Result } from '../../learning/lessons/result.ts';
+import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import { mapped, withEntry, without, withoutEntry } from '../collections.ts';
+import { logged, type ClassPart } from '../model/class-part.ts';
+import type { ClassState } from '../model/class.ts';
+import { done, refuse } from '../model/decision.ts';
+import { MOST_ATTEMPTS, type Attempt, type Attempting, type Beginning, type Worksheet } from '../model/homework.ts';
+import type { Person } from '../model/people.ts';
+import type { Section } from '../model/sections.ts';
+import { passLesson } from '../questions/worksheets.ts';
+import {
+  againstAttempt,
+  assignmentIn,
+  attemptRoomsOf,
+  attemptWith,
+  hasBegun,
+  isTaking,
+  worksheetsAt,
+  worksheetWith,
+} from '../state/assignments.ts';
+
+type AttemptsRecord =
+  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
+  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
+  /** These people's work on the assignment is deleted. Their students do it again under other pseudonyms. */
+  | { readonly type: 'homework-restarted'; readonly assignment: number; readonly people: readonly Person[] };
+
+interface Attempts {
+  state: {
+    /** By the code of the room that each is played in. */
+    readonly attempts: ReadonlyMap<string, Attempt>;
+    /** The rooms of the attempts, by assignment and person. Those of deleted attempts stay listed. */
+    readonly attemptRooms: ReadonlyMap<number, ReadonlyMap<Person, readonly string[]>>;
+    /** The rooms of the attempts that have no result, each with its assignment. Those of deleted attempts stay listed. */
+    readonly unscored: ReadonlyMap<string, number>;
+    /** By assignment and person. */
+    readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
+    /** By assignment, the people whose work dates from release 0.3.0 or before, and counts as it did then. */
+    readonly earlierWork: ReadonlyMap<number, ReadonlyMap<Person, true>>;
+    /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
+    readonly people: number;
+  };
+  internalCommands:
+    | (Attempting & {
+        readonly type: 'attempt';
+        readonly token: string;
+        readonly room: string;
+        readonly script?: Lesson | undefined;
+      })
+    | { readonly type: 'score'; readonly room: string; readonly result: Result }
+    /** Begins a person's worksheet, or opens it in another browser. */
+    | (Beginning & {
+        readonly type: 'begin-worksheet';
+        readonly extension?: number | undefined;
+        readonly section?: Section | null;
+      })
+    | AttemptsRecord;
+  events:
+    /** `token` is the SHA-256 of the token for this attempt's room. */
+    | {
+        readonly type: 'attempted';
+        readonly lesson?: string;
+        readonly assignment: number;
+        readonly person: Person;
+        readonly token: string;
+        readonly room: string;
+        readonly role: Role;
+        readonly at: number;
+        readonly scripted?: true;
+        /** Only the assignment's first scripted attempt carries the lesson. */
+        readonly script?: Lesson;
+      }
+    | { readonly type: 'scored'; readonly room: string; readonly result: Result }
+    | (Beginning & { readonly type: 'worksheet-begun' })
+    /** `puzzle` is the id of any item of the worksheet. */
+    | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId }
+    | AttemptsRecord;
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    attempts: Attempts;
+  }
+}
+
+/** How many browsers can have one worksheet open. */
+const MOST_TOKENS = 4;
+
+export const attempts: ClassPart<Attempts> = {
+  state: {
+    attempts: new Map(),
+    attemptRooms: new Map(),
+    unscored: new Map(),
+    worksheets: new Map(),
+    earlierWork: new Map(),
+    people: 0,
+  },
+  internalCommands: {
+    attempt(state, command) {
+      // A retry after a lost response refers to the same attempt.
+      if (attemptWith(state, command.token) !== null) return done();
+      const reason = againstAttempt(state, command);
+      if (reason !== null) return refuse(reason);
+      const { assignment, person, token, room, role, at, script, lesson } = command;
+      const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
+      const scripted = script && ({ scripted: true, ...(!isKept && { script }) } as const);
+      return done({
+        type: 'attempted',
+        assignment,
+        person,
+        token,
+        room,
+        role,
+        at,
+        ...scripted,
+        ...(lesson && { lesson }),
+      });
+    },
+    score(state, { room, result }, { protocols }) {
+      const attempt = state.attempts.get(room);
+      // A result is final once it says whether the player acted.
+      const isOpen = attempt !== undefined && attempt.result?.acted === undefined;
+      return isOpen ? done({ type: 'scored', room, result }, ...passLesson(protocols, state, attempt, result)) : done();
+    },
+    'begin-worksheet'(state, { assignment: number, person, token, at, extension, section }) {
+      const assignment = assignmentIn(state, number);
+      if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
+      if (worksheetWith(state, number, token) !== null) return { ok: true, events: [] };
+      if (!isTaking(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
+      const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
+      if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
+      return { ok: true, events: [{ type: 'worksheet-begun', assignment: number, person, token, at }] };
+    },
+    'signed-out': logged,
+    'homework-restarted'(state, command) {
+      if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
+      const people = command.people.filter((who) => hasBegun(state, command.assignment, who));
+      return done(...(people.length === 0 ? [] : [{ ...command, people }]));
+    },
+  },
+  events: {
+    attempted(state, { assignment, person, token, room, role, at, scripted, lesson }) {
+      const byPerson = state.attemptRooms.get(assignment);
+      const rooms = byPerson?.get(person) ?? [];
+      const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
+      const attempt: Attempt = {
+        assignment,
+        person,
+        number,
+        token,
+        room,
+        role,
+        at,
+        session: null,
+        result: null,
+        ...(lesson && { lesson }),
+      };
+      return {
+        attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
+        attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
+        unscored: withEntry(state.unscored, room, assignment),
+        people: Math.max(state.people, Number(person.slice(1))),
+      };
+    },
+    scored: (state, { room, result }) => ({
+      attempts: withAttempt(state, room, { result }),
+      unscored: withoutEntry(state.unscored, room),
+    }),
+    'worksheet-begun'(state, { assignment, person, at, token }) {
+      const sheet = state.worksheets.get(assignment)?.get(person) ?? { assignment, person, at, tokens: [], solved: [] };
+      return withSheet(state, { ...sheet, tokens: [...sheet.tokens, token].slice(-MOST_TOKENS) });
+    },
+    solved(state, { assignment, person, puzzle }) {
+      const sheet = state.worksheets.get(assignment)?.get(person);
+      return sheet ? withSheet(state, { ...sheet, solved: [...sheet.solved, puzzle] }) : {};
+    },
+    'signed-out'(state, event) {
+      const worksheets = mapped(state.worksheets, (sheets) =>
+        mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
+      );
+      const attempts = mapped(state.attempts, (attempt, room) =>
+        event.people?.includes(attempt.person) ? { ...attempt, token: `revoked ${room}` } : attempt,
+      );
+      return { worksheets, attempts };
+    },
+    'homework-restarted'(state, { assignment, people }) {
+      const rooms = people.flatMap((person) => state.attemptRooms.get(assignment)?.get(person) ?? []);
+      const others = <Value>(all: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
+        mapped(all, (byPerson, number) => (number === assignment ? without(byPerson, people) : byPerson));
+      return {
+        worksheets: others(state.worksheets),
+        earlierWork: others(state.earlierWork),
+        attemptRooms: others(state.attemptRooms),
+        attempts: without(state.attempts, rooms),
+        members: without(state.members, rooms),
+        // A game of an earlier release stays listed, because it decides the rule by which everyone else is graded.
+        played: state.played.flatMap((game) => {
+          if (!rooms.includes(game.room)) return game;
+          return state.marking.games.has(game.session) ? [] : { ...game, gone: true };
+        }),
+      };
+    },
+  },
+  follows: {
+    played: (state, { room, session }) => ({ attempts: withAttempt(state, room, { session }) }),
+    deleted: (state, { who }) => ({
+      worksheets: mapped(state.worksheets, (all) => without(all, who)),
+      attempts: without(state.attempts, attemptRoomsOf(state, who)),
+    }),
+  },
+};
+
+function withAttempt({ attempts }: ClassState, room: string, change: Partial<Attempt>): ClassState['attempts'] {
+  const attempt = attempts.get(room);
+  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
+}
+
+function withSheet({ worksheets, people }: ClassState, sheet: Worksheet): Partial<ClassState> {
+  const { assignment, person } = sheet;
+  return {
+    worksheets: withEntry(worksheets, assignment, withEntry(worksheets.get(assignment), person, sheet)),
+    people: Math.max(people, Number(person.slice(1))),
+  };
+}

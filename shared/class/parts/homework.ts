@@ -1,0 +1,317 @@
+/** A class's own lessons, and its homework: preparing it, assigning it and changing its terms. */
+import { subjectsAmong, type Outline } from '../../engine/game/outline.ts';
+import { findProtocol } from '../../engine/game/protocol-id.ts';
+import { lessonWith } from '../../learning/lessons/built-in.ts';
+import type { Lesson } from '../../learning/lessons/lesson.ts';
+import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
+import { allConcepts } from '../../learning/questions/concepts.ts';
+import { withEntry } from '../collections.ts';
+import { solvableItems } from '../course-work.ts';
+import { homeworkColumn } from '../marks/gradebook.ts';
+import type { ClassPart } from '../model/class-part.ts';
+import type { ClassEvent, ClassState } from '../model/class.ts';
+import { done, refuse } from '../model/decision.ts';
+import {
+  contentsOf,
+  MOST_ASSIGNMENTS,
+  MOST_LESSONS,
+  withoutQuestions,
+  type Assignment,
+  type AssignmentTerms,
+  type Draft,
+  type Homework,
+  type StoredDraft,
+  type WrittenTask,
+} from '../model/homework.ts';
+import type { Schemed } from '../model/marks.ts';
+import type { MeetingKey } from '../model/meetings.ts';
+import { keyedOwn } from '../model/questions.ts';
+import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
+import { assignmentIn, draftIn, homeworkCount } from '../state/assignments.ts';
+import { findMeeting, meetingsIn, meetingSummaries, positionIn } from '../state/meeting-list.ts';
+import { rulesOf } from '../steps/table.ts';
+import { countColumn } from './marks.ts';
+
+interface Assignments {
+  state: {
+    /** The class's own lessons, by id. */
+    readonly lessons: ReadonlyMap<string, Lesson>;
+    /** The first one is number 1. */
+    readonly assignments: readonly Assignment[];
+    readonly drafts?: readonly StoredDraft[];
+    /** The highest id that a draft has had. */
+    readonly lastDraft?: number;
+    /** When a copied class is to hold its first meeting, in milliseconds since 1970. Its drafts' deadlines assume that. */
+    readonly start?: number;
+  };
+  commands:
+    /** Saves this lesson in the class. It replaces any lesson with the same id. */
+    | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
+    | { readonly type: 'drop-lesson'; readonly lesson: string }
+    | { readonly type: 'save-draft'; readonly homework: Draft; readonly replaces?: number }
+    | { readonly type: 'drop-draft'; readonly draft: number }
+    | (Assigning & {
+        /** It is played without help. `own`: it is one of the class's lessons. */
+        readonly lesson: string;
+        readonly own: boolean;
+        /** Stands in for the built-in lesson. The server adds it for a version-1 client. */
+        readonly script?: Lesson | undefined;
+      })
+    | (Assigning & { readonly task: WrittenTask })
+    /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
+    | {
+        readonly type: 'set-assignment';
+        readonly assignment: number;
+        readonly open: boolean;
+        readonly until: number | null;
+        /** The terms as the sender saw them. Only those that differ from these are changed. */
+        readonly seen?: { readonly open: boolean; readonly until: number | null };
+      }
+    /** Makes it the homework of another meeting, or of none. */
+    | { readonly type: 'move-assignment'; readonly assignment: number; readonly meeting: MeetingKey | null }
+    /** Removes the assignment and its results. */
+    | { readonly type: 'drop-assignment'; readonly assignment: number };
+  events:
+    /** Replaces any lesson with the same id. */
+    | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
+    | { readonly type: 'lesson-dropped'; readonly lesson: string }
+    | (StoredDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
+    | { readonly type: 'draft-dropped'; readonly draft: number }
+    | { readonly type: 'start-set'; readonly at: number }
+    /** Assignments are counted from 1. */
+    | (Homework & {
+        readonly type: 'assigned';
+        readonly assignment: number;
+        readonly title: string | null;
+        readonly until: number | null;
+        readonly records?: readonly string[];
+        readonly required?: true;
+        readonly scheme?: Schemed['scheme'];
+        readonly meeting?: MeetingKey;
+      })
+    | {
+        readonly type: 'assignment-set';
+        readonly assignment: number;
+        readonly open: boolean;
+        readonly until: number | null;
+      }
+    | { readonly type: 'assignment-moved'; readonly assignment: number; readonly meeting: MeetingKey | null }
+    | { readonly type: 'assignment-dropped'; readonly assignment: number };
+}
+
+/** Assigns a lesson or a worksheet. */
+interface Assigning extends Schemed {
+  readonly type: 'assign';
+  readonly title: string | null;
+  readonly until: number | null;
+  /** The only students who get it. */
+  readonly records?: readonly string[];
+  /** Its column doesn't count towards the average. */
+  readonly leftOut?: boolean;
+  /** The draft that it replaces. */
+  readonly draft?: number;
+  readonly meeting?: MeetingKey | null;
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    homework: Assignments;
+  }
+}
+
+export const homework: ClassPart<Assignments> = {
+  state: { lessons: new Map(), assignments: [] },
+  commands: {
+    'keep-lesson'(state, { lesson }) {
+      const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
+      return full ? refuse('too-many-lessons') : done({ type: 'lesson-kept', lesson });
+    },
+    'drop-lesson'(state, { lesson }) {
+      if (!state.lessons.has(lesson)) return done();
+      const isPlayed = meetingsIn(state).some(({ steps }) =>
+        steps.some((step) => rulesOf(step).plays?.(step).lesson === lesson),
+      );
+      return isPlayed ? refuse('lesson-in-use') : done({ type: 'lesson-dropped', lesson });
+    },
+    'save-draft'(state, command, { protocols }) {
+      const homework = inheriting(command.homework, draftIn(state, command.replaces));
+      const checked = admit(protocols, state, homework, command.replaces);
+      if (typeof checked === 'string') return refuse(checked);
+      return done({ ...command, type: 'draft-saved', id: (state.lastDraft ?? 0) + 1, homework });
+    },
+    'drop-draft': (state, command) =>
+      draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile'),
+    assign(state, command, { protocols, policy: { countedBy } }) {
+      const { title, until, records, leftOut = false, draft, scheme } = command;
+      const whole = inheriting(command, draftIn(state, draft));
+      const homework = admit(protocols, state, whole, draft);
+      const { meeting = null } = whole;
+      if (typeof homework === 'string') return refuse(homework);
+      const assignment = state.assignments.length + 1;
+      return done(
+        ...(draft === undefined ? [] : [{ type: 'draft-dropped', draft } as const]),
+        {
+          type: 'assigned',
+          assignment,
+          ...homework,
+          title,
+          until,
+          ...(records && { records }),
+          ...(meeting !== null && { meeting }),
+          ...(countedBy === 'instructor' && { required: true }),
+          ...(scheme && { scheme }),
+        },
+        ...countColumn(state, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
+      );
+    },
+    'set-assignment'(state, command) {
+      const current = assignmentIn(state, command.assignment);
+      if (current === null) return refuse('unknown-assignment');
+      const { assignment, seen = current } = command;
+      const { open } = command.open === seen.open ? current : command;
+      const { until } = command.until === seen.until ? current : command;
+      if (current.until !== seen.until && current.until !== until) return refuse('changed-meanwhile');
+      if (current.open === open && current.until === until) return done();
+      return done({ type: 'assignment-set', assignment, open, until });
+    },
+    'move-assignment'(state, { assignment, meeting }) {
+      const current = assignmentIn(state, assignment);
+      if (current === null) return refuse('unknown-assignment');
+      if (meeting !== null && findMeeting(meetingSummaries(state), meeting) === undefined)
+        return refuse('unknown-meeting');
+      return (current.meeting ?? null) === meeting ? done() : done({ type: 'assignment-moved', assignment, meeting });
+    },
+    'drop-assignment': (state, { assignment }) =>
+      assignmentIn(state, assignment) === null ? done() : done({ type: 'assignment-dropped', assignment }),
+  },
+  events: {
+    'lesson-kept': ({ lessons }, { lesson }) => ({ lessons: withEntry(lessons, lesson.id, lesson) }),
+    /** The drafts that play it keep a copy, as assignments do. */
+    'lesson-dropped'(state, { lesson }) {
+      const copy = state.lessons.get(lesson);
+      const drafts = state.drafts?.map(({ id, homework }) => {
+        const playsIt = 'lesson' in homework && homework.own && homework.lesson === lesson;
+        return { id, homework: playsIt && copy ? { ...homework, copy } : homework };
+      });
+      return { lessons: new Map([...state.lessons].filter(([id]) => id !== lesson)), ...(drafts && { drafts }) };
+    },
+    'draft-saved'({ drafts = [], lastDraft = 0 }, { id, homework, replaces }) {
+      const at = drafts.findIndex((one) => one.id === replaces);
+      const saved = { id, homework };
+      return { drafts: at === -1 ? [...drafts, saved] : drafts.with(at, saved), lastDraft: Math.max(id, lastDraft) };
+    },
+    'draft-dropped': ({ drafts = [] }, { draft }) => ({ drafts: drafts.filter(({ id }) => id !== draft) }),
+    'start-set': (_, { at }) => ({ start: at }),
+    assigned(state, event) {
+      const { title, until, records, required, meeting, scheme } = event;
+      const homework =
+        'task' in event
+          ? {
+              task: event.task,
+              ...(event.questions && { questions: event.questions }),
+              ...(event.uniform && { uniform: event.uniform }),
+            }
+          : { lesson: event.lesson, own: event.own };
+      const terms = {
+        title,
+        until,
+        open: true,
+        gone: false,
+        ...(records && { records }),
+        ...(required && { required }),
+        ...(scheme && { scheme }),
+        ...(meeting !== undefined && { meeting }),
+      };
+      return { assignments: [...state.assignments, { ...homework, ...terms }] };
+    },
+    'assignment-set': (state, { assignment, open, until }) => withTerms(state, assignment, { open, until }),
+    'assignment-moved': (state, { assignment, meeting }) => withTerms(state, assignment, { meeting }),
+    'assignment-dropped': (state, { assignment }) => withTerms(state, assignment, { open: false, gone: true }),
+  },
+  follows: {
+    attempted: (state, { assignment, script }) => (script ? withTerms(state, assignment, { script }) : {}),
+    'homework-restarted': (state, { assignment, people }) =>
+      withTerms(state, assignment, { restarted: [...(state.assignments[assignment - 1]?.restarted ?? []), ...people] }),
+    deleted: ({ assignments }, { who }) => ({
+      assignments: assignments.map((one) =>
+        one.restarted ? { ...one, restarted: one.restarted.filter((person) => !who.includes(person)) } : one,
+      ),
+    }),
+  },
+};
+
+export function withTerms(
+  { assignments }: ClassState,
+  number: number,
+  change: Partial<AssignmentTerms & { script: Lesson }>,
+): Pick<ClassState, 'assignments'> {
+  return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
+}
+
+/** A draft keeps its meeting unless the command names one, and a deleted lesson lives on for as long as its draft names it. */
+function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
+  const copy = replaced && 'copy' in replaced ? replaced.copy : undefined;
+  return {
+    ...(replaced?.meeting !== undefined && { meeting: replaced.meeting }),
+    ...('lesson' in next && next.own && next.lesson === copy?.id && { copy }),
+    ...next,
+  };
+}
+
+/** The homework as students would get it, or the reason why the class can't have it. */
+function admit(protocols: ClassProtocols, state: ClassState, draft: Draft, replaces: number | undefined) {
+  if (replaces !== undefined && draftIn(state, replaces) === undefined) return 'changed-meanwhile';
+  const homework = homeworkOf(protocols, state, draft);
+  if (homework === null) return 'unknown-lesson';
+  if (!isOffered(protocols, homework)) return 'not-offered';
+  return replaces === undefined && homeworkCount(state) >= MOST_ASSIGNMENTS ? 'too-many-assignments' : homework;
+}
+
+/** Gives each of two meetings the other's homework. A draft keeps its id, because what it says hasn't changed. */
+export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingKey): readonly ClassEvent[] {
+  const meetings = meetingSummaries(state);
+  const targets = new Map([
+    [positionIn(meetings, one), other],
+    [positionIn(meetings, other), one],
+  ]);
+  const targetOf = ({ meeting }: Pick<Draft, 'meeting'>) => targets.get(positionIn(meetings, meeting));
+  const drafts = (state.drafts ?? []).filter(({ homework }) => targetOf(homework) !== undefined);
+  return [
+    ...state.assignments.flatMap((terms, i): ClassEvent[] => {
+      const meeting = targetOf(terms);
+      return meeting === undefined ? [] : [{ type: 'assignment-moved', assignment: i + 1, meeting }];
+    }),
+    ...drafts.map(({ id, homework }): ClassEvent => ({
+      type: 'draft-saved',
+      id,
+      replaces: id,
+      homework: { ...homework, meeting: targetOf(homework) ?? null },
+    })),
+  ];
+}
+
+/** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
+function isOffered(protocols: ClassProtocols, homework: Homework): boolean {
+  if ('lesson' in homework) return findProtocol(subjectsAmong(protocols), homework.lesson) !== undefined;
+  const { items, concepts } = contentsOf(homework.task);
+  const offered = homework.task.kind === 'puzzles' ? allClassPuzzles(protocols) : solvableItems(protocols);
+  return items.every((id) => offered.includes(id)) && concepts.every((one) => allConcepts(protocols).includes(one));
+}
+
+function taskToAssign(outline: Outline, task: WrittenTask): Homework {
+  if (task.kind !== 'own') return { task, uniform: true };
+  const questions = task.questions.map((question) => keyedOwn(outline, question));
+  return { task: withoutQuestions(task), questions, uniform: true };
+}
+
+/** Null if there is no such lesson. */
+export function homeworkOf(
+  protocols: ClassProtocols,
+  state: ClassState,
+  draft: Draft & { readonly script?: Lesson | undefined },
+): Homework | null {
+  if ('task' in draft) return taskToAssign(meetingProtocol(protocols, state).outline, draft.task);
+  const { lesson: id, own, copy, script } = draft;
+  const lesson = own ? (state.lessons.get(id) ?? copy) : (script ?? lessonWith(protocols, id));
+  return lesson ? { lesson, own } : null;
+}

@@ -1,0 +1,318 @@
+/** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
+import { campaignOutline, type Outline } from '../../engine/game/outline.ts';
+import { hasLasted } from '../marks/counting.ts';
+import type { ClassPart, Deciding } from '../model/class-part.ts';
+import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
+import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
+import { workIn } from '../model/evidence.ts';
+import type { Schemed } from '../model/marks.ts';
+import type { MeetingKey } from '../model/meetings.ts';
+import {
+  FIRST_STEPS,
+  gamesAt,
+  isPaused,
+  minutesOf,
+  newPlan,
+  PLAN_LIMITS,
+  stepAt,
+  stepId,
+  type Games,
+  type HeldScene,
+  type Plan,
+  type Step,
+  type StoredStep,
+} from '../model/plan.ts';
+import { endWaiting, growCompanies, newRound, replaceBots, roomsToSeat, seat } from '../seats.ts';
+import { isVotingStep } from '../state/discussion.ts';
+import { sessionsIn } from '../state/games.ts';
+import { isCurrentMeeting } from '../state/meeting-list.ts';
+import { withShownPlans } from '../state/shown-plan.ts';
+import { schemeOf } from '../state/sittings.ts';
+import { playActivity } from '../state/turnout.ts';
+import { fitArmies, roadsOf } from '../steps/missions.ts';
+import { ACTIVITIES, rulesOf } from '../steps/table.ts';
+import { traitsOf } from '../steps/traits.ts';
+import { adoptTickets, beginCounting, setScheme } from './marks.ts';
+import { isStale, reviseMeeting } from './meeting-list.ts';
+import { withProtocol } from './rooms.ts';
+
+interface Planning {
+  state: { readonly plan: Plan };
+  commands:
+    /**
+     * Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. Only the
+     * step that begins a meeting sets its `scheme`.
+     */
+    | (Schemed & {
+        readonly type: 'go';
+        /** If the step is a march, each room shows its first night's picture before it starts. */
+        readonly preview?: true;
+        readonly from: number;
+        readonly to: number;
+      })
+    | { readonly type: 'slide'; readonly slide: number; readonly beat?: number }
+    /** With a `protocol`, the meeting also changes to that protocol. */
+    | {
+        readonly type: 'set-steps';
+        /** Without it, the current meeting. */
+        readonly meeting?: MeetingKey;
+        readonly steps: readonly Step[];
+        readonly protocol?: string;
+        /** The digest of the steps that were edited. If the class has others by now, the command is refused. */
+        readonly replaces?: string;
+      }
+    /** While it is on, and until the next step, no room starts its next night. */
+    | { readonly type: 'hold-nights'; readonly on: boolean }
+    /** Null: the wall follows the plan again. */
+    | { readonly type: 'hold-wall'; readonly scene: HeldScene | null };
+  events:
+    /** The whole plan. `step`: the current step's new index. */
+    | (Pick<Plan, 'steps' | 'idle' | 'startedAs'> & {
+        readonly type: 'planned';
+        readonly step?: number;
+        readonly slide?: number;
+      })
+    /** The class goes to this step. `at`: when, in milliseconds since 1970. */
+    | (Pick<Plan, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
+        readonly type: 'stepped';
+        readonly step: number;
+        readonly at: number;
+        readonly slide?: number;
+        /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
+        readonly afresh?: true;
+      })
+    | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+    | { readonly type: 'nights-held'; readonly on: boolean }
+    | { readonly type: 'recess-set'; readonly on: boolean }
+    | { readonly type: 'wall-held'; readonly scene: Plan['held'] };
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    plan: Planning;
+  }
+}
+
+export const plan: ClassPart<Planning> = {
+  state: { plan: newPlan(FIRST_STEPS) },
+  commands: {
+    go(state, command, context) {
+      if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
+      const change = changeFor(state, command, context);
+      return change === null ? done() : done(...takeStep(state, change, context));
+    },
+    slide({ plan }, { slide, beat = 0 }) {
+      if (slide >= slidesOf(plan.steps[plan.at])) return refuse('unknown-step');
+      if (slide === plan.slide && beat === plan.beat) return done();
+      return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
+    },
+    'set-steps'(stored, command, context) {
+      // The steps that were edited are those that the page was shown.
+      const state = withShownPlans(stored);
+      const { meeting, steps } = command;
+      if (meeting !== undefined && !isCurrentMeeting(state, meeting))
+        return reviseMeeting(context.protocols, state, meeting, command);
+      if (isStale(command, state.plan.steps)) return refuse('unknown-step');
+      return withProtocol(state, command, setSteps(state, steps, context), context);
+    },
+    'hold-nights': ({ plan }, { on }) =>
+      (plan.nightsHeld ?? false) === on ? done() : done({ type: 'nights-held', on }),
+    'hold-wall': ({ plan }, { scene }) => (plan.held === scene ? done() : done({ type: 'wall-held', scene })),
+  },
+  events: {
+    planned({ plan }, event) {
+      const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
+      const { startedAs: before, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
+      const isSameStep = steps[gamesAt(next)]?.kind === plan.steps[gamesAt(plan)]?.kind;
+      const startedAs = event.startedAs ?? (isSameStep ? before : undefined);
+      return { plan: startedAs ? { ...next, startedAs } : next };
+    },
+    stepped: (state, event) => ({ plan: stepped(state, event) }),
+    'slide-shown': ({ plan }, { slide, beat = 0 }) => ({ plan: { ...plan, slide, beat, held: null } }),
+    'nights-held': ({ plan }, { on }) => ({ plan: { ...plan, nightsHeld: on } }),
+    'recess-set': ({ plan }, { on }) => ({ plan: { ...plan, recess: on } }),
+    'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
+  },
+  follows: { 'meeting-ended': ({ plan, round }, { steps }) => ({ plan: newPlan(steps, round + 1, plan.steps) }) },
+};
+
+function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Plan {
+  if (event.afresh) return newPlan(plan.steps, round, plan.previous);
+  const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
+  // An instructor who looks through the plan alone finishes nothing.
+  const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
+  const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
+  const startedAs = keepsGames ? plan.startedAs : event.startedAs;
+  return {
+    ...newPlan(plan.steps, round, plan.previous),
+    ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
+    ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
+    ...(campaign && { campaign }),
+    ...(roads !== undefined && { roads }),
+    ...(preview && { preview }),
+    ...(startedAs && { startedAs }),
+    ...(idle && { idle }),
+    ...(paused !== undefined && { paused }),
+  };
+}
+
+/** A change of step, before the waiting students are seated. */
+export interface StepChange extends Schemed {
+  readonly prepare: (state: ClassState) => readonly ClassEvent[];
+  readonly seats: (state: ClassState) => boolean;
+  /** New games begin in every room, so anybody may change seats. */
+  readonly startsGames?: boolean;
+  readonly stepped: Omit<EventOf<'stepped'>, 'type' | 'at'>;
+}
+
+const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games !== null;
+
+const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
+
+export function gamesOf(plan: Plan): Games {
+  if (isPaused(plan)) return 'paused';
+  return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
+}
+
+/** The id of the step whose games are on or paused. */
+export function gamesStep(plan: Plan): string | null {
+  return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
+}
+
+/**
+ * What a move does to the games. Back must lose nothing, so it pauses them. Returning to a finished step starts none,
+ * because a game that is cut short again would count against the students' participation. Null: the move does nothing.
+ */
+export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
+  const { steps, at, finished } = plan;
+  if (from !== at || !(to in steps)) return null;
+  const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
+  if (to === running && isPaused(plan)) return 'resume';
+  if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
+  if (to < running) return 'pause';
+  return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
+}
+
+/** Null if the move does nothing. */
+export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
+  const { protocols, protocol, policy, playing, inTurn } = context;
+  const { plan, rooms } = state;
+  const effect = effectOf(plan, go, playing.size > 0);
+  const planned = plan.steps[go.to];
+  if (effect === null || planned === undefined) return null;
+  const step = effect === 'start' ? policy.shown(planned) : (stepAt(plan, go.to) ?? planned);
+  const { outline } = protocol;
+  const { games } = rulesOf(step);
+  const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
+  const pauses = effect === 'pause' && rooms.length > 0;
+  const marches = policy.marches && traitsOf(step).games === 'nights';
+  return {
+    prepare: (before) =>
+      games && effect === 'start'
+        ? inTurn(
+            before,
+            (now) => games.prepare(now, step, context),
+            (now) => newRound(outline, now),
+            (now) => (marches ? fitArmies(outline, campaignOutline(protocols, outline), now) : []),
+          )
+        : [],
+    // Students may have come, or lost their seats, while the games were paused.
+    seats: (now) => (effect === 'start' || effect === 'resume') && games?.seats(outline, now) === true,
+    startsGames: effect === 'start',
+    ...(go.scheme && { scheme: go.scheme }),
+    stepped: {
+      step: go.to,
+      slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
+      // Without this, a step's missions are those of the ladder, which older dashboards still start.
+      campaign: true,
+      ...(effect === 'start' && step !== planned && { startedAs: step }),
+      ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
+      ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
+      ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
+      // Every room marches on the same roads.
+      ...(policy.marches && { roads: roadsOf(state), ...(go.preview && { preview: true }) }),
+    },
+  };
+}
+
+/** Whether no student has played or answered anything in this meeting. */
+function isUntouched(outline: Outline, state: ClassState): boolean {
+  const scope = { meeting: state.meeting };
+  const hasWork = sessionsIn(state, scope).length + workIn(state.portfolio, scope).size > 0;
+  return !hasWork && !ACTIVITIES.some((activity) => activity.isBegun?.(outline, state));
+}
+
+/** The number of new rooms that it takes to seat the waiting students at this change. */
+export function roomsForStep(state: ClassState, change: StepChange | null, { protocol, after }: Deciding): number {
+  if (change === null) return 0;
+  const prepared = after(state, change.prepare(state));
+  return change.seats(prepared) ? roomsToSeat(protocol.outline, prepared, false) : 0;
+}
+
+export function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
+  const { protocol, policy, inTurn } = context;
+  return inTurn(
+    state,
+    // A meeting's first step settles the rules by which it is marked.
+    adoptTickets,
+    (now) => setScheme(now, change),
+    (now) => (policy.countedBy === 'instructor' ? beginCounting(now) : []),
+    // Starting afresh forgets the questions, on which nobody has voted.
+    (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
+    (now) => rulesOf(now.plan.steps[change.stepped.step]).approach?.(now, change.stepped.step, context) ?? [],
+    endWaiting,
+    change.prepare,
+    (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
+    (now) => (change.startsGames ? growCompanies(protocol.outline, now) : []),
+    (now) => (change.startsGames ? replaceBots(protocol.outline, now) : []),
+    () => [{ type: 'stepped', ...change.stepped, at: context.now }],
+    (now) => enterStep(protocol.outline, now),
+  );
+}
+
+export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
+  const { plan, rooms, students } = state;
+  const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
+  const hadGames = gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(plan, now);
+  // Each room has its own games, at its own pace, so somebody who comes later has missed them as one.
+  return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
+    ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
+    : closed;
+}
+
+function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  const step = state.plan.steps[state.plan.at];
+  return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
+}
+
+/** The class stays at its step, wherever that now is. Only the first step can be replaced under it. */
+export function setSteps(state: ClassState, steps: readonly Step[], { protocol, inTurn }: Deciding): ClassDecision {
+  const { plan } = state;
+  const found = steps.findIndex(
+    ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
+  );
+  if (found === -1 && plan.at > 0) return refuse('current-step');
+  const step = Math.max(0, found);
+  const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
+  const idle = found === -1 && hasGames(steps[step]);
+  return done(
+    ...inTurn(
+      state,
+      () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }],
+      (now) => enterStep(protocol.outline, now),
+    ),
+  );
+}
+
+/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
+export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[] {
+  const rest = last.flatMap((step) => {
+    const rules = rulesOf(step);
+    return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
+  });
+  if (rest.length === 0) return last;
+  const first = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
+  const freed = minutesOf(last) - minutesOf(rest);
+  const longer = (minutes: number | null) => minutes && Math.min(PLAN_LIMITS.minutes, minutes + freed);
+  return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
+}

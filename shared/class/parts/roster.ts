@@ -1,0 +1,189 @@
+/**
+ * Who is in a class, and how students leave it. Leaving keeps their marks, and only the instructor can delete them. `students`
+ * holds only those who have come to the current meeting, so nothing seats, asks or marks the others. They wait in `absent` with
+ * their identities until they open the class again.
+ */
+import type { Outline } from '../../engine/game/outline.ts';
+import { mapped, withEntry, without, withoutEntry } from '../collections.ts';
+import { logged, type ClassPart } from '../model/class-part.ts';
+import type { ClassState } from '../model/class.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
+import type { Enrolled, Student } from '../model/people.ts';
+import { gamesAt, stepAt } from '../model/plan.ts';
+import { meetingProtocol } from '../protocol.ts';
+import { deleting, leaving } from '../seats.ts';
+import { everyStudent, isStudent, studentWith, teacherWith } from '../state/students.ts';
+import { rulesOf } from '../steps/table.ts';
+
+type RosterRecord =
+  /** These students had the class open before the meeting began, but are no longer there. */
+  | { readonly type: 'went-home'; readonly students: readonly Student[] }
+  | { readonly type: 'deletion-declined'; readonly students: readonly Student[] }
+  /** These pseudonyms are deleted with all their work. */
+  | { readonly type: 'deleted'; readonly who: readonly string[] };
+
+interface Roster {
+  state: {
+    /** Everyone who has come to the current meeting, in order of arrival. */
+    readonly students: ReadonlyMap<Student, Enrolled>;
+    /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
+    readonly absent: ReadonlyMap<Student, string>;
+    /** The students who have left, and whether each has asked to be deleted. */
+    readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
+    /** The pseudonyms that the instructor has deleted. */
+    readonly deleted: ReadonlySet<string>;
+    /** The number of students who ever arrived. It determines the next pseudonym. */
+    readonly arrived: number;
+    readonly locked: boolean;
+    /** Only students on the roster are admitted. */
+    readonly listedOnly: boolean;
+    /** Homework and a student's own marks need a personal link. */
+    readonly linksOnly: boolean;
+  };
+  commands:
+    | { readonly type: 'lock'; readonly on: boolean }
+    | { readonly type: 'require-links'; readonly on: boolean }
+    /** Both put the student out of the class. `remove` also deletes their work, and `dismiss` keeps it. */
+    | { readonly type: 'remove'; readonly student: Student }
+    | { readonly type: 'dismiss'; readonly student: Student };
+  /** Without `keep`, the student also asks to be deleted. */
+  studentCommands: { readonly type: 'leave'; readonly keep?: true };
+  internalCommands:
+    /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. `version`: their client's. */
+    | {
+        readonly type: 'arrive';
+        readonly token: string;
+        readonly student: Student | null;
+        readonly isInvited: boolean;
+        readonly version?: number;
+      }
+    /** An absent student has opened the class. */
+    | { readonly type: 'return'; readonly student: Student }
+    /** Replaces this student's token. */
+    | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
+    | { readonly type: 'list'; readonly only: boolean }
+    | RosterRecord;
+  events:
+    /** A locked class admits no new students. */
+    | { readonly type: 'locked'; readonly on: boolean }
+    /** Whether only students on the roster are admitted. The roster is stored with the names. */
+    | { readonly type: 'listed'; readonly only: boolean }
+    | { readonly type: 'links-required'; readonly on: boolean }
+    /** `token` is the SHA-256 of the token that the student's browser holds. */
+    | { readonly type: 'arrived'; readonly student: Student; readonly token: string }
+    /** The student's token is replaced. The old token stops working. */
+    | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
+    /** The student's token stops working. `asks`: they want to be deleted. */
+    | { readonly type: 'withdrew'; readonly student: Student; readonly asks: boolean }
+    /** Earlier releases deleted a student who left. */
+    | { readonly type: 'left'; readonly student: Student }
+    | RosterRecord;
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    roster: Roster;
+  }
+}
+
+export const roster: ClassPart<Roster> = {
+  state: {
+    students: new Map(),
+    absent: new Map(),
+    left: new Map(),
+    deleted: new Set(),
+    arrived: 0,
+    locked: false,
+    listedOnly: false,
+    linksOnly: false,
+  },
+  commands: {
+    lock: ({ locked }, { on }) => (locked === on ? done() : done({ type: 'locked', on })),
+    'require-links'({ linksOnly }, { on }) {
+      if (linksOnly === on) return done();
+      // Anybody may have opened a worksheet under a classmate's name until now.
+      return done({ type: 'links-required', on }, ...(on ? [{ type: 'signed-out', people: null } as const] : []));
+    },
+    remove(state, { student }, { peopleOf }) {
+      if (!isStudent(state, student)) return refuse('unknown-student');
+      return done(...deleting(state, [student, ...(peopleOf?.(student) ?? [])]));
+    },
+    dismiss: (state, { student }) =>
+      isStudent(state, student) ? done(...leaving(state, student, false)) : refuse('unknown-student'),
+  },
+  studentCommands: { leave: (state, { keep }, { by }) => done(...leaving(state, by, keep !== true)) },
+  internalCommands: {
+    arrive(state, { token, student, isInvited }, { protocols, mostStudents: most }) {
+      if (state.locked && !isInvited) return refuse('class-locked');
+      // Students who have left free their places, but their records remain, so those are limited too.
+      const isFull =
+        state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
+      if (isFull) return refuse('class-full');
+      const who = student ?? `s${state.arrived + 1}`;
+      // A link may be opened just for homework, so its student is absent until they enter the class.
+      return isInvited
+        ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
+        : arrive(meetingProtocol(protocols, state).outline, state, token, who);
+    },
+    return(state, { student }, { protocols }) {
+      const token = state.absent.get(student);
+      return token === undefined ? done() : arrive(meetingProtocol(protocols, state).outline, state, token, student);
+    },
+    /** Refuses a token that already belongs to another student or to the instructor. */
+    rekey(state, { student, token }) {
+      const current = everyStudent(state).get(student);
+      if (current === undefined) return refuse('unknown-student');
+      if (current === token) return done();
+      if (teacherWith(state, token) !== null || studentWith(state, token) !== null) return refuse('claim-over');
+      return done({ type: 'rekeyed', student, token });
+    },
+    list: ({ listedOnly }, { only }) => (listedOnly === only ? done() : done({ type: 'listed', only })),
+    'went-home': logged,
+    'deletion-declined': logged,
+    deleted: (state, { who }) => done(...deleting(state, who)),
+  },
+  events: {
+    locked: (_, { on }) => ({ locked: on }),
+    listed: (_, { only }) => ({ listedOnly: only }),
+    'links-required': (_, { on }) => ({ linksOnly: on }),
+    arrived: ({ students, absent, left, arrived }, { student, token }) => ({
+      students: withEntry(students, student, { token, place: null }),
+      absent: withoutEntry(absent, student),
+      left: withoutEntry(left, student),
+      arrived: arrived + (absent.has(student) || left.has(student) ? 0 : 1),
+    }),
+    rekeyed({ students, absent }, { student, token }) {
+      if (absent.has(student)) return { absent: withEntry(absent, student, token) };
+      const enrolled = students.get(student);
+      return enrolled ? { students: withEntry(students, student, { ...enrolled, token }) } : {};
+    },
+    withdrew: (state, { student, asks }) => ({
+      ...withoutStudents(state, [student]),
+      left: new Map(state.left).set(student, { asks }),
+    }),
+    left: (state, { student }) => withoutStudents(state, [student]),
+    'went-home': (state, { students }) => withAbsent(state, students),
+    'deletion-declined': ({ left }, { students }) => ({
+      left: mapped(left, (one, student) => (students.includes(student) ? { asks: false } : one)),
+    }),
+    deleted: (state, { who }) => ({ ...withoutStudents(state, who), deleted: new Set([...state.deleted, ...who]) }),
+  },
+  follows: { 'meeting-ended': (state) => withAbsent(state, [...state.students.keys()]) },
+};
+
+/** If the rooms are playing, their step finds the student a place. */
+function arrive(outline: Outline, state: ClassState, token: string, student: Student): ClassDecision {
+  const { plan } = state;
+  const place = rulesOf(stepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
+  return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));
+}
+
+function withoutStudents({ students, absent, left }: ClassState, who: readonly Student[]): Partial<ClassState> {
+  return { students: without(students, who), absent: without(absent, who), left: without(left, who) };
+}
+
+function withAbsent(state: ClassState, who: readonly Student[]): Pick<ClassState, 'students' | 'absent'> {
+  const gone = new Set(who);
+  const students = new Map([...state.students].filter(([student]) => !gone.has(student)));
+  return { students, absent: new Map([...everyStudent(state)].filter(([one]) => !students.has(one))) };
+}
