@@ -5,10 +5,10 @@
 import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
 import { assignmentIn } from './state/assignments.ts';
-import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
+import { firstAttempts, ownerOf, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
 import { marksOf } from './marks/marks.ts';
 import { withEntry } from './collections.ts';
-import { ownerOf, type Quizzes } from './model/questions.ts';
+import type { Quizzes } from './model/questions.ts';
 import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';

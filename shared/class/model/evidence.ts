@@ -222,3 +222,10 @@ export type Correction = Scope & {
   /** The answers that were right until now stay right. */
   readonly keep?: boolean;
 };
+
+/** Reads a quiz's id, such as `ticket-3-s12`. */
+export function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
+  const [purpose, text, who = ''] = quiz.split('-');
+  const number = Number(text);
+  return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };
+}

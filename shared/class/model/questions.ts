@@ -2,7 +2,6 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../learning/questions/question.ts';
-import { scopeKey } from './evidence.ts';
 
 export interface Markup {
   /**
@@ -106,10 +105,3 @@ export type QuizCommand =
   | { readonly type: 'pose' }
   /** Answers the question with this id. The first answer is final. */
   | { readonly type: 'pick'; readonly question: string; readonly option: string };
-
-/** Reads a quiz's id, such as `ticket-3-s12`. */
-export function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
-  const [purpose, text, who = ''] = quiz.split('-');
-  const number = Number(text);
-  return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };
-}

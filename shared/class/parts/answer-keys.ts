@@ -45,9 +45,7 @@ export const answerKeys: ClassPart<AnswerKeys> = {
       return decisions.find(({ ok }) => !ok) ?? done(...decisions.flatMap(eventsOf));
     },
   },
-  events: {
-    'key-corrected': (state, event) => (ownQuestionsIn(state, event)[event.question] ? evolveKeys(state, event) : {}),
-  },
+  events: { 'key-corrected': evolveKeys },
 };
 
 /** Corrects the key in one sitting or homework. */

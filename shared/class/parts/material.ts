@@ -13,18 +13,18 @@ import { hasSittingBegun } from '../state/games.ts';
 import { meetingSummaries, withKnownDay } from '../state/meeting-list.ts';
 import { decideUpload } from './marks.ts';
 
-interface Adding {
+interface AddedMaterial {
   /** Adds all of it or nothing. With `first`, its first meeting takes the place of the untouched one of a new class. */
   commands: { readonly type: 'add-material'; readonly material: Material; readonly first?: boolean };
 }
 
 declare module '../model/class.ts' {
   interface Parts {
-    material: Adding;
+    material: AddedMaterial;
   }
 }
 
-export const material: ClassPart<Adding> = {
+export const material: ClassPart<AddedMaterial> = {
   commands: {
     'add-material'(state, command, { protocols, decide, after }) {
       const events: ClassEvent[] = [];

@@ -1,4 +1,4 @@
-/** Who is in a class, and whose a token is. */
+/** Who is in a class, and whom a token belongs to. */
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 import { OWNER, type Teacher } from '../model/team.ts';

@@ -17,7 +17,7 @@ import { gamesIn } from './traits.ts';
 import { withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
 
-interface Fighting {
+interface Battles {
   /** Each room's current battle in this sitting, by the room's code. */
   state: { readonly battles?: ReadonlyMap<string, BattleSet> | undefined };
   events: BattleSet;
@@ -37,11 +37,11 @@ export interface BattleSet {
 
 declare module '../model/class.ts' {
   interface Parts {
-    fighting: Fighting;
+    battlesPart: Battles;
   }
 }
 
-export const fighting: ClassPart<Fighting> = {
+export const battlesPart: ClassPart<Battles> = {
   state: {},
   events: { 'battle-set': ({ battles }, event) => ({ battles: withEntry(battles, event.room, event) }) },
   follows: { 'meeting-ended': () => ({ battles: undefined }) },

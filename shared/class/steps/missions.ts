@@ -28,7 +28,7 @@ import { withEntry } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import { done } from '../model/decision.ts';
 
-interface Nights {
+interface Missions {
   state: {
     /** Each room's current mission, by the room's code. */
     readonly missions: ReadonlyMap<string, MissionSet>;
@@ -62,11 +62,11 @@ export interface MissionSet {
 
 declare module '../model/class.ts' {
   interface Parts {
-    nights: Nights;
+    missionsPart: Missions;
   }
 }
 
-export const nights: ClassPart<Nights> = {
+export const missionsPart: ClassPart<Missions> = {
   state: { missions: new Map() },
   internalCommands: {
     'next-mission': (state, command, { protocols }) => done(...decideNextMission(protocols, state, command)),

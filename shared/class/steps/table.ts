@@ -4,17 +4,17 @@ import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
 import { PLAN_LIMITS, stepId, type Step, type StepKind, type StepOf, type StoredStep } from '../model/plan.ts';
 import { brief } from './brief.ts';
-import { missions, nights } from './missions.ts';
+import { missions, missionsPart } from './missions.ts';
 import { play } from './play.ts';
 import { slides } from './slides.ts';
 import { stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
-import { end, ticket, tickets } from './ticket.ts';
-import { discuss, discussions, vote } from './vote.ts';
-import { warmUp, warmUps } from './warm-up.ts';
+import { end, ticket, ticketPart } from './ticket.ts';
+import { discuss, discussionPart, vote } from './vote.ts';
+import { warmUp, warmUpPart } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import { countingOf, type Counting, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
-import { battles, fighting } from './battles.ts';
+import { battles, battlesPart } from './battles.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   arrive: { schema: () => stepSchema('arrive', {}), activity: null },
@@ -31,7 +31,7 @@ const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
 };
 
 /** The parts of a class that belong to kinds of step. */
-export const STEP_PARTS = { warmUps, fighting, nights, discussions, tickets };
+export const STEP_PARTS = { warmUpPart, battlesPart, missionsPart, discussionPart, ticketPart };
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
 

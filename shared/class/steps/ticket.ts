@@ -2,14 +2,8 @@
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';
-import {
-  ownerOf,
-  QUESTION_LIMITS,
-  type KeyedOwn,
-  type Posed,
-  type QuizCommand,
-  type Quizzes,
-} from '../model/questions.ts';
+import { ownerOf } from '../model/evidence.ts';
+import { QUESTION_LIMITS, type KeyedOwn, type Posed, type QuizCommand, type Quizzes } from '../model/questions.ts';
 import { closeTicket, decideQuiz, hasSeenTicket, quizAtStep } from '../questions/quiz.ts';
 import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
 import { withEntry } from '../collections.ts';
@@ -32,11 +26,11 @@ interface Tickets {
 
 declare module '../model/class.ts' {
   interface Parts {
-    tickets: Tickets;
+    ticketPart: Tickets;
   }
 }
 
-export const tickets: ClassPart<Tickets> = {
+export const ticketPart: ClassPart<Tickets> = {
   state: { quizzes: new Map() },
   studentCommands: { pose: decideTicket, pick: decideTicket },
   events: {

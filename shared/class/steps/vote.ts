@@ -71,11 +71,11 @@ interface Discussions {
 
 declare module '../model/class.ts' {
   interface Parts {
-    discussions: Discussions;
+    discussionPart: Discussions;
   }
 }
 
-export const discussions: ClassPart<Discussions> = {
+export const discussionPart: ClassPart<Discussions> = {
   state: { discussions: [] },
   commands: {
     discuss: openQuestion,

@@ -46,11 +46,11 @@ const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
 
 declare module '../model/class.ts' {
   interface Parts {
-    warmUps: WarmUps;
+    warmUpPart: WarmUps;
   }
 }
 
-export const warmUps: ClassPart<WarmUps> = {
+export const warmUpPart: ClassPart<WarmUps> = {
   state: { warmUp: NO_WARM_UP },
   commands: { 'show-attempt': decideShowAttempt, 'show-solution': decideShowSolution },
   studentCommands: { solve: decideWarmUp, try: decideWarmUp },
