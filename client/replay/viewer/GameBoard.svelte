@@ -65,9 +65,7 @@
   /** Beside a table, a phone has room for one row of letters, and for the near camps only when they have news. */
   const isTight = $derived(table !== undefined && phone.current);
   const lanes = $derived(
-    isTight
-      ? onstage.map((one) => [one])
-      : sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)),
+    isTight ? onstage.map((one) => [one]) : sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)),
   );
   const depth = $derived(SLIP * Math.min(3, Math.max(0, ...lanes.map(({ length }) => length))));
 
@@ -98,21 +96,7 @@
   {@render table?.(room + FLOOR - kept, kept - depth + SLIP / 2)}
 {/snippet}
 
-<div
-  class={[
-    'game',
-    {
-      filmed,
-      movable: hand,
-      tabled: table,
-      over: battle,
-      tight: isTight,
-      calm: !battle && down.length + lit.length === 0,
-    },
-  ]}
-  role="presentation"
-  onclick={pick}
->
+<div class={['game', { filmed, movable: hand, tabled: table, over: battle, tight: isTight, calm: !battle && down.length + lit.length === 0 }]} role="presentation" onclick={pick}>
   <Board {...sides} {down} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}

@@ -32,13 +32,7 @@
   {#if shown !== 'board' && whole !== null}
     <div class="chart">
       <Later part={() => import('./DiagramPanel.svelte')}>
-        {#snippet children(Panel)}{#key whole}<Panel
-              session={whole}
-              {head}
-              {veiled}
-              {name}
-              bind:exports
-            />{/key}{/snippet}
+        {#snippet children(Panel)}{#key whole}<Panel session={whole} {head} {veiled} {name} bind:exports />{/key}{/snippet}
       </Later>
     </div>
   {/if}

@@ -198,9 +198,7 @@
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture">
-      <Picture {position} {shown} {veiled} {name} bind:exports analysis={analyser && analysis} />
-    </div>
+    <div class="picture"><Picture {position} {shown} {veiled} {name} bind:exports analysis={analyser && analysis} /></div>
     <div class="comment"><Commentary {position} {analysis} {led} onmoves={analyser && ask} /></div>
     <div class="side">
       {#if analyser !== undefined && asking}
@@ -320,9 +318,10 @@
   /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
   @media screen and (max-height: 500px) and (min-width: 36rem) {
     .desk {
-      grid-template:
-        'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr)
-        20rem;
+      grid-template: 'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(
+          0,
+          1fr
+        ) 20rem;
     }
     .picture {
       position: sticky;

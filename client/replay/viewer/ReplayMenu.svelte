@@ -100,9 +100,7 @@
     {#if onverdict}
       <button class="button" onclick={closing(onverdict)}><Icon name="rules" />{m.verdict_heading()}</button>
     {/if}
-    {#if onexport}<button class="button" onclick={closing(onexport)}>
-        <Icon name="screen" />{m.diagram_export()}
-      </button>{/if}
+    {#if onexport}<button class="button" onclick={closing(onexport)}><Icon name="screen" />{m.diagram_export()}</button>{/if}
     {@render actions?.()}
     {#if game.side !== null && !isFramed()}
       <button class="button" onclick={closing(() => analysis.remove([game]))}>

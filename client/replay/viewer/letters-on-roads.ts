@@ -27,8 +27,7 @@ export function lettersOnRoads(index: SessionIndex): (seq: number, since: number
       const key = keyOf({ letter, fate });
       letters.set(key, { letter, fate, copies: (letters.get(key)?.copies ?? 0) + 1 });
     }
-    for (const one of done.slice(endedBy(since - 1), endedBy(seq)))
-      if (one.fate === 'captured') add(one.letter, 'captured');
+    for (const one of done.slice(endedBy(since - 1), endedBy(seq))) if (one.fate === 'captured') add(one.letter, 'captured');
     // The newest come first, because a lane may have to scroll.
     for (const one of [...valueAt(index.walkers, seq)].reverse())
       add(one.letter, isHeld(one) && !isWaitingItsTurn(one, index.header as object) ? 'held' : 'walking');

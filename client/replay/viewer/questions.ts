@@ -3,13 +3,7 @@ import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/eng
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import { causesIn } from '../../../shared/engine/replay/account.ts';
-import {
-  recordOfLine,
-  sharedBy,
-  sideLineOf,
-  type Action,
-  type SideLine,
-} from '../../../shared/engine/replay/side-line.ts';
+import { recordOfLine, sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';

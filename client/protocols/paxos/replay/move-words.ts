@@ -49,11 +49,7 @@ function sendingWords(letter: Letter, { who, to }: Parties): string {
     case 'accepted':
       return m.move_accepted({ who, pair: pairSign(letter) });
     case 'reject':
-      return (letter.promised === 0 ? m.move_reject_free : m.move_reject)({
-        who,
-        n: letter.n,
-        promised: letter.promised,
-      });
+      return (letter.promised === 0 ? m.move_reject_free : m.move_reject)({ who, n: letter.n, promised: letter.promised });
     case 'announce':
       return m.move_announce({ who, to, value: letter.value });
   }
