@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { newToken } from '../../server/system/random-ids.ts';
-import { BATTLE_PLANS } from '../../shared/class/model/plan.ts';
+import type { Step } from '../../shared/class/model/plan.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
@@ -97,12 +97,15 @@ export class FullHall {
   readonly #pages: Page[] = [];
   readonly #students: { isPlaying: boolean; isAsked: boolean }[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
+  readonly #plan: readonly Step[];
   #code = '';
   #desk!: { readonly page: Page; readonly dashboard: SimulatedDashboard };
   /** The students' time, which stands still while the class changes its step, so that those figures include no moves. */
   #thought = { ms: 0, since: null as number | null };
 
-  constructor(server: ServerProcess, version: number) {
+  /** `version` and `plan` are those that the server's own pages send. */
+  constructor(server: ServerProcess, version: number, plan: readonly Step[]) {
+    this.#plan = plan;
     this.server = server;
     this.version = version;
   }
@@ -110,7 +113,7 @@ export class FullHall {
   /** Opens the class, and the students join it at an even pace over `seconds`. */
   async join(students: number, seconds: number) {
     const token = newToken();
-    this.#code = (await this.#once('openClass', { token, plan: [...BATTLE_PLANS.free] })).code;
+    this.#code = (await this.#once('openClass', { token, plan: [...this.#plan] })).code;
     this.#desk = await this.#openDashboard(token);
     // The projector follows the class and its rooms in the same way.
     await this.#openDashboard(token);

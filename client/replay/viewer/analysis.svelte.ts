@@ -1,6 +1,5 @@
 /** A game as played, its side lines, and which of them is on screen. The game as played never changes. */
 import type { Component } from 'svelte';
-import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { sharedBy, sideLineOf, type Action, type SideLine } from '../../../shared/engine/replay/side-line.ts';
@@ -14,22 +13,10 @@ import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
 import { stampsOf } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
-import { answerTo, questionOf } from './questions.ts';
+import { answerTo, questionOf, type Engine } from './questions.ts';
 
-/** An action in place of what happened after an event. */
-export interface Alternative {
-  readonly after: number;
-  readonly action: Action;
-}
-
-/** What plays a protocol's side lines. It has the engine, so it loads on first use. */
-export interface Analyser {
-  /** The game's events after an action at the event `seq`, or why it is impossible. */
-  playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
-  /** What could have gone otherwise in the move that consists of these events. */
-  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[];
-  /** What two games must share to have the same result, wherever each of them stops. */
-  gist(record: SessionRecord): string;
+/** What plays a protocol's side lines. It has the engine, so it loads once the picture is up. */
+export interface Analyser extends Engine {
   /** Lists every move that can be made at the playhead. */
   readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
 }

@@ -15,9 +15,24 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { partiesTo } from '../../ui/words/vanguard.ts';
-import type { Analyser } from './analysis.svelte.ts';
 import type { ReplayedGame, Side } from './game.svelte.ts';
 import type { MoveLine } from './moves.ts';
+
+/** An action in place of what happened after an event. */
+export interface Alternative {
+  readonly after: number;
+  readonly action: Action;
+}
+
+/** What it takes to answer a question. */
+export interface Engine {
+  /** The game's events after an action at the event `seq`, or why it is impossible. */
+  playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
+  /** What could have gone otherwise in the move that consists of these events. */
+  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[];
+  /** What two games must share to have the same result, wherever each of them stops. */
+  gist(record: SessionRecord): string;
+}
 
 export type Fate = 'deliver' | 'capture' | 'copy';
 
@@ -72,7 +87,7 @@ export function questionOf({ played, line }: Side, cast: NamedCast): string {
 
 /** The events of a game in which one thing goes otherwise, and correct players take it from there. */
 export function answerTo(
-  analyser: Analyser,
+  analyser: Engine,
   record: SessionRecord,
   after: number,
   action: Action | null,
@@ -100,10 +115,10 @@ const LONGEST = 1000;
 export class Suggester {
   readonly #played: ReplayedGame;
   readonly #record: SessionRecord;
-  readonly #analyser: Lazy<Analyser> | undefined;
+  readonly #analyser: Lazy<Engine> | undefined;
   readonly #trials = new Map<MoveLine, readonly Trial[]>();
 
-  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<Analyser> | undefined) {
+  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<Engine> | undefined) {
     this.#played = played;
     this.#record = record;
     this.#analyser = record.events.length <= LONGEST ? analyser : undefined;
@@ -149,13 +164,13 @@ export class Suggester {
   }
 
   /** A battle ends as soon as the armies part, so the corrected one may still have to be finished. */
-  #correction(mistake: number, analyser: Analyser | undefined): SideLine | null {
+  #correction(mistake: number, analyser: Engine | undefined): SideLine | null {
     const line = this.#played.correctionOf(mistake);
     const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });
     return Array.isArray(events) ? { ...line, ...sideLineOf(this.#record, events) } : line;
   }
 
-  #try(move: MoveLine, analyser: Analyser): readonly Trial[] {
+  #try(move: MoveLine, analyser: Engine): readonly Trial[] {
     const record = this.#record;
     const play = (after: number, action: Action | null) => {
       const events = answerTo(analyser, record, after, action);

@@ -99,3 +99,9 @@ export type Posed = Generated | { readonly own: number };
 
 /** The questions posed so far, by `quizId`. All but the last of each are answered. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
+
+export type QuizCommand =
+  /** Asks for the next question. Does nothing while one is unanswered, or after the last. */
+  | { readonly type: 'pose' }
+  /** Answers the question with this id. The first answer is final. */
+  | { readonly type: 'pick'; readonly question: string; readonly option: string };
