@@ -125,6 +125,8 @@ const teaching: Trade = async (client, socket) => {
   const attempt = await client.attempt(socket, code);
   const session = (await client.enter(socket, { code: attempt.code, token })).log?.session;
   await client.act(socket, { type: 'end' });
+  await client.post('shares/games', JSON.stringify({ code, token }));
+  await client.post('shares/game', JSON.stringify({ code, token, session }));
   await ask('results', { assignment: 1 });
   await ask('attemptEvidence', { code, token: attempt.token });
   const worksheet = { code, assignment: 2, token: newToken() };

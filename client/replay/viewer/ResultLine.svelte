@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
-  import { sentences } from '../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '../../ui/words/text.ts';
   import type { Position } from './position.svelte.ts';
   import { questionOf } from './questions.ts';
 
@@ -32,7 +32,7 @@
   {:else if side !== null}
     <h2>{questionOf(side, cast)}</h2>
     {#if !withheld && story !== null}
-      <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b> {aside}</p>
+      <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b>{sentenceGap()}{aside}</p>
     {/if}
   {:else if withheld}
     <p>{m.replay_result_later()}</p>

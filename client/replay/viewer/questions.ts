@@ -127,8 +127,10 @@ export class Suggester {
   /** Yields the list as it grows, and in between, so that its reader can stop the search. */
   async *suggest(move: number, veiled: boolean, cast: NamedCast): AsyncGenerator<readonly SideLine[]> {
     const found = new Map<string, SideLine>();
+    const now = this.#played.lines('all')[move]?.last ?? 0;
+    const revealsMore = ({ from, corrects = [] }: SideLine): boolean => veiled && Math.max(from, ...corrects) > now;
     for await (const line of this.#candidates(move, veiled)) {
-      const question = line && questionOf({ played: this.#played, line }, cast);
+      const question = line && !revealsMore(line) && questionOf({ played: this.#played, line }, cast);
       if (line && question && !found.has(question)) found.set(question, line);
       yield [...found.values()];
       if (found.size === OFFERED) return;

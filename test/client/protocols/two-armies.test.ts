@@ -86,7 +86,7 @@ test('a game against the bot is played from the desk, and ends with its verdict'
   await press('Attack');
   await model.rule({ type: 'end' });
   await screen.findAllByText('Decided');
-  await screen.findByText('You followed the rules.');
+  await screen.findAllByText('No mistakes got through');
 });
 
 test('the ending tells of a broken rule', async () => {
@@ -137,9 +137,10 @@ test('a stored game opens at its replay address, and plays to the end', async ()
   cleanup();
   render(ReplayPage, { context: rootContext(offered) });
   const slider = await screen.findByRole<HTMLInputElement>('slider');
-  await fireEvent.click(await screen.findByRole('tab', { name: 'Verdict' }));
-  await fireEvent.keyDown(window, { key: 'Home' });
+  await fireEvent.click(await screen.findByRole('button', { name: 'Verdict' }));
   await screen.findAllByText('1 mistake');
+  await fireEvent(screen.getByRole('dialog'), new Event('close'));
+  await fireEvent.keyDown(window, { key: 'Home' });
   await fireEvent.keyDown(window, { key: 'End' });
   await vi.waitFor(() => expect(slider.value).toBe(slider.max));
 });

@@ -257,7 +257,7 @@ describe('one room in full', () => {
     expect(screen.getByRole('list', { name: 'Mistakes' }).textContent).toMatch(
       /^NP1 The officer sent accept letters without/,
     );
-    expect(screen.queryByRole('button', { name: /raid|Capture/i })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^(Raid|End raid|Capture)/ })).toBeNull();
     await fireEvent.click(button('Command the red army…'));
     await fireEvent.click(button(/^End raid on/));
     expect(await done(one, 'act')).toEqual({ type: 'recover', seat: 'A1' });

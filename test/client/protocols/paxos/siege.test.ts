@@ -29,7 +29,7 @@ test('Paxos holds against the red army, and falls to one broken rule', async () 
   await press('Lose', 'Deliver', 'Deliver', 'Deliver');
   expect(progress.isDone('paxos')).toBe(false);
   await press('Deliver');
-  expect(textOf('[data-seat=P3]')).toMatch(/#3\s07:00/);
+  expect(textOf('[data-round="3"] th')).toContain('07:00');
   expect(progress.isDone('paxos')).toBe(true);
   await press('Cheat');
   for (let letter = 0; letter < 2; letter += 1)

@@ -70,6 +70,16 @@ test('while the rest is hidden, no question is about a later move', async () => 
   expect(found.map(({ question }) => question).join()).not.toMatch(/#3|rules/);
 });
 
+test('nor does one give away a later hold, or a later mistake that shares the blame', async () => {
+  const mistaken = { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' };
+  const battle = await playBattle({ seed: 'b', seats: ['P1', 'P2', 'A1', 'A2', 'A3'], sets: true, mistaken });
+  const session = sessionOf(writeRecord(battle));
+  const lines = gameOf(session).lines('all');
+  const questionsAt = async (move) => (await offered(session, move, true)).map(({ question }) => question).join();
+  expect(await questionsAt(2)).not.toMatch(/sooner/);
+  expect(await questionsAt(lines.findIndex(({ fault }) => fault))).not.toMatch(/general 3 and general 2/);
+});
+
 test.each(seedsFrom(1, 12))(
   'every question of a random game has words, and a line that opens: seed %i',
   async (seed) => {

@@ -209,7 +209,8 @@ describe('an officer', () => {
   });
 
   test('who retries has the mistaken kind of move, the right kind and “Not yet”', () => {
-    const stamps = (game, ...types) => desk(game, { retry: { moves: types.map((type) => ({ type })) } }).stamps;
+    const stamps = (game, ...types) =>
+      desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })) } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
       ...['Propose 06:00', 'Propose 07:00', 'Ask again with #5', 'Not yet'],
     ]);
