@@ -32,7 +32,7 @@ async function withReplay(page, [role, file, ...traits], look) {
 test('a failed game opens straight in the replay, with no game server, until Ctrl+C @ci', async ({ page }) => {
   await withReplay(page, ['proposer', 'paxos.mjs', 'votes-one'], async () => {
     await expect(page.getByRole('heading', { name: 'Your program’s game' })).toBeVisible();
-    await expect(page.locator('.space-time svg').first()).toBeVisible();
+    await expect(page.locator('.desk .rounds')).toBeVisible();
   });
 });
 

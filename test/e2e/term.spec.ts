@@ -94,7 +94,7 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
     await instructor.tab('Marks');
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
     await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
-    await expect(cells('Ada')).toHaveText(['50', '100', '0 Absent', /^\d+ so far$/]);
+    await expect(cells('Ada')).toHaveText(['50', '100', '0 Absent', '50 so far']);
     await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
     await picture('gradebook', page);

@@ -32,12 +32,13 @@
   const { index } = $derived(session);
   let diagram = $state<{ inView: () => Viewport }>();
   let filter = $state.raw<Filter>(EVERYTHING);
-  let menu = $state<HTMLElement>();
+  let opener = $state<HTMLElement>();
 
   $effect(() => {
     if (!exports) return;
     exports = false;
-    menu?.showPopover();
+    // The press that asked for it would close it again.
+    setTimeout(() => opener?.click());
   });
 </script>
 
@@ -58,12 +59,13 @@
         class="button square"
         class:primary={filter.n !== null || filter.seat !== null}
         popovertarget={id}
+        bind:this={opener}
         aria-label={m.diagram_options()}
         title={m.diagram_options()}
       >
         <Icon name="filter" />
       </button>
-      <div class="menu floating" {id} popover bind:this={menu}>
+      <div class="menu floating" {id} popover>
         <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
         <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
       </div>

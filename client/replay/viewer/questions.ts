@@ -81,7 +81,7 @@ export function questionOf({ played, line }: Side, cast: NamedCast): string {
   }
   const seat = change && (change.type === 'crashed' ? change.seat : seatChangedBy(change));
   if (!seat) return m.had_on();
-  const ask = change.type === 'crashed' ? m.had_raid : 'world' in change && change.world ? m.had_rain : m.had_other;
+  const ask = change.type === 'crashed' ? m.had_raid : 'world' in change ? m.had_rain : m.had_other;
   return ask({ who: cast.label(seat) });
 }
 

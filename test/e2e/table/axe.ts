@@ -33,6 +33,13 @@ export async function violations(page: Page): Promise<readonly axeCore.Result[]>
     await page.evaluate(parseColorsOnce);
   }
   return page.evaluate(async () => {
+    // Stamps that have just changed are dimmed for a moment, while they can't be pressed.
+    const brief = document
+      .getAnimations()
+      .filter(
+        ({ playState, effect }) => playState === 'running' && Number(effect?.getComputedTiming().endTime) <= 1000,
+      );
+    await Promise.allSettled(brief.map(({ finished }) => finished));
     const run = async () => (await axe.run({ resultTypes: ['violations'] })).violations;
     const found = await run();
     const others = found.filter(({ id }) => id !== 'target-size');

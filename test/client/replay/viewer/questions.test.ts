@@ -23,7 +23,8 @@ async function offered(session, move, veiled = false) {
   const played = gameOf(session);
   const suggester = new Suggester(played, session.record, session.protocol.replay.analyser?.(played.setting));
   let lines = [];
-  for await (lines of suggester.suggest(Math.min(move, played.lines('all').length - 1), veiled, cast));
+  for await (const found of suggester.suggest(Math.min(move, played.lines('all').length - 1), veiled, cast))
+    lines = found;
   return lines.map((line) => ({ line, question: questionOf({ played, line }, cast), game: played.along(line) }));
 }
 

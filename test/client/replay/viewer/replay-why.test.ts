@@ -30,7 +30,7 @@ function press(name: RegExp | string, where: HTMLElement = document.body): void 
 }
 
 describe('verdict and why', () => {
-  test('what it names leads to where it happened, and stops the replay', async () => {
+  test('what it names leads to where it happened, and stops the replay', () => {
     const { head } = openDesk(exampleSession('story-stubborn'));
     press('Verdict');
     head.playing = true;

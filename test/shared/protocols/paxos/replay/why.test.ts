@@ -6,7 +6,7 @@ import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/ses
 import { repairedGame } from '../../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { exampleText } from '../../../../support/example-text.ts';
 import { randomGame } from '../../../../support/random-game.ts';
-import { seedsFrom, shareOf } from '../../../../support/seeds.ts';
+import { seedsFrom } from '../../../../support/seeds.ts';
 
 function example(name: string): SessionRecord {
   const read = readRecord(exampleText(name));
