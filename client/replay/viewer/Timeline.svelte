@@ -71,8 +71,12 @@
     font-size: var(--text-1);
     line-height: calc(var(--touch) - 1rem);
     text-align: center;
-    /* Words that don't fit wrap out of sight. */
     word-break: keep-all;
+  }
+  /* Words that don't fit wrap out of sight, even the first. */
+  li::before {
+    content: '';
+    display: inline-block;
   }
   .chosen,
   .known {

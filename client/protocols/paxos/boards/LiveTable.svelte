@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
   import { isInstance } from '../../../../shared/engine/replay/session-index.ts';
   import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
@@ -16,6 +17,8 @@
   /** The whole table of a game that is being watched. */
   let { watch, pinned }: WatchProps = $props();
 
+  const laptop = new MediaQuery('(min-width: 62rem)');
+
   const { armies } = $derived(watch.header);
   const generals = $derived(acceptorsOf(armies));
   const rows = $derived.by(() => {
@@ -31,7 +34,7 @@
 
 {#if rows !== null}
   <div class="table">
-    <Board far={generals} near={proposersOf(armies)} camp={pinned}>
+    <Board far={generals} near={proposersOf(armies)} camp={pinned} grand={laptop.current}>
       {#snippet table(room)}
         <RoundTable table={rows} {generals} {room} slack={60} matters={({ n }: Round) => n === rows.at(-1)?.n} />
       {/snippet}
