@@ -97,8 +97,8 @@ test('on a landscape phone, nothing covers a class question, the dashboard, a le
   const letter = option.locator('.letter');
   for (const colorScheme of ['dark', 'light'] as const) {
     await phone.emulateMedia({ forcedColors: 'active', colorScheme });
-    expect(await styleOf(letter, 'color')).toBe(await styleOf(phone.getByRole('heading', { level: 1 }), 'color'));
-    expect(await styleOf(letter, 'background-color')).toMatch(/^rgb\(/);
+    expect(await styleOf(letter, 'color')).toBe(await styleOf(option, 'color'));
+    expect(await styleOf(letter, 'color')).not.toBe(await styleOf(option, 'background-color'));
   }
   expect(await pinnedIn(phone.getByRole('main'))).toEqual([]);
 

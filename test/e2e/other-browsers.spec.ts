@@ -127,6 +127,9 @@ async function room(browser: DrivenBrowser, origin: string): Promise<void> {
 async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/replay`);
   await browser.click('a', /^Two officers at once/);
+  await browser.see('.question', /^What if/);
+  await check(browser, 'replay-board');
+  await browser.click('button', /^Diagram$/);
   await browser.click('button', /^Filter and export$/);
   await browser.see(':popover-open');
   await check(browser, 'replay');

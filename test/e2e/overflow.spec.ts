@@ -61,11 +61,12 @@ test('the judge, the library and a replay', async ({ page }) => {
   await expect(opened).toBeVisible();
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
-  await expect(page.getByRole('tab').first()).toBeVisible();
-  for (const tab of await page.getByRole('tab').all()) {
-    await tab.click();
-    await unfold(page);
-    await fits(page, `replay, ${await tab.textContent()}`);
+  await expect(page.locator('.question').first()).toBeVisible();
+  await fits(page, 'replay');
+  for (const control of ['.question', '.choices .plain', '.helm [aria-pressed=false]']) {
+    await page.locator(control).first().click();
+    await expect(page.locator('.waiting-note')).toHaveCount(0);
+    await fits(page, `replay, ${control}`);
   }
 });
 

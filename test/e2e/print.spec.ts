@@ -103,7 +103,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       await page.locator('.helm [aria-pressed]').nth(2).click();
       await expect(page.locator('.diagram')).toBeVisible();
       await onPaper(page);
-      for (const part of ['.result h2', '.board', '.moves ol', '.charge >> nth=0'])
+      for (const part of ['.result h2', '.game', '.moves ol', '.charge >> nth=0'])
         await expect(page.locator(part)).toBeVisible();
       await expect(page.getByRole('slider')).toHaveCount(0);
       const { x = -1, width = 0 } = (await page.locator('.space-time svg').first().boundingBox()) ?? {};

@@ -28,7 +28,7 @@
 </script>
 
 <div class="pictures">
-  {#if shown !== 'diagram' || whole === null}<div class="board"><PositionBoard {position} {analysis} /></div>{/if}
+  {#if shown !== 'diagram' || whole === null}<div class="field"><PositionBoard {position} {analysis} /></div>{/if}
   {#if shown !== 'board' && whole !== null}
     <div class="chart">
       <Later part={() => import('./DiagramPanel.svelte')}>
@@ -54,18 +54,18 @@
     flex: 4;
     min-width: 0;
   }
-  .board {
+  .field {
     flex: 5;
     overflow: auto;
   }
-  .board + .chart {
+  .field + .chart {
     border-left: 1px solid var(--edge);
   }
   @media print {
     .pictures {
       display: block;
     }
-    .board {
+    .field {
       height: 28rem;
     }
   }

@@ -165,6 +165,9 @@
   /* The options stay above the plan's bar. */
   .position {
     height: max(24rem, 100dvh - 21.5rem);
+    /* Its content is scaled down, and mustn't widen the card. */
+    width: 0;
+    min-width: 100%;
   }
   label {
     display: flex;
