@@ -192,5 +192,5 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
   await first.button('What if the rule had been kept?').click();
   await expect(dawnOn(first.page)).toContainText('Then no second attack time is chosen.');
   await third.button('Replay the game').click();
-  await expect(third.page.getByText(/^Had Olga proposed 07:00, as the rules required/).first()).toBeVisible();
+  await expect(third.button(/^What if Olga had proposed #3.07:00/)).toBeVisible();
 });
