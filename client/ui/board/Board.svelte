@@ -138,7 +138,17 @@
     </Landscape>
     {#each letters as flight (flight.key)}
       {@const { x, y } = pointOn(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
-      <div class="letter" style:left="{x}px" style:top="{y}px">{@render letter?.(flight)}</div>
+      {@const start = pointOn(layout, flight.from, flight.to, 0)}
+      <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
+      <div
+        class="letter"
+        style:left="{x}px"
+        style:top="{y}px"
+        style:--from-x="{start.x - x}px"
+        style:--from-y="{start.y - y}px"
+      >
+        {@render letter?.(flight)}
+      </div>
     {/each}
     <div class="over" class:queued={queue}>
       {#if table}
