@@ -6,7 +6,8 @@
   import type { Analysis } from './analysis.svelte.ts';
   import Caption from './Caption.svelte';
   import type { Position } from './position.svelte.ts';
-  import { letterQuestion, questionOf, Suggester, type Fate } from './questions.ts';
+  import { letterQuestion, questionOf, type Fate } from './questions.ts';
+  import { Suggester } from './suggester.ts';
 
   /** The caption, and under it the questions that lead into a side line, or the ways on and out of one. */
   interface Props {

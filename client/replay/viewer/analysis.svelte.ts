@@ -13,7 +13,8 @@ import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
 import { stampsOf } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
-import { answerTo, questionOf, type Engine } from './questions.ts';
+import { questionOf } from './questions.ts';
+import { answerTo, type Engine } from './suggester.ts';
 
 /** What plays a protocol's side lines. It has the engine, so it loads once the picture is up. */
 export interface Analyser extends Engine {

@@ -2,7 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { questionOf, Suggester } from '../../../../client/replay/viewer/questions.ts';
+import { questionOf } from '../../../../client/replay/viewer/questions.ts';
+import { Suggester } from '../../../../client/replay/viewer/suggester.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { randomGame } from '../../../support/random-game.ts';

@@ -12,7 +12,7 @@ import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts'
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Alternative } from '../../../../replay/viewer/questions.ts';
+import type { Alternative } from '../../../../replay/viewer/suggester.ts';
 import { letterLabel } from '../../words/letters.ts';
 
 interface Choice {

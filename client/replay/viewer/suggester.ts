@@ -1,0 +1,137 @@
+/** Answers "What if?" by playing a game out, and finds the questions that are worth asking. */
+import type { GameEvent } from '../../../shared/engine/game/events.ts';
+import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
+import { causesIn } from '../../../shared/engine/replay/account.ts';
+import {
+  recordOfLine,
+  sharedBy,
+  sideLineOf,
+  type Action,
+  type SideLine,
+} from '../../../shared/engine/replay/side-line.ts';
+import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
+import type { NamedCast } from '../../ui/words/named-cast.ts';
+import type { ReplayedGame } from './game.svelte.ts';
+import type { MoveLine } from './moves.ts';
+import { questionOf } from './questions.ts';
+
+/** An action in place of what happened after an event. */
+export interface Alternative {
+  readonly after: number;
+  readonly action: Action;
+}
+
+/** What it takes to answer a question. */
+export interface Engine {
+  /** The game's events after an action at the event `seq`, or why it is impossible. */
+  playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
+  /** What could have gone otherwise in the move that consists of these events. */
+  alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[];
+  /** What two games must share to have the same result, wherever each of them stops. */
+  gist(record: SessionRecord): string;
+}
+
+/** The events of a game in which one thing goes otherwise, and correct players take it from there. */
+export function answerTo(
+  analyser: Engine,
+  record: SessionRecord,
+  after: number,
+  action: Action | null,
+): readonly RecordEvent[] | (() => string) {
+  const events = action === null ? record.events.slice(0, after) : analyser.playOn(record, after, action);
+  if (typeof events === 'function') return events;
+  const like = { events: record.events, from: sharedBy(record.events, events) };
+  return analyser.playOn({ ...record, events }, Infinity, { type: 'finish', like });
+}
+
+interface Trial {
+  readonly line: SideLine;
+  /** The change itself, and not only the correct play after it, leads to another result. */
+  readonly matters: boolean;
+  /** Two of a kind would teach the same. */
+  readonly kind: string;
+}
+
+/** How many questions to offer, and how many moves to look through for them. */
+const [OFFERED, SEARCHED] = [3, 24];
+/** Each question is tried by playing the game out, which would hold up the page in a game of more events. */
+const LONGEST = 1000;
+
+/** Finds questions about a game as played, by trying them. */
+export class Suggester {
+  readonly #played: ReplayedGame;
+  readonly #record: SessionRecord;
+  readonly #analyser: Lazy<Engine> | undefined;
+  readonly #trials = new Map<MoveLine, readonly Trial[]>();
+
+  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<Engine> | undefined) {
+    this.#played = played;
+    this.#record = record;
+    this.#analyser = record.events.length <= LONGEST ? analyser : undefined;
+  }
+
+  /** Yields the list as it grows, and in between, so that its reader can stop the search. */
+  async *suggest(move: number, veiled: boolean, cast: NamedCast): AsyncGenerator<readonly SideLine[]> {
+    const found = new Map<string, SideLine>();
+    const now = this.#played.lines('all')[move]?.last ?? 0;
+    const revealsMore = ({ from, corrects = [] }: SideLine): boolean => veiled && Math.max(from, ...corrects) > now;
+    for await (const line of this.#candidates(move, veiled)) {
+      const question = line && !revealsMore(line) && questionOf({ played: this.#played, line }, cast);
+      if (line && question && !found.has(question)) found.set(question, line);
+      yield [...found.values()];
+      if (found.size === OFFERED) return;
+    }
+  }
+
+  /**
+   * A mistake's correction comes first, then the best about the move on screen, and then the nearest that change the result.
+   * A `veiled` reader mustn't learn which those are, and gets the latest moves' questions.
+   */
+  async *#candidates(move: number, veiled: boolean): AsyncGenerator<SideLine | null> {
+    const { account } = this.#played;
+    const lines = this.#played.lines('all');
+    const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : causesIn(account)[0]);
+    const analyser = await this.#analyser?.load().catch(() => undefined);
+    yield fault ? this.#correction(fault.seq, analyser) : null;
+    if (analyser === undefined) return;
+    // Turning points are the likeliest to matter.
+    const distance = (i: number): number => Math.abs(i - move) / (!veiled && lines[i]?.stops.length ? 4 : 1);
+    const nearest = [...lines.keys()].filter((i) => !veiled || i <= move).sort((a, b) => distance(a) - distance(b));
+    const [kinds, spare] = [new Set<string>(), [] as Trial[]];
+    for (const line of nearest.slice(0, SEARCHED).flatMap((i) => lines[i] ?? [])) {
+      if (!this.#trials.has(line)) yield await new Promise<null>((resolve) => setTimeout(resolve, 0, null));
+      const trials = this.#trials.get(line) ?? this.#try(line, analyser);
+      const isOwnOnly = line === lines[move] && !trials.some(({ matters }) => matters);
+      for (const [i, trial] of trials.entries()) {
+        if (veiled || (trial.matters && !kinds.has(trial.kind)) || (isOwnOnly && i === 0)) yield trial.line;
+        else spare.push(trial);
+        if (trial.matters) kinds.add(trial.kind);
+      }
+    }
+    yield* spare.sort((a, b) => Number(b.matters) - Number(a.matters)).map(({ line }) => line);
+  }
+
+  /** A battle ends as soon as the armies part, so the corrected one may still have to be finished. */
+  #correction(mistake: number, analyser: Engine | undefined): SideLine | null {
+    const line = this.#played.correctionOf(mistake);
+    const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });
+    return Array.isArray(events) ? { ...line, ...sideLineOf(this.#record, events) } : line;
+  }
+
+  #try(move: MoveLine, analyser: Engine): readonly Trial[] {
+    const record = this.#record;
+    const play = (after: number, action: Action | null) => {
+      const events = answerTo(analyser, record, after, action);
+      return typeof events === 'function' ? null : { events, gist: analyser.gist({ ...record, events }) };
+    };
+    let usual: readonly (string | undefined)[] | undefined;
+    const trials = analyser.alternatives(record, move.events).flatMap(({ after, action }): Trial[] => {
+      const { events, gist } = play(after, action) ?? {};
+      if (events === undefined) return [];
+      usual ??= [analyser.gist(record), play(move.last, null)?.gist];
+      return [{ line: sideLineOf(record, events), kind: `${action.type} ${gist}`, matters: !usual.includes(gist) }];
+    });
+    this.#trials.set(move, trials);
+    return trials;
+  }
+}
