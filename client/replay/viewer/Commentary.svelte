@@ -62,6 +62,11 @@
     if (!root.contains(document.activeElement)) root.focus({ preventScroll: true });
     if (!analysis.game.isOpen) scrollTo({ top: 0 });
   };
+
+  /** This button takes a question's place, so the second half of a double press would undo the first. */
+  function leave({ detail }: MouseEvent): void {
+    if (detail < 2) void pressing(() => analysis.leave())();
+  }
 </script>
 
 <div class="commentary no-outline" role="group" aria-label={m.why_comment()} tabindex="-1" bind:this={root}>
@@ -80,7 +85,7 @@
       {#if game.isOpen && onmoves}
         <button class="button" onclick={pressing(() => analysis.finish())}>{m.line_finish()}</button>
       {/if}
-      {#if !isEmptyBoard}<button class="button" onclick={pressing(() => analysis.leave())}>
+      {#if !isEmptyBoard}<button class="button" onclick={leave}>
           {m.line_leave()}
         </button>{/if}
       {#if analysis.canUndo && (game.isOpen || isEmptyBoard)}

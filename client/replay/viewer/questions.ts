@@ -10,9 +10,10 @@ import type { ReplayedGame, Side } from './game.svelte.ts';
 
 export type Fate = 'deliver' | 'capture' | 'copy';
 
-export function letterQuestion(fate: Fate, letter: Letter, { session }: ReplayedGame, cast: NamedCast): string {
-  const { words } = session.protocol;
-  const ask = { deliver: m.had_deliver, capture: m.had_capture, copy: m.had_copy }[fate];
+export function letterQuestion(fate: Fate, letter: Letter, game: ReplayedGame, cast: NamedCast): string {
+  const { words } = game.session.protocol;
+  const arrives = game.track('all').events.some((one) => one.type === 'delivered' && one.letter === letter.id);
+  const ask = { deliver: arrives ? m.had_deliver : m.had_arrive, capture: m.had_capture, copy: m.had_copy }[fate];
   // What a reply reports would make the question too long, and its sender tells it apart.
   const parties = partiesTo(letter, words, cast);
   return ask({

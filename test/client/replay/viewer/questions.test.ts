@@ -8,7 +8,7 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { cleanup, screen, within } from '../../support/render.ts';
+import { cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { exampleSession, gameOf, openDesk, pressButton, sessionOf } from '../../support/replays.ts';
 
 const crossing = exampleSession('story-crossing');
@@ -78,8 +78,20 @@ test('nor does one give away a later hold, or a later mistake that shares the bl
   const session = sessionOf(writeRecord(battle));
   const lines = gameOf(session).lines('all');
   const questionsAt = async (move) => (await offered(session, move, true)).map(({ question }) => question).join();
-  expect(await questionsAt(2)).not.toMatch(/sooner/);
+  expect(await questionsAt(2)).not.toMatch(/had reached/);
   expect(await questionsAt(lines.findIndex(({ fault }) => fault))).not.toMatch(/general 3 and general 2/);
+});
+
+test('a letter that never arrived isn’t said to arrive sooner', async () => {
+  const [{ question }] = await offered(crossing, 4);
+  expect(question).toBe('What if “prepare #1” had reached general 3?');
+});
+
+test('a double press on a question stays in its side line', async () => {
+  openDesk(exampleSession('story-stubborn'), { at: 48 });
+  await pressButton(/^What if officer 1 had proposed/);
+  await fireEvent.click(await screen.findByRole('button', { name: 'Back to the game as played' }), { detail: 2 });
+  expect(document.querySelector('.sideline')).not.toBeNull();
 });
 
 test.each(seedsFrom(1, 12))(
