@@ -63,7 +63,7 @@
     --text-2: min(2.8vh, 1.6vw);
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 6fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
     gap: 2vw;
     min-height: 0;
   }

@@ -18,7 +18,7 @@
     analysis?: Analysis | undefined;
     /** A tap delivers a letter, as in a puzzle, instead of offering its fates. */
     tapDelivers?: boolean;
-    /** Nothing on it can be pressed. */
+    /** Nothing on it can be pressed or scrolled, so it shows only the newest letters. */
     still?: boolean;
   }
   let { position, analysis, tapDelivers = false, still = false }: Props = $props();
@@ -32,6 +32,8 @@
   /** A player sends the letters of one move together, and never sees only the first of them gone. */
   const shown = $derived(Math.max(seq, position.line?.last ?? 0));
   const moment = $derived(index === null ? seq : endOfMove(index, shown));
+
+  const underWay = $derived(battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []);
 
   /** On a player's table, a seat is the vanguard's for as long as the letter in hand from it is. */
   function isVanguards(seat: Seat): boolean {
@@ -90,7 +92,7 @@
   <GameBoard
     setting={game.setting}
     standing={(seat) => standings?.(seat, seq) ?? null}
-    letters={battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []}
+    letters={still ? underWay.slice(0, game.setting.armies) : underWay}
     {down}
     {battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
