@@ -122,10 +122,11 @@
     {@const { view } = model}
     <WithProtocol of={named}><PlayPage {model} {view} /></WithProtocol>
     {@const { play } = model}
-    {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || play.view.cue?.task === 'ask')}
+    {@const isDue = play?.view.cue?.task === 'ask'}
+    {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || isDue)}
       {#key play}
-        <WithProtocol of={named} full>
-          <Later part={() => import('../learning/lessons/SceneQuestion.svelte')}>
+        <WithProtocol of={named} full quiet={!isDue}>
+          <Later part={() => import('../learning/lessons/SceneQuestion.svelte')} quiet={!isDue}>
             {#snippet children(SceneQuestion)}
               <SceneQuestion {model} {play} bind:open={asking} />
             {/snippet}

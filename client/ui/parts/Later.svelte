@@ -7,11 +7,13 @@
   /** Loads a component when it is first shown. Most visitors of a page never see it. */
   interface Props {
     part: () => Promise<{ readonly default: Part }>;
+    /** The page can be used without this part, so nothing stands in for it while it loads. */
+    quiet?: boolean;
     /** Called once the component is shown. */
     onshown?: () => void;
     children?: Snippet<[Part]>;
   }
-  let { part, onshown, children }: Props = $props();
+  let { part, quiet = false, onshown, children }: Props = $props();
 
   let asked = $state.raw(untrack(() => part()));
 
@@ -24,7 +26,9 @@
 </script>
 
 {#await asked}
-  <p class="muted waiting-note" role="status">{downloads.areInterrupted ? m.part_late() : m.part_coming()}</p>
+  {#if !quiet}
+    <p class="muted waiting-note" role="status">{downloads.areInterrupted ? m.part_late() : m.part_coming()}</p>
+  {/if}
 {:then { default: here }}
   {@render children?.(here)}
 {:catch}

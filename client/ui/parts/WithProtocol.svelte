@@ -10,9 +10,11 @@
     of: Named;
     /** Without it, only what a game needs is loaded. */
     full?: Full;
+    /** See Later.svelte. */
+    quiet?: boolean;
     children: Snippet<[Full extends true ? PageProtocol : TableProtocol]>;
   }
-  let { of, full, children }: Props = $props();
+  let { of, full, quiet = false, children }: Props = $props();
 
   const protocols = playableProtocols();
   const offered = $derived(protocolIn(protocols, of));
@@ -21,7 +23,7 @@
 
 {#key lazy}
   {#if lazy.value === undefined}
-    <Later part={async () => ({ default: await lazy.load() })} />
+    <Later part={async () => ({ default: await lazy.load() })} {quiet} />
   {:else}
     <ProtocolScope table={lazy.value} full={full === true ? offered.full.value : undefined}>
       <!-- eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- The compiler needs it: `full` chose the bundle. -->

@@ -309,7 +309,7 @@
   {more}
 >
   {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
-    <Later part={() => import('./PseudocodeLine.svelte')}>
+    <Later part={() => import('./PseudocodeLine.svelte')} quiet>
       {#snippet children(Line)}
         <Line {play} due={letter === null ? step.move : dutifully(play.view, letter)} decisions={here.decisions} />
       {/snippet}

@@ -10,9 +10,9 @@ import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { canTap, page, prompt, tap } from '../../support/desk.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { lessonRoom, lessonView } from '../../support/lessons.ts';
-import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
+import { render, cleanup, fireEvent, screen, within, OFFERED } from '../../support/render.ts';
 import { tick } from 'svelte';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import LessonQuestion from '../../../../client/compat/lessons/LessonQuestion.svelte';
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import released from '../../../shared/learning/lessons/version-1/one-after-another.json' with { type: 'json' };
@@ -57,6 +57,18 @@ const prepared: PlayerEvent = {
 };
 
 describe('the table of a lesson', () => {
+  test('shows no loading note under the seat while the scene’s questions load', async () => {
+    const { full } = OFFERED[0];
+    const spies = [
+      vi.spyOn(full, 'value', 'get').mockReturnValue(undefined),
+      vi.spyOn(full, 'load').mockReturnValue(new Promise(() => undefined)),
+    ];
+    onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+    await sit(lessonView(guided));
+    expect(document.querySelector('.seat')).not.toBeNull();
+    expect(document.querySelector('.waiting-note')).toBeNull();
+  });
+
   test('a part’s cue goes before everything else', async () => {
     const part: PartView = {
       cues: [{ when: null, do: { type: 'prepare', to: ['A2'], n: 5 } }],
