@@ -71,7 +71,7 @@ test.describe('by keyboard', () => {
     await page.keyboard.press('Enter');
     await page.waitForURL(/\/room\//);
     await keys.press('Settings');
-    await keys.choose('Help level', 'Guided');
+    await keys.choose('Referee', 'Blocks');
     await keys.press('Sit here: general 1');
     await keys.press('Start the battle');
     await new Person(page, 'Wu').atTable('A1');

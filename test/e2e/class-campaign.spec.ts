@@ -109,7 +109,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
     .click();
   await page.getByText('No clock', { exact: true }).click();
   await look(page, 'march', 'pace');
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await instructor.jumpTo('Nights');
   const card = page.getByRole('listitem', { name: 'Room 1' });
   await expect(card).toContainText('of 4 forts');

@@ -95,7 +95,7 @@ test.describe('on a phone', () => {
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');
     await planOneGame(page);
-    const strip = instructor.plan.getByRole('button', { name: /Class plan$/ });
+    const strip = instructor.plan.getByRole('button', { name: /Agenda$/ });
     await strip.tap();
     await expect(instructor.plan.getByRole('listitem')).toHaveCount(3);
     await strip.tap();

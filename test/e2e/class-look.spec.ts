@@ -194,7 +194,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   const strip = page.locator('.strip');
   await strip.click();
   await lookAround(page, 'class-plan-unfolded', LOOKS);
-  await press(page, /^(Edit plan|修改计划)$/);
+  await press(page, /^(Edit agenda|修改教案)$/);
   await lookAround(page, 'class-plan-editor', LOOKS);
   await page.keyboard.press('Escape');
   await strip.click();

@@ -146,7 +146,7 @@ for (const locale of variantsFor('longest plan', ['en-US', 'zh-CN'])) {
     await page.goto('/');
     await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
     await page.getByRole('button', { name: /90 (min|分钟)/ }).click();
-    await page.getByRole('button', { name: /^(Read the plan|查看教案)$/ }).click();
+    await page.getByRole('button', { name: /^(Read the agenda|查看教案)$/ }).click();
     await expect(page.getByRole('dialog')).toContainText('85–90');
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('tablist')).toBeHidden();

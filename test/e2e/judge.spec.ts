@@ -11,7 +11,7 @@ test('a dropped record is judged in words, and has one card @ci', async ({ page 
     return data;
   }, FATAL);
   await page.dispatchEvent('h1', 'drop', { dataTransfer: carried });
-  await expect(page.getByRole('listitem')).toContainText(/fatal.jsonl.*Consensus broken: .* were both chosen/s);
+  await expect(page.getByRole('listitem')).toContainText(/fatal.jsonl.*Agreement broken: .* were both chosen/s);
   await expect(page.getByRole('link', { name: 'Replay: fatal.jsonl' })).toBeFocused();
 });
 

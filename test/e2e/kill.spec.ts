@@ -72,7 +72,7 @@ test('a game reaches consensus although its server is killed twice, and no lette
   const people = await sixPeople(browser, { baseURL: server.origin });
   // A host's script makes the cunning red army stand down, so one round is enough.
   const script = [{ match: { from: 'P2' }, do: 'capture' }];
-  const table = await sitDown(people, { level: 'Exam', walk: '1–2 s', script });
+  const table = await sitDown(people, { level: 'Silent', walk: '1–2 s', script });
   const officer = table.at('P1');
   await ask(officer, 1);
   // Two messengers are still walking.

@@ -70,12 +70,12 @@ test('an own lesson, from a faulty file to the rooms of a class @picture', async
   await page.waitForURL(/\/desk\//);
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
   await planOneGame(page);
-  await page.getByRole('button', { name: 'Edit plan', exact: true }).click();
+  await page.getByRole('button', { name: 'Edit agenda', exact: true }).click();
   await page.getByRole('button', { name: /^2\. Everyone plays/ }).click();
   await page.getByRole('heading', { name: 'Lessons saved in this class' }).click();
   await page.getByRole('button', { name: 'Save to class: Our own lesson' }).click();
   await page.getByLabel('What everyone plays').selectOption({ label: 'Our own lesson' });
-  await page.getByRole('button', { name: 'Save plan' }).click();
+  await page.getByRole('button', { name: 'Save agenda' }).click();
 
   const student = new LiveStudent(baseURL ?? '', 'Ann');
   expect(await student.attend(code, 'Ann')).toMatchObject({ ok: true });

@@ -49,13 +49,13 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   test.slow();
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
-  const editor = page.getByRole('dialog', { name: 'Edit plan' });
+  const editor = page.getByRole('dialog', { name: 'Edit agenda' });
   await instructor.editPlan();
   await addMaterial(editor);
   const saved = page.waitForEvent('download');
   await instructor.button('Save to a file').click();
   const file = await (await saved).path();
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await expect(editor).toBeHidden();
 
   const { page: phone } = await attend(browser, instructor.code, 'Ada', { viewport: PHONE });
@@ -130,8 +130,8 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await instructor.openClass();
   await instructor.editPlan();
   await editor.locator('input[type=file]').setInputFiles(file);
-  await expect(editor).toContainText('This is the file’s plan');
-  await instructor.button('Save plan').click();
+  await expect(editor).toContainText('This is the file’s agenda');
+  await instructor.button('Save agenda').click();
   await expect(instructor.plan.getByRole('listitem')).toContainText(STEPS);
   await instructor.next('Show your slides').click();
   await expect(page.getByRole('note').getByText('Draw two circles.')).toBeVisible();

@@ -33,7 +33,7 @@ test('a night that ended while a guest was away is saved, and its replay leads b
 
   await page.goto('/replay');
   await expect(page.getByRole('heading', { name: 'Today, with Bartholomew' })).toBeVisible();
-  await page.getByRole('link', { name: /^Replay: Night 1: Rival plans/ }).click();
+  await page.getByRole('link', { name: /^Replay: Night 1: Rival officers/ }).click();
   await page.waitForURL(/\/replay\/./);
   await page.reload();
   await expect(page.getByLabel('View as')).toContainText('Bartholomew');

@@ -46,8 +46,8 @@ test('a rehearsal has its own students and says what it is, and the projector fo
   await expect(page).toHaveURL(`/desk/${real}`);
   await expect(page.getByText('The editor has changes that you haven’t saved.').first()).toBeVisible();
   await instructor.editPlan();
-  await instructor.button('Save plan').click();
-  await instructor.button('Read the plan').click();
+  await instructor.button('Save agenda').click();
+  await instructor.button('Read the agenda').click();
   await expect(page.getByRole('dialog')).toContainText('Open the windows.');
   await page.keyboard.press('Escape');
   await expect(instructor.button(/^Rehearse$/)).toBeVisible();

@@ -14,7 +14,7 @@ const file = (name: string) => ({
 test('records of both protocols are judged together, and a blocked game is replayed and stored', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('two-phase-commit/blocked-after-commit'), file('story-stubborn')]);
-  await expect(page.locator('li.game', { hasText: 'stubborn' })).toContainText('Consensus broken');
+  await expect(page.locator('li.game', { hasText: 'stubborn' })).toContainText('Agreement broken');
   const blocked = page.locator('li.game', { hasText: 'blocked-after' });
   await expect(blocked).toContainText('Two-phase commit');
   await blocked.getByRole('link').click();

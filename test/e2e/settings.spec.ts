@@ -22,9 +22,9 @@ test.describe('language', () => {
       await page.goto('/judge');
       await page.setInputFiles('input[type=file]', 'examples/story-stubborn.jsonl');
       const card = page.getByRole('listitem');
-      await expect(card).toContainText('共识被破坏');
+      await expect(card).toContainText('一致性被破坏');
       await page.getByRole('button', { name: 'English' }).click();
-      await expect(card).toContainText('Consensus broken');
+      await expect(card).toContainText('Agreement broken');
     });
   });
 });

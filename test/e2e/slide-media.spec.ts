@@ -50,7 +50,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   const fetched = [];
   page.on('request', (request) => fetched.push(request.url()));
   const instructor = await instructorAt(page);
-  const editor = page.getByRole('dialog', { name: 'Edit plan' });
+  const editor = page.getByRole('dialog', { name: 'Edit agenda' });
   await instructor.editPlan();
   await instructor.button('Add a step').click();
   await editor.getByRole('button', { name: /^Your slides/ }).click();
@@ -111,10 +111,10 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   if (await slide.isHidden()) await step.click();
   await slide.evaluate(pastePhoto);
   await expect(editor.getByLabel('Describe the picture')).toBeVisible();
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await expect(editor.getByRole('alert')).toContainText('description first');
   await editor.getByLabel('Describe the picture').fill('Not yet inserted');
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await expect(editor).toBeHidden();
   await instructor.editPlan();
   await step.click();

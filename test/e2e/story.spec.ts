@@ -118,7 +118,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
 test('the story’s first scene: one officer after the other, to consensus', async ({ browser }) => {
   // In the story, each officer finds out alone.
   const script = [{ match: { kind: 'announce' }, do: 'capture' }] as const;
-  const table = await sitDown(await sixPeople(browser), { level: 'Exam', script });
+  const table = await sitDown(await sixPeople(browser), { level: 'Silent', script });
   const [first, second] = [table.at('P1'), table.at('P2')];
   const generals = ALL.map(table.at);
   await ask(first, 1);
@@ -150,7 +150,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
 test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame', async ({
   browser,
 }) => {
-  const table = await sitDown(await sixPeople(browser), { level: 'Coached', script: CAPTURES });
+  const table = await sitDown(await sixPeople(browser), { level: 'Warns', script: CAPTURES });
   const [first, second] = [table.at('P1'), table.at('P2')];
   const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];
   await ask(first, 1);

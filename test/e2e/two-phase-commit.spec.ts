@@ -74,7 +74,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
     ['Armies', '2 armies'],
     ['Messenger travel time', 'Instant'],
     ['Who is ready', 'Every army'],
-    ['Help level', 'Coached'],
+    ['Referee', 'Warns'],
   ]) {
     await page.getByRole('group', { name: group }).getByText(option, { exact: true }).click();
   }

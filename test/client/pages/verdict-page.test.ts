@@ -57,7 +57,7 @@ async function giveRecord(line: FakeLine, record = text): Promise<void> {
   await line.flush();
 }
 
-const HEADLINE = 'Consensus broken: 07:00 and 06:00 were both chosen';
+const HEADLINE = 'Agreement broken: 07:00 and 06:00 were both chosen';
 const result = () => screen.queryByRole('heading', { name: HEADLINE });
 const film = () => screen.queryByRole('region', { name: 'Dawn' });
 const caption = () => film()?.querySelector('.caption')?.textContent.trim();

@@ -43,7 +43,7 @@ export class Instructor extends Person {
 
   /** The bar along the bottom of Teach. A new class has none until it has begun or has a plan of its own. */
   get plan(): Locator {
-    return this.page.getByRole('region', { name: 'Class plan' });
+    return this.page.getByRole('region', { name: 'Agenda' });
   }
 
   /** The button that leads on, once it says this: the bar's Next, or a new class's offer to teach its prepared plan. */

@@ -24,7 +24,7 @@ export interface Table {
 }
 
 export interface TableSettings {
-  readonly level: 'Guided' | 'Coached' | 'Exam';
+  readonly level: 'Blocks' | 'Warns' | 'Silent';
   readonly walk?: 'Instant' | '1–2 s';
   readonly script?: readonly ScriptLine[];
 }
@@ -108,7 +108,7 @@ export async function sitDown(people: People, { level, walk = 'Instant', script 
 async function settle(host: Person, level: string, walk: string, script: readonly ScriptLine[]): Promise<void> {
   const { page } = host;
   await page.getByText('Settings', { exact: true }).click();
-  await page.getByRole('group', { name: 'Help level' }).getByText(level, { exact: true }).click();
+  await page.getByRole('group', { name: 'Referee' }).getByText(level, { exact: true }).click();
   await page.getByRole('group', { name: 'Messenger travel time' }).getByText(walk, { exact: true }).click();
   if (script.length > 0) await useScript(host, script);
 }

@@ -27,7 +27,9 @@
   const played = $derived(protocolIn(protocols, draft.campaign ?? draft.settings));
   /** A campaign and the story set their own level of help. */
   const isPlotted = $derived(draft.campaign !== null || draft.settings.story !== undefined);
-  const level = $derived(isPlotted ? [] : [messageFor(`lobby_level_${draft.settings.level}`)]);
+  const level = $derived(
+    isPlotted ? [] : [m.lobby_level_set({ level: messageFor(`lobby_level_${draft.settings.level}`) })],
+  );
 </script>
 
 {#if isFree || played === subject}

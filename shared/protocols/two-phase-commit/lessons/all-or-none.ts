@@ -13,7 +13,7 @@ export const allOrNone: Lesson = {
   before: [
     text(
       'This attack needs all three armies. An army that isn’t ready says no and goes home.',
-      '这一仗三支军队缺一不可。没准备好的军队会回 no，然后撤兵。',
+      '这次进攻三支军队缺一不可。没准备好的军队会回 no，然后撤兵。',
     ),
     text(
       'You are the officer. Ask the generals, then decide for everyone: commit (attack) or abort (go home).',

@@ -49,15 +49,15 @@ test('the top bar says who is online', async () => {
 
 test('a class without a name leads to Settings, where a live meeting offers the way back', async () => {
   await enter();
-  expect(screen.queryByRole('region', { name: 'Class plan' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Agenda' })).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Name this class' }));
   await screen.findByLabelText('Class name');
   expect(screen.queryByRole('button', { name: /is live/ })).toBeNull();
   line.send('class', { ...EMPTY, agenda: agenda({ at: 1, elapsed: 0 }) });
   await line.flush();
-  expect(screen.queryByRole('region', { name: 'Class plan' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Agenda' })).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Meeting 1 is live · Return' }));
-  await screen.findByRole('region', { name: 'Class plan' });
+  await screen.findByRole('region', { name: 'Agenda' });
 });
 
 test('a server that cannot write, and no connection, are said', async () => {

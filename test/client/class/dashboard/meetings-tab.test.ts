@@ -89,14 +89,14 @@ test.each([
   ['begun and ended', [next(1), next(2)]],
 ])('two colleagues’ edits both survive when the meeting is %s meanwhile', async (_, meanwhile) => {
   const { teach, stored } = await open('a', [add('a'), add('b')]);
-  await press('Edit plan');
+  await press('Edit agenda');
   await press(/^2\W+Briefing/);
   await type(/^Title/, 'Mine');
   const theirs = STEPS.with(2, { ...STEPS[2], title: 'Theirs' });
   await teach({ type: 'set-steps', meeting: 'a', steps: theirs });
   await soon(() => screen.getByRole('button', { name: /^3\W+Theirs/ }));
   for (const command of meanwhile) expect(await teach(command)).toBeNull();
-  await press('Save plan');
+  await press('Save agenda');
   await soon(() => expect(screen.queryByRole('dialog')).toBeNull());
   expect(stored('a')).toMatchObject({ topic: 'a', steps: theirs.with(1, { ...STEPS[1], title: 'Mine' }) });
   expect(stored('b').steps).toEqual(STEPS);
@@ -115,7 +115,7 @@ test('a topic that a colleague has just changed is replaced only on purpose', as
 
 test('a new step goes before the exit ticket', async () => {
   await open('a', [add('a')]);
-  await press('Edit plan');
+  await press('Edit agenda');
   await press('Add a step');
   await press(/^Vote/);
   expect(screen.getByRole('button', { name: /^7\W+Exit ticket/ })).toBeTruthy();
@@ -124,7 +124,7 @@ test('a new step goes before the exit ticket', async () => {
 test('a meeting keeps its length through changes of protocol, and says when it can’t', async () => {
   const { stored } = await open('a', [add('a', 'paxos', withIds(PLANS[90]))]);
   await fireEvent.change(await field('Protocol of this meeting'), { target: { value: 'raft' } });
-  await soon(() => screen.getByText(/closest plan takes 50 minutes/));
+  await soon(() => screen.getByText(/closest agenda takes 50 minutes/));
   await fireEvent.change(await field('Protocol of this meeting'), { target: { value: 'paxos' } });
   expect([stored('a').protocol, minutesOf(stored('a').steps)]).toEqual(['paxos', 90]);
 });
@@ -136,10 +136,10 @@ test('a past meeting shows its slides and expired games, and its plan brings its
   expect(screen.getByText('Meeting 1 · Mon, room 1, night 2').textContent).toContain('Expired');
   await press('Use for meeting 3');
   screen.getByText(/will be discarded/);
-  await press('Keep my plan');
+  await press('Keep my agenda');
   expect(stored(3).protocol).toBe('raft');
   await press('Use for meeting 3');
-  await press('Replace plan');
+  await press('Replace agenda');
   expect([stored(3).protocol, stored(3).steps.at(-1).slides]).toEqual(['paxos', SLIDE.slides]);
 });
 

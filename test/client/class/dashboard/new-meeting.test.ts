@@ -112,7 +112,7 @@ describe('teaching a meeting', () => {
     const { taught } = arrive(OWN);
     await click('90 min');
     expect(taught).toEqual([]);
-    await click('Replace plan');
+    await click('Replace agenda');
     expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
   });
 

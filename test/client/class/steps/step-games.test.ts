@@ -83,7 +83,7 @@ describe('choosing what everyone plays', () => {
   test.each([
     ['Two officers at the same time', 'crossing'],
     ['Our own', 'our-own'],
-    ['A guided game', null],
+    ['A game without a lesson', null],
   ])('“%s” replaces the step’s settings, and keeps the rest', async (name, lesson) => {
     const onchange = await edit({ ...BASE, settings: ROOM_DEFAULTS });
     await choose(name);
@@ -96,7 +96,7 @@ describe('choosing what everyone plays', () => {
     expect(chosen.mock.lastCall).toStrictEqual([{ ...BASE, settings: ROOM_DEFAULTS }]);
     cleanup();
     const changed = await edit({ ...BASE, settings: ROOM_DEFAULTS });
-    await fireEvent.click(screen.getByLabelText('Exam'));
+    await fireEvent.click(screen.getByLabelText('Silent'));
     expect(changed.mock.lastCall).toEqual([{ ...BASE, settings: { ...ROOM_DEFAULTS, level: 'exam' } }]);
   });
 

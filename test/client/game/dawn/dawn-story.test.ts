@@ -106,7 +106,7 @@ describe('a break with several liars', () => {
     const story = tell(scene(LIED + ATTACK('07:00')));
     const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
-    expect(story.misses.together).toBe('Attacking together was luck, not an agreed plan.');
+    expect(story.misses.together).toBe('Attacking together was luck, not agreement.');
     expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
     const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
@@ -138,7 +138,7 @@ describe('a victory’s first sentence', () => {
       {},
     ],
     [
-      'Every army attacked at 06:00, despite a rival plan',
+      'Every army attacked at 06:00, despite a rival proposal',
       PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
       {},
     ],
@@ -162,7 +162,7 @@ describe('the cause', () => {
         A2 A3 accept`),
     );
     expect(headline).toEqual({
-      words: 'Consensus broken: 06:00 and 07:00 were both chosen',
+      words: 'Agreement broken: 06:00 and 07:00 were both chosen',
       won: false,
       tone: 'broken',
     });

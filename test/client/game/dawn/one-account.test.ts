@@ -31,7 +31,7 @@ const ORACLES = {
     headline({ chosen, battle }) {
       const [value, ...more] = new Set<string>(chosen.map((pair) => pair.value));
       if (value === undefined) return /^No consensus: no time was chosen$/;
-      if (more.length > 0) return new RegExp(`^Consensus broken: ${value}.* ${more.at(-1)} were`);
+      if (more.length > 0) return new RegExp(`^Agreement broken: ${value}.* ${more.at(-1)} were`);
       const [hour = value, other] = new Set<string>(battle.armies.flatMap((army) => army.value ?? []));
       if (other !== undefined) return /^The armies split between/;
       if (hour !== value) return new RegExp(`^The wrong time: ${value} was chosen, not ${hour}$`);

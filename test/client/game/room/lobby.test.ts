@@ -231,7 +231,7 @@ describe('the lobby', () => {
     await fireEvent.click(await screen.findByText('Settings'));
     expect((await screen.findByLabelText('Automatic')).checked).toBe(true);
     for (const [label, settings] of [
-      ['Coached', { ...battle, keepLevel: true }],
+      ['Warns', { ...battle, keepLevel: true }],
       ['Automatic', battle],
     ]) {
       await fireEvent.click(screen.getByLabelText(label));

@@ -81,7 +81,7 @@ describe('the table of a lesson', () => {
       game: { header: { ...headerOf(lessonView({ seat: 'A1' })), level: 'exam' } },
     });
     const { line } = await sit({ ...room, you: { ...room.you, part } }, { ...prepared, type: 'delivered' });
-    await tap('Do as the story says');
+    await tap('Follow the script');
     expect(line.take('act').request.command).toEqual({ type: 'answer', re: 'p', ...answer });
   });
 

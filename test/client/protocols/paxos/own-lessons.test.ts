@@ -266,7 +266,7 @@ describe('the editor', () => {
     const own = opened(SHORT);
     const lesson = () => JSON.parse(own.all[0]?.text ?? '') as Record<string, unknown[]>;
     const { before = [], goals = [] } = lesson();
-    await fireEvent.click(screen.getByRole('button', { name: 'Add to “Story before the game”' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Add to “Introduction”' }));
     expect(lesson()['before']).toEqual([...before, {}]);
     await fireEvent.click(screen.getAllByRole('button', { name: /^Remove Paragraph/ })[before.length] as HTMLElement);
     expect(lesson()['before']).toEqual(before);

@@ -121,7 +121,7 @@ describe.each([
 test('the list of games is told in the reader’s language', async () => {
   language.choose('zh');
   const text = await row(finished('break-o3'));
-  expect(text).toMatch(/共识被破坏[^]*1 处错误/);
+  expect(text).toMatch(/一致性被破坏[^]*1 处错误/);
 });
 
 describe('a mistake belongs to whoever made it', () => {

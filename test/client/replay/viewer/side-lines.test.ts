@@ -80,7 +80,7 @@ describe('a side line', () => {
     await press('Accept', await row(/^accept #1.*to general 2/));
     expect(where()).toBe('Move 11 of 11');
     await press('Let correct players finish');
-    expect(result()).toMatch(/^Consensus broken/);
+    expect(result()).toMatch(/^Agreement broken/);
   });
 
   test('takes no move that is incomplete, and the form says what is missing', async () => {

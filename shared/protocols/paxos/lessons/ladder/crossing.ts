@@ -38,7 +38,7 @@ export const crossing: SceneLesson = {
     ),
     text(
       'The officers aren’t rivals: everyone wants to agree on one attack time. If officer 1 had insisted on their own, two different attack times would have been chosen.',
-      '参与的各方不是要针锋相对，而是要合作共赢，最终达成一个共识。如果参谋1逞英雄，强行提交别的时间，就会选定两个不同的时间，无法达成共识。那是违反了规则，相当于产生了拜占庭错误。',
+      '参与的各方不是要针锋相对，而是要合作共赢，最终达成一个共识。如果参谋1逞英雄，强行提交别的时间，就会选定两个不同的时间，一致性就被破坏了。那是违反了规则，相当于产生了拜占庭错误。',
     ),
     text(
       'In a real system, the two officers could be two clients running concurrently. Optional lessons cover two other cases: one client retries, or one client stops and another takes over.',
