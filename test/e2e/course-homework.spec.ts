@@ -31,7 +31,7 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
   await phone.getByRole('link', { name: '1 question' }).click();
   await button('Open homework').click();
   await confirmOption(phone.locator('[data-option="b"]'));
-  await expect(phone.getByText('You’re done.')).toContainText('closed for everyone');
+  await expect(phone.getByText('You’re done.')).toContainText('closes for everyone');
   await expect(phone.locator('[data-option].key')).toHaveCount(0);
   await look(phone, 'homework-sealed', 'phone');
 

@@ -106,7 +106,7 @@ for (const host of ['a server', 'a static site that allows any origin']) {
       await expect(frame.locator(CAPTION)).toHaveText(caption);
       if (!flags.includes('popups')) {
         await frame.getByRole('link').click();
-        await expect(frame.getByRole('alert')).toContainText('isn’t allowed to open tabs');
+        await expect(frame.getByRole('alert')).toContainText('can’t open tabs');
         continue;
       }
       const [board] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link').click()]);

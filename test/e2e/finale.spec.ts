@@ -80,7 +80,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };
   await page.goto('/course/assemble');
-  const task = page.getByText(/^Never let two different attack times/);
+  const task = page.getByText(/^Never choose two different attack times/);
   await expect(task).toBeVisible();
   await picture('workshop', page);
   await press('Face the red army');
@@ -101,7 +101,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await check(page, 'a search that ran out');
   await press('Now cut off a general', 'Skip to the result');
-  await expect(page.getByText('waits forever for a reply')).toBeVisible();
+  await expect(page.getByText('waits forever')).toBeVisible();
   await press('Repair the plan', /^Wait for replies/, /^a majority/);
   await press('Face the red army', 'Now cut off a general', 'Skip to the result', 'Take the victory');
   for (const text of ['You have built Paxos', 'sell it twice', 'Play Paxos in a battle'])

@@ -52,7 +52,7 @@ test('a link’s road leads through dawn and the council to a best march, which 
   await button('See night 2').click();
   await expect(page.getByRole('img', { name: /^Three officers work/ })).toBeInViewport({ ratio: 0.99 });
   await expect(button('Next night')).toBeInViewport();
-  await expect(page.getByText(/below your promise, refuse it/)).toBeInViewport();
+  await expect(page.getByText(/Refuse a number below your promise/)).toBeInViewport();
   await check(page, 'march-council');
 
   for (const number of [2, 3, 4]) await night(number, false);

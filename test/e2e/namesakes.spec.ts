@@ -31,7 +31,7 @@ test('namesakes on the roster share a computer, in a class and in an assignment'
 
   await page.goto(`/class/${code}`);
   await joinWith(page, '0099');
-  await expect(page.getByRole('alert')).toContainText('doesn’t match anyone');
+  await expect(page.getByRole('alert')).toContainText('matches nobody');
   await look(page, 'door-which-student', 'phone-light-en');
   await page.getByLabel(/^Student ID/).fill('0013');
   await press(page, 'Join class');

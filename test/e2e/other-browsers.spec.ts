@@ -126,7 +126,7 @@ async function room(browser: DrivenBrowser, origin: string): Promise<void> {
 
 async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/replay`);
-  await browser.click('a', /^Two officers at once/);
+  await browser.click('a', /^Crossing proposals/);
   await browser.see('.question', /^What if/);
   await check(browser, 'replay-board');
   await browser.click('button', /^Diagram$/);

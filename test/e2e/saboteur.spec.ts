@@ -4,7 +4,7 @@ import { recordGame, rightOption, startLesson, verdictOn } from './table/lesson.
 import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
-const NOT_TOLERATED = 'The rules you’re playing by are called Paxos.';
+const NOT_TOLERATED = 'These rules are called Paxos.';
 
 test.use({ locale: 'en-US' });
 
@@ -32,8 +32,8 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'One broken rule, two different attack times' })).toBeVisible();
   const debrief = page.getByRole('region', { name: 'All goals reached' });
-  for (const goal of ['You saw what happens without the rule', 'You saw agreement break']) {
-    await expect(debrief.getByRole('listitem').filter({ hasText: goal })).toContainText(/\.\s*reached/);
+  for (const goal of ['You break the rule', 'Agreement is broken']) {
+    await expect(debrief.getByRole('listitem').filter({ hasText: goal })).toContainText(/(?<!not )reached/);
   }
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),

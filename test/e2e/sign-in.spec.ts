@@ -210,7 +210,7 @@ test('on a shared computer, the last person isn’t let back in by a provider th
   await look(page, 'sign-in-signed-out');
   campus.forged = { claims: { auth_time: Math.floor(Date.now() / 1000) - 600 } };
   await press(page, SIGN_IN);
-  await expect(page.getByText('this may be the last person’s account')).toBeVisible();
+  await expect(page.getByText('this may be someone else’s account')).toBeVisible();
   await look(page, 'sign-in-old-login');
 
   campus.forged = null;

@@ -60,7 +60,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
     [SCRIPTED_SVG, 'SVG isn’t accepted'],
     [Buffer.from('\0\0\0\x18ftypheic'), 'can’t read HEIC'],
     [png(1).subarray(0, 50), 'incomplete'],
-    [EXECUTABLE, 'isn’t a picture'],
+    [EXECUTABLE, 'isn’t a usable picture'],
     [png(1, 50_000), 'too large'],
   ]) {
     await editor.locator('[accept="image/*"]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });

@@ -54,7 +54,7 @@ test('a lesson: what to do next, each letter that comes, the verdict, a question
   await propose(officer, 1, '06:00');
   await ear.hears(/^Letter from general 2: accepted #1, 06:00\.$/, /^Letter from general 3: accepted #1, 06:00\.$/);
   await announce(officer, 1, '06:00');
-  await ear.hears(/Announce it to everyone/);
+  await ear.hears(/Announce it\./);
   await officer.move(officer.stamp('Announce 06:00'));
   await ear.hears(/Order your army to attack at 06:00/);
   await officer.move(officer.stamp('Attack at 06:00'));
@@ -71,7 +71,7 @@ test('a general: the letter, who asks, and the referee’s objection @ci', async
   await startLesson(page, 'one-general');
   const general = new Person(page, 'Player');
   await general.press(general.stamp('Promise'));
-  await ear.hears(/^You’re promising number 1, but you haven’t written it/);
+  await ear.hears(/^You’re promising #1 without writing it/);
   await general.press(general.button('Let me fix it'));
   await promise(general, 1);
   await ear.hears(/^Letter from officer 2: prepare #2\.$/, /^(→ )?Another officer is writing/);

@@ -15,7 +15,7 @@
   const result = $derived.by(() => {
     if (right) return m.question_right();
     if (ask === 'known') return key.answer === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();
-    const answer = key.answer === null ? m.lesson_ask_cannot() : key.answer ? m.class_yes() : m.class_no();
+    const answer = key.answer === null ? m.question_unknown() : key.answer ? m.class_yes() : m.class_no();
     return m.question_wrong({ answer: capitalised(answer) });
   });
 </script>

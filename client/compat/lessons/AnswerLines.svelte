@@ -10,7 +10,7 @@
   let { answers }: { answers: readonly Answered[] } = $props();
 
   function answerWords(answer: Answer): string {
-    if (answer === null) return m.lesson_ask_cannot();
+    if (answer === null) return m.question_unknown();
     if (typeof answer === 'boolean') return answer ? m.class_yes() : m.class_no();
     return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
   }

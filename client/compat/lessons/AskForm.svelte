@@ -14,7 +14,7 @@
   const answers = $derived<readonly (readonly [words: string, answer: Answer])[]>([
     ...(ask === 'known' ? [] : ([[m.class_yes(), true] as const, [m.class_no(), false] as const] as const)),
     // No "cannot tell" here: players know what they themselves know, and that a last letter is never confirmed.
-    ...(ask === 'you-know' || ask === 'sure' ? [] : ([[m.lesson_ask_cannot(), null]] as const)),
+    ...(ask === 'you-know' || ask === 'sure' ? [] : ([[m.question_unknown(), null]] as const)),
   ]);
 
   function tick(seat: Seat, knows: boolean): void {

@@ -88,7 +88,7 @@
       {#if game !== null}
         <PositionBoard picture={pictureOfPosition(positionOf(game.view), 'is-chosen')} />
         {#if graded === null}
-          {#if question.ask !== 'sure'}<p class="quiet">{m.lesson_ask_means()}</p>{/if}
+          {#if question.ask !== 'sure'}<p class="quiet">{m.def_chosen_means()}</p>{/if}
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />
         {/if}
         <!-- Screen readers announce a status only if its element exists before its text appears. -->

@@ -36,7 +36,7 @@ export function cueActionWords(action: CueAction): string {
     case 'claim':
       return m.lesson_do_claim({ n: action.n, value: action.value });
     case 'order':
-      return action.value === null ? m.lesson_do_hold() : m.lesson_do_order({ value: action.value });
+      return action.value === null ? m.officer_advice_hold() : m.officer_advice_order({ time: action.value });
     case 'write':
       return m.lesson_do_write({ entry: entryWords(action.entry) });
     case 'answer': {

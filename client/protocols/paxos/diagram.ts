@@ -33,13 +33,11 @@ function title(mark: Mark, cast: Cast): string {
     case 'refusal':
       return m.diagram_mark_refusal({ who, n: mark.n });
     case 'claim':
-      return m.diagram_mark_claim({ who, n: mark.n, value: mark.value });
+      return m.watch_claimed({ who, n: mark.n, value: mark.value });
     case 'announcement':
       return m.diagram_mark_announcement({ who, value: mark.value });
     case 'order':
-      return mark.value === null
-        ? m.diagram_mark_order_hold({ who })
-        : m.diagram_mark_order({ who, value: mark.value });
+      return mark.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: mark.value });
     case 'chosen':
       return m.watch_chosen_pair({ n: mark.n, value: mark.value });
     case 'knows':

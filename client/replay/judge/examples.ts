@@ -7,9 +7,9 @@ const files = import.meta.glob<string>(
 );
 
 export const examples: readonly { readonly name: string; readonly title: () => string }[] = [
-  { name: 'story-sequential', title: m.example_story_sequential },
-  { name: 'story-crossing', title: m.example_story_crossing },
-  { name: 'story-stubborn', title: m.example_story_stubborn },
+  { name: 'story-sequential', title: m.acted_one_after_another_title },
+  { name: 'story-crossing', title: m.acted_crossing_title },
+  { name: 'story-stubborn', title: m.acted_stubborn_officer_title },
   { name: 'minority-overtaken', title: m.example_minority_overtaken },
   { name: 'trap-moved-on', title: m.example_trap_moved_on },
   { name: 'duel', title: m.example_duel },

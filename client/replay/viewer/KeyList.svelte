@@ -22,7 +22,7 @@
 
 <dl>
   {#if hasPresenter}<dt><kbd>B</kbd></dt>
-    <dd>{m.replay_key_rejoin()}</dd>{/if}
+    <dd>{m.debrief_rejoin()}</dd>{/if}
   {#each LINES as [keys, words] (keys)}<dt><kbd>{keys}</kbd></dt>
     <dd>{words()}</dd>{/each}
 </dl>

@@ -56,7 +56,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
   }
   // A person who commands the red army gets no credit for what the valley did.
   const isCommanded = red !== null || account.isCommanded;
-  const captor = red ?? m.dawn_red_army();
+  const captor = red ?? m.lesson_role_red();
   const raided = (one: Seat, seq: number): string =>
     (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one, seq) });
   const charged = ({ by, seq, rule }: Violation) => ({ who: who(by, seq), name: ruleWords(rule) });

@@ -34,40 +34,40 @@ function failureWords(missed: readonly Goal['kind'][]): string | null {
   return missed.includes('decide') ? m.headline_decision() : null;
 }
 
-/** Says what came of a goal. It only names the goal while that isn't known, or if the player made no move to judge. */
+/** Names a goal, or says how it was missed if the player made a move to judge. */
 export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
-  if (reached === null || !acted) return capitalised(goalWords(goal));
+  if (reached !== false || !acted) return capitalised(goalWords(goal));
   switch (goal.kind) {
     case 'chosen':
-      return (reached ? m.goal_chosen_met : m.goal_chosen_missed)({ value: goal.value });
+      return m.goal_chosen_missed({ value: goal.value });
     case 'break':
-      return (reached ? m.goal_break_met : m.goal_break_missed)({ name: ruleWords(goal.rule) });
+      return m.goal_break_missed({ name: ruleWords(goal.rule) });
     case 'delay': {
       const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
-      if (budget === undefined) return (reached ? m.goal_delay_met : m.goal_delay_missed)({ seconds });
-      return (reached ? m.goal_budget_met : m.goal_budget_missed)({ seconds, budget });
+      if (budget === undefined) return m.goal_delay_missed({ seconds });
+      return m.goal_budget_missed({ seconds, budget });
     }
     case 'consensus':
-      return reached ? m.goal_consensus_met() : m.goal_consensus_missed();
+      return m.goal_consensus_missed();
     case 'committed':
-      return reached ? m.tpc_goal_committed_met() : m.tpc_goal_committed_missed();
+      return m.tpc_goal_committed_missed();
     case 'blocked':
-      return reached ? m.tpc_goal_blocked_met() : m.tpc_goal_blocked_missed();
+      return m.tpc_goal_blocked_missed();
     case 'unbroken':
-      return reached ? m.tpc_goal_unbroken_met() : m.tpc_goal_unbroken_missed();
+      return m.tpc_goal_unbroken_missed();
     case 'undecided':
-      return reached ? m.goal_undecided_met() : m.goal_undecided_missed();
+      return m.goal_undecided_missed();
     case 'broken':
-      return reached ? m.goal_broken_met() : m.goal_broken_missed();
+      return m.goal_broken_missed();
     case 'victory':
-      return reached ? m.goal_victory_met() : m.goal_victory_missed();
+      return m.goal_victory_missed();
     case 'clean':
-      return reached ? m.goal_clean_met() : m.goal_clean_missed();
+      return m.goal_clean_missed();
     case 'decide':
-      return reached ? m.goal_decide_met() : m.goal_decide_missed();
+      return m.goal_decide_missed();
     case 'answer':
-      return reached ? m.goal_answer_met() : m.goal_answer_missed();
+      return m.goal_answer_missed();
     case 'know':
-      return reached ? m.goal_know_met() : m.goal_know_missed();
+      return m.goal_know_missed();
   }
 }

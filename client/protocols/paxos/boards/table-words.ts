@@ -50,7 +50,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   // The promise behind a refusal may have been a lower one than the latest.
   if (shutBy !== undefined && state === 'refused') return [m.cell_shut_brief()];
   if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
-  if (state === 'promised' && report) return [m.cell_reports({ pair: pairSign(report) }), pairSign(report)];
+  if (state === 'promised' && report) return [m.face_report({ pair: pairSign(report) }), pairSign(report)];
   if (state === 'promised') return report === null ? [m.cell_no_report(), m.cell_no_report_brief()] : [''];
   if (promise === undefined || state === 'supposed') return [''];
   if (report) return [m.cell_reported({ n: report.n })];

@@ -96,5 +96,5 @@ export const lecture: Lecture = {
       [m.term_accepted, m.term_accepted_paxos],
     ],
   },
-  takeaways: [m.wall_remember_promise, m.wall_remember_report, m.wall_remember_chosen],
+  takeaways: [m.slide_prepare_rule, m.slide_adopt_rule, m.wall_remember_chosen],
 };

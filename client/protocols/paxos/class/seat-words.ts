@@ -32,7 +32,7 @@ function officerHolding(view: PlayerView): Holding {
   const value = valueSent(proposer, n);
   const round = n === 0 ? m.holding_unasked() : (value === null ? m.holding_asked : m.holding_proposed)({ n });
   const [known] = knowledge.known.keys();
-  if (known !== undefined) return { lines: [round, m.holding_knows({ value: known })], look: 'known' };
+  if (known !== undefined) return { lines: [round, m.watch_knows({ value: known })], look: 'known' };
   if (n === 0 || view.order) return { lines: [round, ...orderLines(view)] };
   const quorum = quorumOf(header.armies);
   const count = Math.min(quorum, proposer.promises.get(n)?.size ?? 0);

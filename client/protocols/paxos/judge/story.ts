@@ -4,7 +4,6 @@ import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Deed } from '../../../../shared/protocols/paxos/account/credits.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
-import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -69,9 +68,12 @@ export function storyOf(account: Account, reader: Reader): Story {
 const timesOf = ({ chosen }: Account): readonly string[] => [...new Set(chosen.map(({ value }) => value))];
 
 function outcomeWords(account: Account): string {
-  const [value, ...more] = timesOf(account);
+  const times = timesOf(account);
+  const [value] = times;
   if (value === undefined) return m.dawn_head_undecided();
-  return more.length === 0 ? m.dawn_head_chosen({ value }) : m.dawn_head_broken({ values: listed([value, ...more]) });
+  return times.length === 1
+    ? m.dawn_head_chosen({ value })
+    : m.dawn_consensus_broken({ values: listed(times), count: times.length });
 }
 
 /** Neither side wins a battle that is stopped. */
@@ -88,7 +90,7 @@ function headlineOf(account: Account): Story['headline'] {
   const failure = (words: string) => ({ words, won: false, ...toneOf(account, false, isParted) });
   const flawed = (words: string) => ({ words, won: true, tone: 'flawed' }) as const;
   if (value === undefined) return failure(m.dawn_consensus_none());
-  if (times.length > 1) return failure(m.dawn_consensus_broken({ values: listed(times), count: times.length }));
+  if (times.length > 1) return failure(outcomeWords(account));
   const words = m.dawn_consensus({ value });
   // The night's own result says what became of a fort.
   if (fort !== null) return { words, won: true };
@@ -101,27 +103,22 @@ function headlineOf(account: Account): Story['headline'] {
   return account.won || ending === 'proved' ? { words, won: true } : flawed(words);
 }
 
-/** Names the rarest of the turning points, so that victories read differently. */
+/** Adds what a victory owed to luck or to a player. The turning points tell the rest. */
 function victoryWords(
   value: string,
   { account: { points, catches, chosen, prelude = 0 }, captor, who }: Telling,
 ): string {
-  const has = (type: Point['type']): boolean => points.some((point) => point.type === type);
-  const lost = points.flatMap((point) =>
-    point.type === 'stall' && point.stall.type === 'captured' ? [point.stall] : [],
-  );
   const [rescue] = points.flatMap((point) =>
     point.type === 'proposed' && point.ballot.n === chosen[0]?.n ? (point.ballot.report ?? []) : [],
   );
   if (points.some((one) => one.type === 'mistake' && one.mistake.severity === 'unsafe'))
     return m.dawn_battle_slip({ value });
   if (chosen.some(({ seq }) => seq <= prelude)) return m.fort_battle_yesterday({ value });
-  if (has('raid')) return m.dawn_battle_raid({ value });
-  if (lost.some(({ caught }) => caught)) return m.dawn_battle_catches({ value, red: captor, count: catches.length });
-  if (has('copied')) return m.dawn_battle_copy({ value });
-  if (rescue) return m.dawn_battle_rescue({ value, who: who(rescue.letter.from, rescue.sent) });
-  if (lost.length > 0) return m.dawn_battle_losses({ value });
-  return has('outbid') ? m.dawn_battle_rivals({ value }) : m.dawn_battle_all({ value });
+  if (points.some((one) => one.type === 'stall' && one.stall.type === 'captured' && one.stall.caught))
+    return m.dawn_battle_catches({ value, red: captor, count: catches.length });
+  return rescue
+    ? m.dawn_battle_rescue({ value, who: who(rescue.letter.from, rescue.sent) })
+    : m.dawn_battle_all({ value });
 }
 
 /** What the armies made of the outcome, and why. */

@@ -49,7 +49,7 @@ function sendingWords(letter: Letter, { who, to }: Parties): string {
     case 'accepted':
       return m.move_accepted({ who, pair: pairSign(letter) });
     case 'reject':
-      return (letter.promised === 0 ? m.move_reject_free : m.move_reject)({
+      return (letter.promised === 0 ? m.diagram_mark_refusal : m.move_reject)({
         who,
         n: letter.n,
         promised: letter.promised,

@@ -52,15 +52,12 @@ export function letterLabel(letter: Letter): string {
         ? m.letter_short_promise({ n })
         : m.letter_short_report({ n, accepted: accepted.n, value: accepted.value });
     }
-    case 'accept':
-      return m.letter_short_accept({ n: letter.n, value: letter.value });
-    case 'accepted':
-      return m.letter_short_accepted({ n: letter.n, value: letter.value });
-    case 'reject':
-      return m.letter_short_reject({ n: letter.n, promised: letter.promised });
     case 'announce':
       return m.letter_short_announce({ value: letter.value });
     case 'prepare':
+    case 'accept':
+    case 'accepted':
+    case 'reject':
       return letterWords(letter);
   }
 }

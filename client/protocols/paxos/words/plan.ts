@@ -83,7 +83,7 @@ export function planLines(plan: Plan, isChosenOpen = false): readonly PlanLine[]
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
-    line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.pseudocode_term_ballot()),
+    line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.terms_ballot()),
     line('prepare', 'proposer', asks && m.pseudocode_prepare(), phaseTerm(1, 'a')),
     line('wait', 'proposer', asks && waitWords(plan), plan.wait === 'majority' && m.pseudocode_term_quorum()),
     line('pick', 'proposer', PICK[asks ? plan.pick : 'own'](), m.pseudocode_term_value()),
@@ -156,7 +156,7 @@ function designLines(plan: Plan): readonly PlanLine[] {
     term = '',
   ): PlanLine => ({ id, role, term, ...withGap(sentence, FILLINGS[id]?.[choice]?.() ?? '') });
   return [
-    numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.pseudocode_term_ballot()),
+    numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.terms_ballot()),
     asks && fixed('prepare', m.design_prepare(), phaseTerm(1, 'a')),
     filled('wait', 'proposer', m.design_wait, plan.wait, m.pseudocode_term_quorum()),
     asks && filled('count', 'proposer', m.design_count, plan.count),
@@ -176,8 +176,8 @@ function designLines(plan: Plan): readonly PlanLine[] {
 /** The heading of a role's lines, and the textbook's word for the role. */
 export function roleWords(role: PlanRole): { readonly name: string; readonly term: string } {
   return {
-    proposer: { name: m.pseudocode_role_officer(), term: m.pseudocode_term_proposer() },
-    acceptor: { name: m.pseudocode_role_general(), term: m.pseudocode_term_acceptor() },
+    proposer: { name: m.pseudocode_role_officer(), term: m.terms_proposer() },
+    acceptor: { name: m.pseudocode_role_general(), term: m.terms_acceptor() },
     learner: { name: m.pseudocode_role_anyone(), term: m.pseudocode_term_learner() },
   }[role];
 }

@@ -35,7 +35,7 @@
   <p id="{uid}-note" class="small">{note}</p>
   <p class="said small bold" role="status">
     {#if copying.done === 'yes'}{isCode ? m.share_code_copied() : m.share_copied()}
-    {:else if copying.done === 'no'}{isCode ? m.share_code_by_hand() : m.room_copy_by_hand()}{/if}
+    {:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
   </p>
   {#if alone}<p class="small notice">{m.share_alone({ host: location.host })}</p>{/if}
 </div>

@@ -237,7 +237,7 @@ test('a passphrase is sent only once it is long enough', async () => {
   const field = screen.getByLabelText(/^New passphrase/);
   await fireEvent.input(field, { target: { value: '1234567' } });
   await press('Set passphrase');
-  expect(screen.getByRole('alert').textContent).toMatch(/^The passphrase must be at least 8 characters/);
+  expect(screen.getByRole('alert').textContent).toMatch(/^The passphrase needs at least 8 characters/);
   expect(request).not.toHaveBeenCalled();
   await fireEvent.input(field, { target: { value: 'three blue armies' } });
   await press('Set passphrase');

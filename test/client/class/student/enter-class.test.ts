@@ -223,7 +223,7 @@ test('a namesake on the roster is asked for an id, and told if it is wrong', asy
   expect(second.request).toMatchObject({ name: 'Ann', identifier: '0013' });
   second.answer(refused('wrong-identifier'));
   await flush();
-  expect(screen.getByRole('alert').textContent).toMatch(/doesn’t match anyone/);
+  expect(screen.getByRole('alert').textContent).toMatch(/matches nobody/);
   expect(document.activeElement).toBe(field);
 });
 

@@ -135,7 +135,7 @@ test('homework begins as the browser’s student, and asks somebody else for a n
   await press('Open homework');
   const request = await answer('beginWorksheet', refused('assignment-closed'));
   expect(request).toEqual({ code, assignment: 1, as: ANN, token: expect.any(String) as string });
-  expect(screen.getByRole('alert').textContent).toMatch(/takes no new attempts or answers/);
+  expect(screen.getByRole('alert').textContent).toMatch(/This assignment is closed/);
   await press('Not you? Switch');
   expect(await showCard()).toEqual({ code, assignment: 1 });
   expect(nameField()).toHaveProperty('value', '');

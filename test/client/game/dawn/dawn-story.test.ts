@@ -94,7 +94,7 @@ describe('a break with several liars', () => {
     expect(cause).toEqual([
       'Al had accepted a time, but reported “nothing”.',
       'Bo had accepted a time, but reported “nothing”.',
-      'It took these mistakes together: with any one corrected, agreement would have held.',
+      'With any one of these mistakes corrected, agreement would have held.',
     ]);
     expect(misses.clean).toMatch(/^2 mistakes\. Al had accepted a time.* Bo had accepted a time/);
     expect(points.slice(2, 4)).toEqual(
@@ -104,7 +104,7 @@ describe('a break with several liars', () => {
 
   test('admits that the armies attacked together, and gives the red army no credit for it', () => {
     const story = tell(scene(LIED + ATTACK('07:00')));
-    const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
+    const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times were chosen.';
     expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
     expect(story.misses.together).toBe('Attacking together was luck, not agreement.');
     expect(story.misses.clean).toMatch(/^5 mistakes.* Al ordered the attack at 07:00 on a guess/);
@@ -123,25 +123,11 @@ describe('a victory’s first sentence', () => {
     `${officer} prepare ${n} -> A1 A2\ndeliver prepare ${n}\nA1 A2 promise\ndeliver promise ${n}\n`;
   const finish = (officer, n) => `${officer} accept ${n} 06:00 -> A1 A2\ndeliver accept ${n}\nA1 A2 accept
     deliver accepted ${n}\n${officer} announce 06:00 -> A1 A2 A3\ndeliver announce\n${ATTACK('06:00')}`;
-  const outbid = (officer, n) => `${officer} accept ${n} 09:00 -> A1\ndeliver accept ${n}\nA1 rejects\n`;
   const PLAIN = PROMISED + finish('P1', 1);
   const HALF = `${PROMISED}P1 accept 1 06:00 -> A2\ndeliver accept 1\nA2 accepts\n`;
-  const again = scene(PLAIN).events.find(({ type }) => type === 'delivered');
   test.each([
     ['Every army attacked at 06:00', PLAIN, {}],
-    ['Every army attacked at 06:00, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
-    ['Every army attacked at 06:00, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
     ['Every army attacked at 06:00, thanks to a report from Bo', HALF + round('P2', 2) + finish('P2', 2), {}],
-    [
-      'Every army attacked at 06:00, though not every letter arrived',
-      `P1 prepare 1 -> A3\ncapture prepare 1\n${PLAIN}`,
-      {},
-    ],
-    [
-      'Every army attacked at 06:00, despite a rival proposal',
-      PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
-      {},
-    ],
   ])('can be “%s”', (words, moves, options) => {
     const { headline, cause } = tell(scene(moves, options));
     expect([headline, cause[0]]).toEqual([REACHED, `${words}.`]);
@@ -169,7 +155,7 @@ describe('the cause', () => {
     expect(cause).toEqual(['Had Bo reported #1 06:00, Pia would have proposed 06:00.']);
     expect(points).toEqual([
       'Ann proposed #1 06:00.',
-      'Al and Bo accepted #1 06:00, and so it was chosen.',
+      'Al and Bo accepted #1 06:00, so it was chosen.',
       'Bo had accepted a time, but reported “nothing”.',
       'Pia proposed #2 07:00.',
       '#2 07:00 was chosen too, although 06:00 already had been!',
@@ -186,7 +172,7 @@ describe('the cause', () => {
     ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
     ['break-o1', 'Without that proposal, agreement would have held.'],
     ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
-    ['two-to-blame', 'It would have taken 2 corrections to prevent that.'],
+    ['two-to-blame', 'Preventing that would have taken 2 corrections.'],
   ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
     const { cause, beats } = tell(example(name));
     expect(cause.at(-1)).toBe(words);
@@ -210,31 +196,26 @@ describe('the cause', () => {
   test('of a proposal on one promise that arrived twice names the copy', () => {
     const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
     const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
-    expect(points).toContain('Ann proposed 06:00 without enough promises. One arrived twice, but counts only once.');
+    expect(points).toContain('Ann proposed 06:00 without enough promises: one arrived twice.');
   });
 
   const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });
   const ASKED = 'P1 prepare 1 -> A1 A2\n';
   const HALF = `${ASKED}deliver prepare 1\nA1 promises\ndeliver promise 1`;
   test.each([
-    ['a duel', example('duel'), /^No consensus/, 'Ann and Pia kept outbidding each other: 3 rounds failed that way.'],
+    ['a duel', example('duel'), /^No consensus/, 'Ann and Pia outbid each other for 3 rounds.'],
     [
       'a capture',
       scene(`${ASKED}capture prepare 1`),
       /^No consensus/,
       'the red army captured “prepare #1” on its way from Ann to Al.',
     ],
-    [
-      'an unanswered letter',
-      scene(HALF),
-      /^No consensus/,
-      'The game ended before Bo had answered “prepare #1” from Ann.',
-    ],
+    ['an unanswered letter', scene(HALF), /^No consensus/, 'The game ended before Bo answered “prepare #1” from Ann.'],
     ['a raid', scene(HALF, raid('A2')), /^No consensus/, 'The red army raided Bo.'],
     ['a raid on the officer', scene(PROMISED, raid('P1')), /^No consensus/, 'The red army raided Ann.'],
-    ['no proposal', scene(PROMISED), /^No consensus/, 'Ann had enough promises for #1, but never proposed a time.'],
+    ['no proposal', scene(PROMISED), /^No consensus/, 'Ann had enough promises for #1, but never proposed.'],
     ['too few letters', scene('P1 prepare 1 -> A1'), /^No consensus/, 'Ann wrote to too few generals for a majority.'],
-    ['no letter', scene('dawn'), /^No consensus/, 'No officer asked the generals for a promise.'],
+    ['no letter', scene('dawn'), /^No consensus/, 'No officer asked for a promise.'],
     [
       'a lost proof',
       scene(`${CHOSEN}capture accepted 1`),
@@ -245,7 +226,7 @@ describe('the cause', () => {
       'no announcement',
       scene(PROVED, AT_DAWN),
       /^Consensus reached: 06:00 Too few armies heard/,
-      'Ann had the proof for 06:00, but never announced it.',
+      'Ann could prove 06:00, but never announced it.',
     ],
     [
       'false news',
@@ -281,8 +262,8 @@ describe('the cause', () => {
     expect([headline.words, ...cause]).toEqual([
       'The armies attacked together',
       'armies 1 and 2 attacked together at 06:00.',
-      'It worked, but they couldn’t both be sure that it would.',
-      'Ann sent the last letter, and no one confirmed it.',
+      'It worked, but they couldn’t both be sure of it.',
+      'Nobody confirmed the last letter, from Ann.',
     ]);
   });
 });
@@ -476,7 +457,7 @@ describe('a mistake', () => {
   test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {
     const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
     expect(tell(scene(moves)).charges).toMatchObject([
-      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('One acceptance arrived twice') },
+      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('one acceptance arrived twice') },
     ]);
     expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
   });
@@ -508,8 +489,7 @@ describe('the turning points', () => {
   });
 
   test('have a raid that burnt no letter', () => {
-    const { cause, points } = tell(scene(`${WON}A3 orders attack 06:00`, { more: [{ type: 'crashed', seat: 'P3' }] }));
-    expect(cause[0]).toContain('despite a raid');
+    const { points } = tell(scene(`${WON}A3 orders attack 06:00`, { more: [{ type: 'crashed', seat: 'P3' }] }));
     expect(points).toContain('The red army raided officer 3.');
   });
 });
@@ -534,7 +514,7 @@ describe('a move belongs to the player who made it', () => {
       ['Bo', true, 'gave a promise that counted'],
       ['general 2 (bot)', false, 'joined the deciding majority'],
     ]);
-    expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, and so it was chosen.');
+    expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, so it was chosen.');
   });
 
   test('and so does a person who left the seat to another', () => {

@@ -80,7 +80,7 @@ describe('a battle that is won', () => {
     const carried = 'Any two majorities share a general. Here Bo carried 07:00 from #2 to #3 by reporting it.';
     expect(tell(CROSSED, 'P1')).toMatchObject({
       headline: 'Consensus reached: 07:00',
-      beats: ['Bo and Cy accepted #2 07:00, and so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
+      beats: ['Bo and Cy accepted #2 07:00, so it was chosen.', carried, 'You told army 3 to attack at 07:00.'],
       sources: ['you had proof', 'Pia had proof', 'told by you'],
       rest: carried,
       whatIf: ['What if you had proposed 06:00?', 'Then army 1 could have marched alone at 06:00.'],
@@ -89,13 +89,10 @@ describe('a battle that is won', () => {
 
   const SENT_TO_ALL = BEGUN.replace('06:00 -> A1\ndeliver accept 1', `06:00 -> ${ALL}\ndeliver accept 1 -> A1`);
   test.each([
-    [
-      'Al carried 06:00 to #2 by reporting it. #1 was never chosen, but Pia couldn’t know that.',
-      SENT_TO_ALL + ADOPTING,
-    ],
+    ['Al carried 06:00 to #2 by reporting it. #1 was never chosen, but Pia couldn’t know.', SENT_TO_ALL + ADOPTING],
     ['Al reported 06:00, so Pia adopted it.', BEGUN + round('P2', 2, ALL) + proposal('P2', 2, '06:00', 'A1 A2')],
     ['#1 06:00 never got a majority, which left #2 free to choose 07:00.', BEGUN + OVERTAKING],
-    ['A majority accepted 06:00 under one number, so no other time can ever be chosen.', ONE_ROUND],
+    ['A majority accepted 06:00 under one number, so no other time can be chosen.', ONE_ROUND],
   ])('can rest on “%s”', (rest, moves) => {
     const [, officer, time] = [...moves.matchAll(/(P\d) accept \d (\S+)/g)].at(-1);
     expect(tell(scene(moves + obeyed(officer, time, ALL)), null).rest).toBe(rest);
@@ -120,11 +117,7 @@ describe('a battle that is won', () => {
   });
 
   test.each([
-    [
-      CROSSED,
-      'P1',
-      'You followed the highest-numbered report. Once a time is chosen, every higher-numbered proposal carries it.',
-    ],
+    [CROSSED, 'P1', 'You followed the highest-numbered report, so no chosen time could be lost.'],
     [
       scene(BEGUN + ADOPTING + obeyed('P2', '06:00', ALL)),
       'P2',
@@ -139,7 +132,7 @@ describe('a battle that is won', () => {
     const back = CROSSED.events.findLastIndex(({ type, by }) => type === 'answered' && by === 'A2') + 1;
     const { part, beats } = tell(withEvents(withEvents(CROSSED, back, seated(false)), 0, seated(true)), 'A2');
     expect(part).toEqual({ mistake: null, move: null, whatIf: null });
-    expect(beats[0]).toBe('General 2 (bot) and Cy accepted #2 07:00, and so it was chosen.');
+    expect(beats[0]).toBe('General 2 (bot) and Cy accepted #2 07:00, so it was chosen.');
   });
 
   test('by luck tells the mistake, and what it could have cost', () => {
@@ -157,11 +150,11 @@ describe('a battle that is won', () => {
 describe('a battle that goes wrong', () => {
   test('by a broken agreement shows both majorities, and marks only the wrong move', () => {
     const { beats, rest, whatIf, table } = tell(example('break-o3'), 'A3');
-    const wrong = 'Pia proposed 07:00, although a promise had reported #1 06:00.';
+    const wrong = 'Pia proposed 07:00, although a promise reported #1 06:00.';
     expect([beats, rest]).toEqual([
       [
         'A majority accepted #1 06:00, and another majority accepted #2 07:00.',
-        'Both majorities share a general, so the later round should have heard of 06:00 and kept it.',
+        'Both majorities share a general, so the later round should have kept 06:00.',
         wrong,
       ],
       wrong,
@@ -217,8 +210,8 @@ describe('a battle that goes wrong', () => {
   test('without a decision says what stalled it', () => {
     expect(tell(example('duel'), 'A1')).toMatchObject({
       headline: 'No consensus: no time was chosen',
-      beats: ['No time was accepted by a majority of the generals under one number.'],
-      rest: 'Ann and Pia kept outbidding each other: 3 rounds failed that way.',
+      beats: ['No majority accepted a time under one number.'],
+      rest: 'Ann and Pia outbid each other for 3 rounds.',
       whatIf: null,
     });
   });
@@ -239,10 +232,7 @@ describe('a battle that goes wrong', () => {
     };
     const lost = withEvents(rained, events.length - 1, { type: 'ordered', army: 2, by: 'P2', value: '07:00' });
     const { beats, rest, table } = tell(lost, 'A2');
-    expect([beats[2], rest]).toEqual([
-      'Rain erased Bo’s notebook.',
-      'It wasn’t your fault: rain erased your notebook.',
-    ]);
+    expect([beats[2], rest]).toEqual(['Rain erased Bo’s notebook.', 'Not your fault: rain erased your notebook.']);
     expect(JSON.stringify(table)).not.toContain('broke');
   });
 
@@ -309,14 +299,14 @@ describe('the crossing scene', () => {
       'accepted accepted captured',
     ]);
     expect(rest).toBe('General 1 still held 06:00 after 07:00 was chosen, and couldn’t know. Only a majority decides.');
-    expect(story.cause.at(-1)).toMatch(/got the proof that 07:00 was chosen\.$/);
+    expect(story.cause.at(-1)).toMatch(/got proof that 07:00 was chosen\.$/);
     expect(story.beats.filter(({ tone }) => tone === 'captured')).toHaveLength(3);
   });
 
   test('with the stubborn officer says that the mistake was ordered', () => {
     const { header, events } = example('story-stubborn');
     expect(tell({ header: { ...header, story: 'stubborn-officer' }, events }, 'P1').rest).toBe(
-      'You proposed 06:00, although the highest-numbered report was #2 07:00. That was the story’s secret order.',
+      'You proposed 06:00, although the highest-numbered report was #2 07:00. That was a secret order in the script.',
     );
   });
 
@@ -327,7 +317,7 @@ describe('the crossing scene', () => {
       const view = newView({ ...header, story }, seat);
       return events.map((event) => narrationOf({ ...viewEvent(view, event), cue }, cast)).join('');
     }
-    expect(linesOf('A2', 'crossing')).toMatch(/nobody has told officer.1.*a rival has come with #2.*carries 07:00/);
+    expect(linesOf('A2', 'crossing')).toMatch(/nobody has told officer.1.*a rival’s #2.*carries 07:00/);
     expect(linesOf('P1', 'crossing', { task: 'accept' })).toMatch(/No reply from general.3\..*general.2 with #2/);
     expect(linesOf('A2', undefined)).toBe('');
   });

@@ -177,7 +177,7 @@ describe('the page', () => {
 
   test('shows the task and blank lines, with nothing that fills them', async () => {
     render(Workshop, { id: 'workshop' });
-    screen.getByText(/^Never let two different attack times be chosen/);
+    screen.getByText(/^Never choose two different attack times/);
     expect(blanks()).toHaveLength(9);
     expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
     await tap(button(/^Wait for replies/));

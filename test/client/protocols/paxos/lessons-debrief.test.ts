@@ -88,7 +88,7 @@ describe('the debrief', () => {
   test('tells its story as what was meant to happen if the game went otherwise', async () => {
     await over({ lesson: { id: 'ghost-letter', own: null, played: 'ghost-letter', saboteurs: [] } });
     expect(screen.queryByText('What this shows')).toBeNull();
-    expect(screen.getByText('How this story is meant to go')).toBeTruthy();
+    expect(screen.getByText('How this lesson is meant to go')).toBeTruthy();
   });
 
   test('describes the battle in the folded verdict, and leaves winning and losing to the goals', async () => {

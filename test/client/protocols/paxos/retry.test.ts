@@ -123,7 +123,7 @@ test('a battle’s one tap that claims, announces and attacks is one mistake', a
 
 test('without a mistake there is nothing to retry', async () => {
   await retry({ ...GENERAL, events: [] });
-  expect(screen.getByText('There are no mistakes to retry here.')).toBeTruthy();
+  expect(screen.getByText('There are no mistakes to retry.')).toBeTruthy();
 });
 
 test.each([4200, 4201])('every mistake of clumsy game %i has stamps and can be shown', async (seed) => {

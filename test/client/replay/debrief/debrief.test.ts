@@ -223,7 +223,7 @@ describe('whoever is led', () => {
     led.take({ room: null, cursor: at(30) });
     flushSync();
     expect(stands()).toBe('Move 0 of 25');
-    expect(screen.getByText('Everyone else is at move 12.')).toBeTruthy();
+    expect(screen.getByText('The others are at move 12.')).toBeTruthy();
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     expect(stands()).toBe('Move 12 of 25');
@@ -287,7 +287,7 @@ describe('whoever is led', () => {
     await open();
     line.take('debrief').answer(refused('not-led'));
     await line.flush();
-    expect(screen.getByRole('alert').textContent).toContain('No one is leading a debrief right now.');
+    expect(screen.getByRole('alert').textContent).toContain('No one is leading a debrief.');
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(line.asked).toEqual(['debrief']);
   });

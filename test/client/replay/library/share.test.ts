@@ -210,7 +210,7 @@ describe('the dialog', () => {
 
   test.each([
     ['The server isn’t responding', () => fetched.mockRejectedValue(new TypeError('no network'))],
-    ['There’s nothing you can share yet', () => serve({ everything: false, seats: [] })],
+    ['There’s nothing to share yet', () => serve({ everything: false, seats: [] })],
     ['Link sharing is turned off', () => serve({ days: [] })],
   ])('one seat’s log may get no link, and can ask again: %s', async (words, arrange) => {
     arrange();
@@ -235,7 +235,7 @@ describe('the dialog', () => {
     vi.stubGlobal('navigator', {});
     field.setSelectionRange(0, 0);
     await press('Copy link');
-    await screen.findByText('Couldn’t copy the link. It’s selected, so you can copy it yourself.');
+    await screen.findByText('Couldn’t copy it. It’s selected, so copy it yourself.');
     expect(field.selectionEnd).toBe(text.length);
   });
 
@@ -245,7 +245,7 @@ describe('the dialog', () => {
     vi.spyOn(library, 'find').mockResolvedValueOnce({ card: cardOf([]), body: { kind: 'record', text } });
     render(ShareButton, { card: cardOf([]) });
     await press('Share');
-    await screen.findByText(/^This game is too long to fit in a link/);
+    await screen.findByText(/^This game is too long for a link/);
     screen.getByRole('button', { name: 'Download' });
   });
 });
@@ -315,7 +315,7 @@ describe('the page that a link leads to', () => {
   test.each([
     ['bad-link', 'This link is broken', 'Make sure you’ve copied all of it', false],
     ['link-expired', 'This link has expired.', 'Ask the sender for a new one.', false],
-    ['session-gone', 'This game is no longer stored on the server.', 'downloaded its record', false],
+    ['session-gone', 'The server no longer has this game.', 'downloaded its record', false],
     ['game-on', 'You can’t do that during a game.', 'will work once the game is over', true],
     ['store-down', 'The server can’t save changes', '', true],
   ])('%s: what has happened, and what to do', async (code, what, advice, passes) => {

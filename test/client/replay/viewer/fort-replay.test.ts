@@ -85,7 +85,7 @@ test('the first edition’s turncoat gets the credit for every ambush, and for n
 test('a reply to the vanguard is not told as a letter that a player lost', async () => {
   const forts = await fortsOf(playedNight('road'));
   const captions = forts.flatMap((game) => game.track('all').seqs.map((seq) => game.track('all').words(seq, cast)));
-  expect(captions.join()).toContain('because the vanguard has left');
+  expect(captions.join()).toContain('the vanguard has left');
   const lost = forts.flatMap(({ account }) =>
     account.points.flatMap(({ type, letters }) => (type === 'stall' ? letters : [])),
   );

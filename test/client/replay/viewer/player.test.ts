@@ -24,11 +24,11 @@ const seatsWith = (selector: string) =>
 describe('the controls', () => {
   test('go from one move to the next and back, and stop at the end', async () => {
     const { head } = openDesk(crossing);
-    expect(caption()).toContain('There are 3 armies.');
+    expect(caption()).toContain('2 of the 3 generals');
     for (let i = 0; i < 14; i += 1) await press('Next move');
     expect(head.seq).toBe(32);
-    expect(caption()).toMatch(/^General 2 and general 3 accepted #2\s07:00, and so it was chosen\.$/);
-    expect(screen.getByText(/^From this moment the time is fixed/)).toBeTruthy();
+    expect(caption()).toMatch(/^General 2 and general 3 accepted #2\s07:00, so it was chosen\.$/);
+    expect(screen.getByText(/^The time is now fixed/)).toBeTruthy();
     await press('Previous move');
     expect(head.seq).toBe(31);
     for (let i = 0; i < 15; i += 1) await press('Next move');
@@ -199,7 +199,7 @@ test('players are named on the board, in captions and on lanes, exactly as they 
     ['A2', 'Ann'],
   ]);
   const { head } = openDesk(crossing, { at: 34, names });
-  expect(caption()).toMatch(/^bell <b>hooks<\/b> got the proof that 07:00/);
+  expect(caption()).toMatch(/^bell <b>hooks<\/b> got proof that 07:00/);
   expect(campText('A2')).toMatch(/^Ann promised/);
   head.seek(32);
   flushSync();

@@ -113,7 +113,7 @@ describe('the analysis', () => {
     const { head } = open(crossing, 46);
     await fireEvent.click(screen.getByLabelText('Pseudocode'));
     await screen.findByRole('region', { name: 'Times that can still be chosen' });
-    expect(card('Times that can still be chosen').getByText('07:00 has been chosen')).toBeTruthy();
+    expect(card('Times that can still be chosen').getByText('07:00 is chosen')).toBeTruthy();
     head.seek(10);
     flushSync();
     expect(card('Times that can still be chosen').getByText('Any time can still be chosen')).toBeTruthy();

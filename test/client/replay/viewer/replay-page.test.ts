@@ -35,7 +35,7 @@ test('a session that is kept here is opened, with its result', async () => {
 test('one that is not says so, and leads to the library and to a file', async () => {
   body = null;
   render(ReplayPage);
-  expect((await screen.findByRole('alert')).textContent).toBe('This game isn’t saved in this browser.');
+  expect((await screen.findByRole('alert')).textContent).toBe('This browser doesn’t have this game.');
   expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
 });
 

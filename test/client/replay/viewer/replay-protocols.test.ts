@@ -64,7 +64,7 @@ test('a number that two officers used is told with both of them, and with whose 
   const session = exampleSession('number-reused');
   const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header))))).toContain(
-    'officer 2 used #1 after officer 1 had. Only officer 1 may use that number.',
+    'officer 2 used #1 after officer 1 had. It belongs to officer 1.',
   );
 });
 

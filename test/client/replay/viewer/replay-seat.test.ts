@@ -37,7 +37,9 @@ describe('as one player saw it', () => {
   });
 
   test('the replay has this player’s own events, at the moments that they have in the record', () => {
-    expect(marked(crossing, 'P2')).toEqual([expect.stringMatching(/^officer 2 now knows that 07:00/)]);
+    expect(marked(crossing, 'P2')).toEqual([
+      expect.stringMatching(/^officer 2 now has the letters to prove that 07:00/),
+    ]);
     open(crossing, 46, 'A2');
     expect(document.querySelector('.caption .words').textContent).toContain('#3');
   });

@@ -65,9 +65,7 @@ test('a lesson’s tour stops at the minority that is overtaken', () => {
 
 test('an officer who learns the time in a later round is told which round that was', () => {
   const { verdict, index } = played('crossing', 'P1');
-  expect(storyFor(verdict, index, 'P1').insight).toMatch(
-    /^It was chosen again under number 3, and that’s when you knew/,
-  );
+  expect(storyFor(verdict, index, 'P1').insight).toMatch(/^You knew once it was chosen again under number 3/);
 });
 
 test('a replay finds a scene’s events where the verdict says, although it skips the prompts', () => {
@@ -97,13 +95,13 @@ describe('rain', () => {
   test('is G10 in the verdict, but is charged to no player', () => {
     const sheet = render(VerdictSheet, { verdict, under: 2 }).container.textContent;
     expect(sheet).toContain('G10');
-    expect(sheet).toContain('No player was to blame');
+    expect(sheet).toContain('Nobody’s fault');
     expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();
     const story = storyFor(verdict, index, 'A2');
     expect(render(OwnVerdict, { story, seat: 'A2' }).container.textContent).toBe('');
     const stopped = render(OwnVerdict, { story, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee warned you twice.');
-    expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
+    expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^Not your fault/);
   });
 
   test('is nothing to try again, whether the general then goes by the notebook or by memory', () => {

@@ -79,8 +79,7 @@
     const [n, least] = [Number(/^#?(\d{1,15})$/.exec(plainText(number).trim())?.[1] ?? -1), kind === 'write' ? 0 : 1];
     const to = addressees.filter((one) => !omitted[one]);
     if (hasNumber && n < least) return m.if_bad_number({ least });
-    if (addressees.length > 0)
-      return to.length > 0 ? ({ type: kind, to, n, value } as PlayerCommand) : m.if_no_addressee();
+    if (addressees.length > 0) return to.length > 0 ? ({ type: kind, to, n, value } as PlayerCommand) : m.free_nobody();
     if (kind === 'write') return { type: 'write', entry: { promised: n, accepted: pairs.get(pair) ?? null } };
     return kind === 'claim' ? claimOf(view, n, value) : { type: 'order', value: kind === 'hold' ? null : value };
   });
@@ -123,9 +122,9 @@
         <label>
           {m.if_reply()}
           <select class="select" bind:value={reply}>
-            <option value="grant">{request.kind === 'prepare' ? m.if_promise() : m.if_accept()}</option>
-            <option value="refuse">{m.if_refuse()}</option>
-            <option value="none">{m.if_silent()}</option>
+            <option value="grant">{request.kind === 'prepare' ? m.stamp_promise() : m.stamp_accept()}</option>
+            <option value="refuse">{m.stamp_refuse()}</option>
+            <option value="none">{m.stamp_silence()}</option>
           </select>
         </label>
       {/if}
@@ -147,7 +146,7 @@
         <label>
           {request ? m.if_report() : m.if_accepted()}
           <select class="select" bind:value={pair}>
-            <option value="">{m.if_nothing()}</option>
+            <option value="">{m.puzzle_vote_none()}</option>
             {#each pairs.keys() as one (one)}<option>{one}</option>{/each}
           </select>
         </label>
@@ -157,8 +156,8 @@
       {/if}
     </div>
     {#if addressees.length > 0}
-      <div class="wrap-0-3" role="group" aria-label={m.if_to()}>
-        <span class="tap-line" aria-hidden="true">{m.if_to()}</span>
+      <div class="wrap-0-3" role="group" aria-label={m.free_to()}>
+        <span class="tap-line" aria-hidden="true">{m.free_to()}</span>
         {#each addressees as one (one)}
           <label>
             <input

@@ -38,8 +38,8 @@ function labelOf(board: Board, seat: Seat, move: PlayerCommand): string {
     return move.value === null ? m.if_kind_hold() : say({ value: move.value });
   }
   const { reply } = move;
-  if (reply?.kind !== 'promise') return reply?.kind === 'accepted' ? m.if_accept() : m.if_refuse();
-  return reply.accepted === null && viewAt(board, seat).acceptor.accepted !== null ? m.if_hide() : m.if_promise();
+  if (reply?.kind !== 'promise') return reply?.kind === 'accepted' ? m.stamp_accept() : m.stamp_refuse();
+  return reply.accepted === null && viewAt(board, seat).acceptor.accepted !== null ? m.if_hide() : m.stamp_promise();
 }
 
 /** Leaves out a move that would send the letter `except`. */

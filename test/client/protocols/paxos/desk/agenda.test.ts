@@ -112,7 +112,7 @@ describe('an officer', () => {
       undefined,
     ]);
     expect(desk(crossing(battle('P1')))).toMatchObject({
-      line: 'A1 and A2 have promised, and their reports mention 06:00 and 07:00. You need any two generals.',
+      line: 'A1 and A2 have promised, and report 06:00 and 07:00. You need any two generals.',
       aside: m.desk_suppose_lead({ n: 2 }),
       stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
     });
@@ -121,7 +121,7 @@ describe('an officer', () => {
   test('is told that reports are a proof only by a coach, and not in marked work', () => {
     const proof = { line: m.desk_how_proof(), stamps: ['Attack at 06:00', 'Not yet'] };
     const plain = {
-      line: 'A1 and A2 have promised, and their reports mention 06:00.',
+      line: 'A1 and A2 have promised, and report 06:00.',
       stamps: ['Propose 06:00', 'Propose 07:00', 'Not yet'],
     };
     expect(desk(afterChoice(battle('P2')))).toMatchObject(proof);

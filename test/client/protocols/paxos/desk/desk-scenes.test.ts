@@ -88,7 +88,7 @@ describe('prompts', () => {
     await writeFreely();
     await fill({ Number: '3' });
     await tap(m.free_send());
-    expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s.'), []]);
+    expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s,'), []]);
   });
 
   test('say why they ask again after a correct move that wasn’t enough', async () => {
@@ -209,7 +209,7 @@ describe('a closing question', () => {
   });
 
   test.each([
-    [true, m.goal_answer_met],
+    [true, () => 'You answer the questions correctly'],
     [false, m.goal_answer_missed],
   ])('keeps its explanation up as the game ends, and counts for the goal (right: %s)', async (right, words) => {
     const game = await attacked();

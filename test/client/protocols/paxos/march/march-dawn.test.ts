@@ -109,7 +109,7 @@ describe('a missing reply', () => {
   });
 
   test('is told as unanswered if there was time to answer', () => {
-    expect(afterFlood(40_000)).toMatch(/ended before Eve had answered “prepare #22”/);
+    expect(afterFlood(40_000)).toMatch(/ended before Eve answered “prepare #22”/);
   });
 
   test('is not held against a general whose first answer was lost', () => {
@@ -123,7 +123,7 @@ describe('a missing reply', () => {
 test('an officer is not blamed for promises that came just before dawn', () => {
   const night = nightAt(1);
   night.ask('P1', 10, LEFT);
-  expect(storyAt(night).why.at(-1)).toBe('The last letter reached Ann too late to act on.');
+  expect(storyAt(night).why.at(-1)).toBe('The last letter reached Ann too late.');
 });
 
 test('people are credited beyond the gap, and bots are left out', () => {
@@ -281,7 +281,7 @@ test('a fort’s story names the generals whose reports gave the proof', () => {
   night.attack('P2', 1, '05:00');
   const { forts } = storyAt(night);
   expect(forts[3].story.beats.map(({ words }) => words).join(' ')).toMatch(
-    /Dee and Eve reported #1\s05:00, which gave Bob/,
+    /Dee and Eve reported #1\s05:00, which proved to Bob/,
   );
 });
 
