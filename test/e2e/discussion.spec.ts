@@ -122,7 +122,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   for (const [name, page] of Object.entries({ wall, phone })) await look(page, 'discussion-answer', name);
 
   await desk.getByRole('button', { name: 'Show what happened' }).click();
-  await expect(wall.getByText('Officer 2 proposed 07:00, although a promise had reported #1 06:00')).toBeVisible();
+  await expect(wall.getByText('Officer 2 proposed 07:00, although a promise reported #1 06:00')).toBeVisible();
   expect(await textOf(wall)).not.toMatch(/Student|Room \d/);
 
   await desk.getByRole('button', { name: 'Another moment' }).click();

@@ -56,7 +56,7 @@ export class Instructor extends Person {
   }
 
   async editPlan(): Promise<void> {
-    await this.button(/^Edit (the )?plan$/)
+    await this.button(/^Edit (the )?agenda$/)
       .first()
       .click();
   }

@@ -30,7 +30,7 @@ test('the wall tells what a player did only when it has happened', async () => {
   const before = await stand(22);
   expect(before).toContain('reaches officer 2');
   expect(document.body.textContent).not.toMatch(/07:00|O3/);
-  expect(await stand(23)).toContain('Officer 2 proposed 07:00, although a promise had reported #1\u00a006:00.');
+  expect(await stand(23)).toContain('Officer 2 proposed 07:00, although a promise reported #1\u00a006:00.');
   expect(document.body.textContent).toContain('O3');
   // Seats have the names that players know.
   expect(document.body.textContent).not.toMatch(/\b[PA]\d\b/);

@@ -16,7 +16,7 @@ test.each([
   [
     'in another encoding is refused',
     Buffer.from(SAVED.replace('{', '{"é":1,'), 'latin1'),
-    /isn’t encoded in UTF-8/,
+    /isn’t UTF-8/,
     [],
   ],
   ['over the limit is refused', SAVED.padEnd(1_000_001), /over the limit of 1 MB/, []],
