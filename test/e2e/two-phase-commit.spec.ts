@@ -93,7 +93,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await inspect(first, 'vote');
   await send(first, 'yes');
   await officer.press(officer.stamp('Write “committed”'));
-  await expect(officer.warning).toContainText('You have a “yes” from 1 of the 2 generals.');
+  await expect(officer.warning).toContainText('You have a “yes” from 1 of the 2 generals');
   await inspect(officer, 'officer-warned');
   await write(second, 'prepared');
   await send(second, 'yes');

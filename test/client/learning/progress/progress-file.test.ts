@@ -13,12 +13,7 @@ const SAVED = JSON.stringify({ ...NO_PROGRESS, rules: ['G1'] });
 
 test.each([
   ['in UTF-16 is imported', Buffer.from(`\uFEFF${SAVED}`, 'utf16le'), /has been added/, ['G1']],
-  [
-    'in another encoding is refused',
-    Buffer.from(SAVED.replace('{', '{"é":1,'), 'latin1'),
-    /isn’t UTF-8/,
-    [],
-  ],
+  ['in another encoding is refused', Buffer.from(SAVED.replace('{', '{"é":1,'), 'latin1'), /isn’t UTF-8/, []],
   ['over the limit is refused', SAVED.padEnd(1_000_001), /over the limit of 1 MB/, []],
 ])('a progress file %s', async (_, content, message, rules) => {
   progress.clear();
