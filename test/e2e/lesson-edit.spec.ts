@@ -42,7 +42,7 @@ test('an own lesson, from a faulty file to the rooms of a class @picture', async
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('4');
   await page.getByRole('radio', { name: '3 armies' }).check({ force: true });
-  await page.getByRole('radio', { name: 'coached' }).check({ force: true });
+  await page.getByRole('radio', { name: 'Warns' }).check({ force: true });
   await page.getByRole('button', { name: 'Go to pace' }).click();
   await page.keyboard.type('"pace": [600, 1200]');
   // Nothing typed is lost, sound or not.
