@@ -50,7 +50,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   const fetched = [];
   page.on('request', (request) => fetched.push(request.url()));
   const instructor = await instructorAt(page);
-  const editor = page.getByRole('dialog', { name: 'Edit plan' });
+  const editor = page.getByRole('dialog', { name: 'Edit agenda' });
   await instructor.editPlan();
   await instructor.button('Add a step').click();
   await editor.getByRole('button', { name: /^Your slides/ }).click();
@@ -60,7 +60,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
     [SCRIPTED_SVG, 'SVG isn’t accepted'],
     [Buffer.from('\0\0\0\x18ftypheic'), 'can’t read HEIC'],
     [png(1).subarray(0, 50), 'incomplete'],
-    [EXECUTABLE, 'isn’t a picture'],
+    [EXECUTABLE, 'isn’t a usable picture'],
     [png(1, 50_000), 'too large'],
   ]) {
     await editor.locator('[accept="image/*"]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
@@ -111,10 +111,10 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   if (await slide.isHidden()) await step.click();
   await slide.evaluate(pastePhoto);
   await expect(editor.getByLabel('Describe the picture')).toBeVisible();
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await expect(editor.getByRole('alert')).toContainText('description first');
   await editor.getByLabel('Describe the picture').fill('Not yet inserted');
-  await instructor.button('Save plan').click();
+  await instructor.button('Save agenda').click();
   await expect(editor).toBeHidden();
   await instructor.editPlan();
   await step.click();

@@ -169,7 +169,7 @@ describe('the lobby', () => {
 
   test.each([
     ['a battle', 'A1', battleSettings(paxos.outline), 'general 1', /below your promise/],
-    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest number.*announce/],
+    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest-numbered.*announce/],
     ['the march', 'P2', campaignSettings(march), 'officer 2', /Pick a fort/],
     ['two-phase commit', 'A1', battleSettings(twoPhaseCommit.outline), 'general 1', /write “prepared”/],
   ])(
@@ -231,7 +231,7 @@ describe('the lobby', () => {
     await fireEvent.click(await screen.findByText('Settings'));
     expect((await screen.findByLabelText('Automatic')).checked).toBe(true);
     for (const [label, settings] of [
-      ['Coached', { ...battle, keepLevel: true }],
+      ['Warns', { ...battle, keepLevel: true }],
       ['Automatic', battle],
     ]) {
       await fireEvent.click(screen.getByLabelText(label));

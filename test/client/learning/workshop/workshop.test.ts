@@ -177,7 +177,7 @@ describe('the page', () => {
 
   test('shows the task and blank lines, with nothing that fills them', async () => {
     render(Workshop, { id: 'workshop' });
-    screen.getByText(/^Never let two different attack times be chosen/);
+    screen.getByText(/^Never choose two different attack times/);
     expect(blanks()).toHaveLength(9);
     expect(document.querySelector('.editor').textContent).not.toMatch(/majority|quorum|highest|notebook|storage/);
     await tap(button(/^Wait for replies/));
@@ -235,7 +235,7 @@ describe('the page', () => {
     expect(document.activeElement.textContent).toBe('You have built Paxos');
     expect(screen.queryByText(/Lamport/)).toBeNull();
     await tap(button('Your plan'));
-    screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
+    screen.getByText(/Lamport’s “Paxos Made Simple”.*highest-numbered acceptance/);
     await tap(button('Start over'));
     expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
   });
