@@ -196,7 +196,7 @@ describe('the cause', () => {
   test('of a proposal on one promise that arrived twice names the copy', () => {
     const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
     const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
-    expect(points).toContain('Ann proposed 06:00 without enough promises: one arrived twice.');
+    expect(points).toContain('Ann proposed 06:00 without enough promises. One arrived twice, but counts only once.');
   });
 
   const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });
