@@ -4,7 +4,8 @@ import type { ClassDecision, DecisionContext } from './model/decision.ts';
 import type { ClassProtocols } from './protocol.ts';
 import { hasSittingBegun } from './state/games.ts';
 import { decideClass, deciding, POLICY } from './class.ts';
-import { wantsSubject } from './steps/vote.ts';
+import { rulesOf } from './steps/table.ts';
+import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
 import { changeFor, effectOf, roomsForStep } from './parts/plan.ts';
 import { roomsToSeat } from './seats.ts';
@@ -15,7 +16,7 @@ export interface Instruction {
   /** The meeting or homework whose shelved answers the decision reads. */
   readonly recalls: CommandOf<'correct-key'> | null;
   /** If the command opens a question, where the host finds it. */
-  readonly subject: (state: ClassState) => 'best' | 'highlighted' | null;
+  readonly subject: (state: ClassState) => SubjectSource | null;
   /** Whether it begins a sitting in which only those who are connected are present. */
   readonly needsConnection: (state: ClassState) => boolean;
   readonly endsSitting: (state: ClassState, context: DecisionContext) => boolean;
@@ -32,10 +33,7 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
   return {
     type,
     recalls: type === 'correct-key' ? command : null,
-    subject(state) {
-      if (!wantsSubject(state, command)) return null;
-      return type === 'open-moment' ? 'highlighted' : 'best';
-    },
+    subject: (state) => rulesOf(state.plan.steps[state.plan.at]).subject?.(state, command) ?? null,
     needsConnection: (state) =>
       type === 'go' &&
       !hasSittingBegun(state) &&

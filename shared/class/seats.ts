@@ -15,10 +15,10 @@ import {
   seatCompany,
   seatsIn,
   spread,
+  FEWEST_IN_NEW_ROOM,
   type Board,
   type SeatingRules,
 } from './state/seating.ts';
-import { FEWEST_IN_NEW_ROOM } from './steps/missions.ts';
 import { gamesIn } from './steps/traits.ts';
 import type { Policy } from './model/policy.ts';
 

@@ -14,10 +14,9 @@ import { countingOf, type Counting } from './counting.ts';
 import { participationOf } from './marks.ts';
 import { causeOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
-import { withSolutions } from '../state/puzzle-work.ts';
 import { isGame, markedWork } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
-import { ACTIVITIES, countingAt } from '../steps/table.ts';
+import { ACTIVITIES, countingAt, filedWork } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
 
 /** Only for an activity that the student missed in a meeting at which they were present. */
@@ -45,7 +44,7 @@ export function activitiesOf(
   who: string,
 ): readonly ActivityView[] {
   if ('meeting' in scope) {
-    const work = workIn(withSolutions(state), scope).get(who) ?? NO_WORK;
+    const work = workIn(filedWork(state), scope).get(who) ?? NO_WORK;
     const own = markedIn(state, scope.meeting, who);
     return (own.length > 0 ? own : missedByAbsent(state, scope.meeting)).map(([activity, done]) => {
       const view = { ...describe(protocols, state, { sitting: scope.meeting, activity, work }), done };

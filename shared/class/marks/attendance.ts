@@ -4,10 +4,11 @@ import { workIn } from '../model/evidence.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
-import { puzzleIn, withSolutions } from '../state/puzzle-work.ts';
+import { puzzleIn } from '../state/puzzle-work.ts';
 import { sittingsOf } from '../state/sittings.ts';
 import { nameIn, recordsIn, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
+import { filedWork } from '../steps/table.ts';
 
 export interface Attendee {
   readonly record: RecordId;
@@ -28,7 +29,7 @@ export function attendanceAt(
   names: { readonly register: Register; readonly of: (who: string) => string | null },
   meeting: number,
 ): readonly Attendee[] {
-  const portfolio = withSolutions(state);
+  const portfolio = filedWork(state);
   const sittings = sittingsOf(state, meeting);
   return recordsIn(names.register).map((record) => {
     const visits = sittings.flatMap((sitting) =>

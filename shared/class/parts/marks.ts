@@ -34,10 +34,9 @@ import {
 import type { Student } from '../model/people.ts';
 import { offeringTicket } from '../questions/quiz.ts';
 import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts';
-import { withSolutions } from '../state/puzzle-work.ts';
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { isCounted, isGame, isPlay, withMissed, withoutOffers } from '../state/turnout.ts';
-import { countingAt, rulesOf } from '../steps/table.ts';
+import { countingAt, rulesOf, filedWork } from '../steps/table.ts';
 
 type MarksRecord =
   /** The instructor leaves a missed activity out of one student's participation, or counts it again. */
@@ -188,7 +187,7 @@ export const marks: ClassPart<Marks> = {
     'topic-set': ({ marking }, { meeting }) => (typeof meeting === 'string' ? {} : { marking: changed(marking) }),
     stepped: (_, { afresh }) => (afresh ? { closed: undefined } : {}),
     'meeting-ended': (state) => ({
-      portfolio: withSolutions({ ...state, portfolio: withMissed(state) }),
+      portfolio: filedWork({ ...state, portfolio: withMissed(state) }),
       turnout: undefined,
       closed: undefined,
     }),

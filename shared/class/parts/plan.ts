@@ -1,5 +1,6 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
-import { campaignOutline, type Outline } from '../../engine/game/outline.ts';
+import type { Outline } from '../../engine/game/outline.ts';
+import { Dice } from '../../engine/game/dice.ts';
 import { hasLasted } from '../marks/counting.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
@@ -29,12 +30,12 @@ import { isCurrentMeeting } from '../state/meeting-list.ts';
 import { withShownPlans } from '../state/shown-plan.ts';
 import { schemeOf } from '../state/sittings.ts';
 import { playActivity } from '../state/turnout.ts';
-import { fitArmies, roadsOf } from '../steps/missions.ts';
 import { ACTIVITIES, rulesOf } from '../steps/table.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { isStale, reviseMeeting } from './meeting-list.ts';
 import { withProtocol } from './rooms.ts';
+import { newSeed } from '../../engine/room/campaign.ts';
 
 interface Planning {
   state: { readonly plan: Plan };
@@ -195,7 +196,7 @@ export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: b
 
 /** Null if the move does nothing. */
 export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
-  const { protocols, protocol, policy, playing, inTurn } = context;
+  const { protocol, policy, playing, inTurn } = context;
   const { plan, rooms } = state;
   const effect = effectOf(plan, go, playing.size > 0);
   const planned = plan.steps[go.to];
@@ -205,7 +206,6 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
   const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
   const pauses = effect === 'pause' && rooms.length > 0;
-  const marches = policy.marches && traitsOf(step).games === 'nights';
   return {
     prepare: (before) =>
       games && effect === 'start'
@@ -213,7 +213,6 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
             before,
             (now) => games.prepare(now, step, context),
             (now) => newRound(outline, now),
-            (now) => (marches ? fitArmies(outline, campaignOutline(protocols, outline), now) : []),
           )
         : [],
     // Students may have come, or lost their seats, while the games were paused.
@@ -233,6 +232,12 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
       ...(policy.marches && { roads: roadsOf(state), ...(go.preview && { preview: true }) }),
     },
   };
+}
+
+/** Students never see the hash of the instructor's link. The plan keeps the result, because the link can be replaced. */
+function roadsOf({ plan, link, meeting }: ClassState): string {
+  const dice = new Dice(`${link} roads ${meeting}`);
+  return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
 }
 
 /** Whether no student has played or answered anything in this meeting. */

@@ -11,10 +11,9 @@ import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
 import type { StoredStep } from '../model/plan.ts';
 import { moveByHand, seat, swap } from '../seats.ts';
 import { attemptRoomsOf } from '../state/assignments.ts';
-import { hasSittingBegun } from '../state/games.ts';
+import { hasSittingBegun, outlineInPlay } from '../state/games.ts';
 import { seatsIn } from '../state/seating.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
-import { outlineInPlay } from '../steps/missions.ts';
 import { misfitIn } from '../steps/table.ts';
 
 export interface ClassSettings {

@@ -4,8 +4,8 @@ import { conceptOfMisconception, type Concept, type Misconception } from '../../
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
 import type { ClassState } from '../model/class.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { puzzleOf } from '../steps/warm-up.ts';
 import { traitsOf } from '../steps/traits.ts';
+import { puzzleOf } from '../state/puzzle-work.ts';
 
 const MOST_DRAWS = 200;
 

@@ -2,6 +2,9 @@
 import { scopeKey, type Activity, type Scope } from '../model/evidence.ts';
 import type { Marking } from '../model/marks.ts';
 import type { ClassState } from '../model/class.ts';
+import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
+import { protocolIn } from '../../engine/game/protocol-id.ts';
+import { gamesIn } from '../steps/traits.ts';
 
 export const KEEP_DAYS = [7, 30, 90, 365] as const;
 
@@ -57,4 +60,12 @@ export function sessionsIn({ played, marking }: ClassState, scope: Scope): reado
 
 export function hasSittingBegun(state: ClassState): boolean {
   return state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+}
+
+/** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
+export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
+  const { outline } = protocolIn(protocols, state.settings.room);
+  return gamesIn(state.plan) === 'nights' && state.plan.roads !== undefined
+    ? campaignOutline(protocols, outline)
+    : outline;
 }

@@ -2,9 +2,8 @@
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import { classPuzzlesOf, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
-import { withEntry } from '../collections.ts';
-import { scopeKey, workIn, type Portfolio } from '../model/evidence.ts';
 import type { ClassState } from '../model/class.ts';
+import { namedPuzzle } from '../model/plan.ts';
 import { sittingOf } from './sittings.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */
@@ -18,6 +17,12 @@ export function defaultPuzzle(outline: Outline, state: ClassState, sitting = sta
   return puzzles[earlier.length % puzzles.length];
 }
 
+export function puzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {
+  const puzzle = namedPuzzle({ ...state.plan, at }) ?? defaultPuzzle(outline, state);
+  if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
+  return puzzle;
+}
+
 /** Undefined unless the activity is a warm-up. */
 export function puzzleIn(
   protocols: Outlined,
@@ -29,18 +34,4 @@ export function puzzleIn(
   if (kind !== 'warm-up') return undefined;
   const { outline } = protocolIn(protocols, state.term.ended[sitting - 1] ?? state.settings.room);
   return named ?? defaultPuzzle(outline, state, sitting);
-}
-
-/** Files the current sitting's solutions with their students' other work, with which they are shelved and deleted. */
-export function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState): Portfolio {
-  const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
-  const before = workIn(portfolio, { meeting });
-  let everyone = before;
-  for (const [activity, { solutions }] of [['warm-up', warmUp] as const, ...named]) {
-    for (const [who, moves] of solutions) {
-      const work = everyone.get(who);
-      if (work) everyone = withEntry(everyone, who, { ...work, solutions: { ...work.solutions, [activity]: moves } });
-    }
-  }
-  return everyone === before ? portfolio : withEntry(portfolio, scopeKey({ meeting }), everyone);
 }

@@ -89,6 +89,9 @@ export function isSeatedByCompany(outline: Outline, settings: RoomSettings): boo
 /** A company of this size has no red army, so everybody plays. It grows to `most` to take in those who are left over. */
 export const COMPANY = { usual: 4, most: 6 };
 
+/** Fewer latecomers than this join the existing rooms rather than a room of bots. */
+export const FEWEST_IN_NEW_ROOM = 3;
+
 /** Anything that has a place or waits for one. */
 type Placed = Iterable<{ readonly place: SeatPlace | null }>;
 

@@ -13,6 +13,7 @@ import {
   type StoredStep,
 } from '../model/plan.ts';
 import type { ClassState } from '../model/class.ts';
+import { traitsOf } from '../steps/traits.ts';
 
 export const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 
@@ -29,7 +30,7 @@ export function shownSteps(steps: readonly StoredStep[]): Agenda['steps'] {
       if (isHidden(step, at)) return [];
       if (isRetired(step)) return [{ kind: step.kind === 'look-back' ? 'discuss' : 'arrive', minutes, id }];
       // Any stored step may name a lesson, but only a game plays it.
-      const entries = Object.entries(step).filter(([field]) => field !== 'lesson' || step.kind === 'play');
+      const entries = Object.entries(step).filter(([field]) => field !== 'lesson' || traitsOf(step).games === 'single');
       return [{ ...(Object.fromEntries(entries) as Step), id }];
     }),
   );

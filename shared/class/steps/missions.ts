@@ -17,14 +17,16 @@ import {
   placesIn,
   rotated,
   seatCompany,
+  FEWEST_IN_NEW_ROOM,
   type RoomPlaces,
 } from '../state/seating.ts';
+import { outlineInPlay } from '../state/games.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { protocolIn } from '../../engine/game/protocol-id.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import { gamesIn } from './traits.ts';
 import { playing } from './playing.ts';
 import { withEntry } from '../collections.ts';
+import { newRound } from '../seats.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import { done } from '../model/decision.ts';
 
@@ -85,39 +87,34 @@ export const missions: StepRules<MissionsStep> = {
     });
   },
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
-  games: { prepare: withoutLesson, seats: needsRooms, latecomer: latecomerPlace, label },
+  games: { prepare, seats: needsRooms, latecomer: latecomerPlace, label },
   // Unless the step is optional, each night is an activity of its own.
   activity: playing,
 };
 
-/** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
-export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
-  const { outline } = protocolIn(protocols, state.settings.room);
-  return isOnMissions(state) && state.plan.roads !== undefined ? campaignOutline(protocols, outline) : outline;
+function prepare(state: ClassState, _step: unknown, context: Deciding): readonly ClassEvent[] {
+  const { protocols, protocol, policy, inTurn } = context;
+  return inTurn(
+    state,
+    (now) => withoutLesson(protocol.outline, now),
+    (now) => newRound(protocol.outline, now),
+    (now) => (policy.marches ? fitArmies(protocol.outline, protocols, now) : []),
+  );
 }
 
 /** Sets the meeting's protocol up for the nearest number of armies that its campaign allows. */
-export function fitArmies(
-  outline: Outline,
-  { armies: { least, most } }: Outline,
-  { settings }: ClassState,
-): readonly ClassEvent[] {
+function fitArmies(outline: Outline, protocols: Outlined, { settings }: ClassState): readonly ClassEvent[] {
+  const { least, most } = campaignOutline(protocols, outline).armies;
   const armies = Math.min(most, Math.max(least, settings.room.armies));
   return armies === settings.room.armies
     ? []
     : [{ type: 'settled', settings: { ...settings, room: { ...defaultSettings(outline), armies } } }];
 }
 
-/** Students never see the hash of the instructor's link. The plan keeps the result, because the link can be replaced. */
-export function roadsOf({ plan, link, meeting }: ClassState): string {
-  const dice = new Dice(`${link} roads ${meeting}`);
-  return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
-}
-
 /** An earlier step's lesson may have had another number of armies. */
-function withoutLesson({ settings }: ClassState, _step: unknown, { protocol }: Deciding): readonly ClassEvent[] {
+function withoutLesson(outline: Outline, { settings }: ClassState): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
-  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(protocol.outline) } }];
+  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
 }
 
 function label({ missions }: ClassState, room: string): { night: number } | undefined {
@@ -125,8 +122,6 @@ function label({ missions }: ClassState, room: string): { night: number } | unde
   return set && { night: set.number };
 }
 
-/** Fewer latecomers than this join the existing rooms rather than a room of bots. */
-export const FEWEST_IN_NEW_ROOM = 3;
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MOST_EXTRA = 2;
 

@@ -4,12 +4,12 @@ import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, numberOrNone } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
-import type { ClassEvent, ClassState, StudentCommand } from '../model/class.ts';
+import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
 import { PLAN_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { OpenActivity } from '../marks/counting.ts';
-import type { Activity, ActivityDetail, StepActivity, Work } from '../model/evidence.ts';
+import type { Activity, ActivityDetail, StepActivity, Work, Portfolio } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import type { Deciding } from '../model/class-part.ts';
 import type { Played } from '../state/games.ts';
@@ -25,6 +25,8 @@ export interface ActivityRules {
   isBegun?(outline: Outline, state: ClassState): boolean;
   /** Marking: the events that end it when the class leaves the step, in either direction. */
   close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
+  /** The portfolio, with the answers that the step keeps in its own state during a sitting. */
+  file?(state: ClassState): Portfolio;
   /** The names that the activity may have which this command answers. An answer that comes too late explains a miss. */
   answeredBy(command: StudentCommand): readonly Activity[];
   /** Describing: what stands in a student's list of activities. */
@@ -34,6 +36,8 @@ export interface ActivityRules {
     of: { sitting: number; activity: Activity; work: Work },
   ): ActivityDetail;
 }
+
+export type SubjectSource = 'best' | 'highlighted';
 
 export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
@@ -60,6 +64,8 @@ export interface StepRules<Step> {
   approach?(state: ClassState, at: number, context: Deciding): readonly ClassEvent[];
   /** The class is at the step: it has arrived, or come back, or the step has been edited. */
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
+  /** If the command opens a question at this step, where the host finds it. */
+  subject?(state: ClassState, command: ClassCommand): SubjectSource | null;
   /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): StoredStep | null;
 }

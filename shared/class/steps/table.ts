@@ -14,6 +14,7 @@ import { warmUp, warmUpPart } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import { countingOf, type Counting, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
+import type { Portfolio } from '../model/evidence.ts';
 import { battles, battlesPart } from './battles.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
@@ -48,6 +49,10 @@ export const ACTIVITIES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) =>
 export function openActivity(state: ClassState): OpenActivity | null {
   return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
 }
+
+/** The students' work, including what the steps still hold of the current sitting's. */
+export const filedWork = (state: ClassState): Portfolio =>
+  ACTIVITIES.reduce((portfolio, rules) => rules.file?.({ ...state, portfolio }) ?? portfolio, state.portfolio);
 
 export const countingAt = (state: ClassState, now: number): Counting | null =>
   countingOf(state, openActivity(state), now);

@@ -16,7 +16,7 @@ import {
   talliesIn,
   wasRevealed,
 } from '../state/discussion.ts';
-import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
+import { ownQuestion, stepSchema, type ActivityRules, type StepRules, type SubjectSource } from './step-rules.ts';
 import { electorate, isInMarks, leaveVote, openVote, revealVote } from '../marks/vote-marks.ts';
 import { withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
@@ -183,10 +183,10 @@ export const discussionPart: ClassPart<Discussions> = {
   },
 };
 
-/** Whether the command opens a question, so that the host has to find a subject first. */
-export function wantsSubject(state: ClassState, command: ClassCommand): boolean {
-  const open = isDiscussStep(state) ? (currentDiscussion(state)?.number ?? 0) : null;
-  return command.type === 'open-moment' ? open === 0 : command.type === 'discuss' && open === command.after;
+function subjectSource(state: ClassState, command: ClassCommand): SubjectSource | null {
+  const open = currentDiscussion(state)?.number ?? 0;
+  if (command.type === 'open-moment') return open === 0 ? 'highlighted' : null;
+  return command.type === 'discuss' && open === command.after ? 'best' : null;
 }
 
 export function opening({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
@@ -204,7 +204,7 @@ function openQuestion(
   context: Deciding,
 ): ClassDecision {
   if (!isDiscussStep(state)) return refuse('no-discussion');
-  const opened = wantsSubject(state, command) ? opening(context) : [];
+  const opened = subjectSource(state, command) === null ? [] : opening(context);
   const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];
   return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
 }
@@ -243,7 +243,11 @@ const voting: ActivityRules = {
   },
 };
 
-export const discuss: StepRules<StepBase<'discuss'>> = { schema: () => stepSchema('discuss', {}), activity: voting };
+export const discuss: StepRules<StepBase<'discuss'>> = {
+  schema: () => stepSchema('discuss', {}),
+  activity: voting,
+  subject: subjectSource,
+};
 
 export const vote: StepRules<VoteStep> = {
   schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),

@@ -6,12 +6,12 @@ import { closing, offering, type OpenActivity } from '../marks/counting.ts';
 import type { ShownAttempt, Solve, Try } from '../model/puzzle-attempts.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
-import { workIn, type Activity } from '../model/evidence.ts';
+import { workIn, scopeKey, type Activity, type Portfolio } from '../model/evidence.ts';
 import { contentsOf } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
 import { namedPuzzle, stepId, type Plan, type StoredStep, type WarmUpStep } from '../model/plan.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { defaultPuzzle, puzzleIn } from '../state/puzzle-work.ts';
+import { defaultPuzzle, puzzleIn, puzzleOf } from '../state/puzzle-work.ts';
 import { meetingsIn } from '../state/meeting-list.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
 import { traitsAt } from './traits.ts';
@@ -97,6 +97,7 @@ export const warmUp: StepRules<WarmUpStep> = {
     open: openWarmUp,
     expected: ({ students }) => [...students.keys()],
     close: (_outline, state, now) => closeWarmUp(state, now),
+    file: withSolutions,
     // A warm-up's name includes its puzzle only if the plan names that.
     answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
     describe(protocols, state, { sitting, activity, work }) {
@@ -105,6 +106,20 @@ export const warmUp: StepRules<WarmUpStep> = {
     },
   },
 };
+
+/** Files the current sitting's solutions with their students' other work, with which they are shelved and deleted. */
+function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState): Portfolio {
+  const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
+  const before = workIn(portfolio, { meeting });
+  let everyone = before;
+  for (const [activity, { solutions }] of [['warm-up', warmUp] as const, ...named]) {
+    for (const [who, moves] of solutions) {
+      const work = everyone.get(who);
+      if (work) everyone = withEntry(everyone, who, { ...work, solutions: { ...work.solutions, [activity]: moves } });
+    }
+  }
+  return everyone === before ? portfolio : withEntry(portfolio, scopeKey({ meeting }), everyone);
+}
 
 /**
  * If the step at this index is a warm-up whose default puzzle the class has been set elsewhere, names one that it hasn't.
@@ -240,12 +255,6 @@ export function ownWarmUp(outline: Outline, state: ClassState, student: Student)
 /** Null outside the warm-up step. */
 export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
   return traitsAt(state.plan).hasPuzzle ? puzzleOf(outline, state) : null;
-}
-
-export function puzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {
-  const puzzle = namedPuzzle({ ...state.plan, at }) ?? defaultPuzzle(outline, state);
-  if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
-  return puzzle;
 }
 
 function participation({ meeting, plan }: ClassState, student: Student): ClassEvent {

@@ -9,7 +9,8 @@ import type { ClassEvent, ClassState, CommandOf } from '../../class/model/class.
 import type { SeatPlace, Student } from '../../class/model/people.ts';
 import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { placesIn } from '../../class/state/seating.ts';
-import { decideNextMission, latecomerPlace, outlineInPlay } from '../../class/steps/missions.ts';
+import { outlineInPlay } from '../../class/state/games.ts';
+import { decideNextMission, latecomerPlace } from '../../class/steps/missions.ts';
 import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
 import { done, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 

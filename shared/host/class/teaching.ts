@@ -21,6 +21,7 @@ import type { ClassDeps } from './deps.ts';
 import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { TermKeeper } from './term-keeper.ts';
+import type { SubjectSource } from '../../class/steps/step-rules.ts';
 
 /** An instructor acts for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
@@ -167,7 +168,7 @@ export class Teaching {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  async #subject(source: 'best' | 'highlighted', rooms: readonly Room[]): Promise<Opening> {
+  async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<Opening> {
     // Without the shortlist before it, a question covers every phone at once, so nobody could give last orders.
     if (source === 'best' && !isPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);

@@ -1,12 +1,12 @@
 /** Which campaign a class's missions are, and how the march seats a class. */
 import { beforeEach, expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/class.ts';
-import { outlineInPlay } from '../../../shared/class/steps/missions.ts';
 import { decideAnyClass, decideAnyClassInternal, newRoomsFor } from '../../support/class-decisions.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
+import { outlineInPlay } from '../../../shared/class/state/games.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
 const steps = ['arrive', 'missions', 'discuss', 'missions'].map((kind) => ({ kind, minutes: null }));

@@ -1,0 +1,17 @@
+/** A class's generic code asks a step for a trait or a rule, so that a new kind of step changes none of it. */
+import { globSync } from 'tinyglobby';
+
+/** `model/plan.ts` lists the kinds, and builds the prepared plans from them. */
+const GENERIC = globSync('shared/class/**/*.ts', { ignore: ['shared/class/steps', 'shared/class/model/plan.ts'] });
+
+const matching = (files, pattern) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
+
+test('generic code imports no step', () => {
+  expect(GENERIC).toContain('shared/class/parts/plan.ts');
+  expect(matching(GENERIC, /\/steps\/(?!table|traits|step-rules)/)).toEqual([]);
+});
+
+test('neither generic code nor the host compares a step with a kind', () => {
+  const comparison = new RegExp(`(\\bstep|steps\\[.*\\]|stepAt\\(.*\\))\\??\\.kind [!=]== '(${STEP_KINDS.join('|')})'`);
+  expect(matching([...GENERIC, ...globSync('shared/host/**/*.ts')], comparison)).toEqual([]);
+});
