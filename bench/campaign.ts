@@ -5,10 +5,10 @@
  * tables, then one line of JSON. It stays because a release offered it.
  */
 import { outline } from '../shared/protocols/paxos/outline.ts';
-import { oldCampaignSettings } from '../shared/compat/campaign/settings.ts';
 import type { RoomSettings } from '../shared/engine/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
+import { oldCampaignSettings } from './support/old-campaign.ts';
 import { missionSettings } from '../shared/compat/rounds/ladder.ts';
 
 const CAMPAIGNS = Number(process.argv[2] ?? 50);

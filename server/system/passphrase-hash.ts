@@ -1,5 +1,6 @@
 /** A passphrase is stored as a scrypt hash, with its own salt. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
+import { promisify } from 'node:util';
 import { tidyPassphrase } from '../../shared/class/model/people.ts';
 import { oneAtATime } from '../../shared/host/base/one-at-a-time.ts';
 
@@ -7,16 +8,8 @@ const BYTES = 32;
 
 /** Hashes one at a time. Parallel hashing would occupy all cores, and the threads that read the page's files. */
 const inTurn = oneAtATime();
-const derive = (words: string, salt: Buffer): Promise<Buffer> => inTurn(() => deriveNow(words, salt));
-
-function deriveNow(words: string, salt: Buffer): Promise<Buffer> {
-  return new Promise((resolve, reject) => {
-    scrypt(tidyPassphrase(words), salt, BYTES, (error, key) => {
-      if (error) reject(error);
-      else resolve(key);
-    });
-  });
-}
+const derive = (words: string, salt: Buffer): Promise<Buffer> =>
+  inTurn(() => promisify<string, Buffer, number, Buffer>(scrypt)(tidyPassphrase(words), salt, BYTES));
 
 /** Returns an empty string if there is no passphrase. */
 export async function hashPassphrase(words: string | null): Promise<string> {

@@ -6,6 +6,7 @@ import { customLessonIn, lessonWith } from '../learning/lessons/built-in.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
 import { protocolIn, protocolIdOf, findProtocol, type Named } from '../engine/game/protocol-id.ts';
+import { isObject } from '../engine/game/record-validation.ts';
 import { PLAN_LIMITS, type Step } from './model/plan.ts';
 import { misfitOf, planSteps, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';
@@ -76,8 +77,6 @@ export const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path
   number,
 });
 export const refuse = (found: PlanFault | FileFault) => ({ ok: false, fault: found }) as const;
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const withoutId = <One extends object>(step: One) =>
   Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'id')) as One;

@@ -16,6 +16,7 @@ import {
   seatsIn,
   spread,
   FEWEST_IN_NEW_ROOM,
+  waitingIn,
   type Board,
   type SeatingRules,
 } from './state/seating.ts';
@@ -50,9 +51,8 @@ function seatingRules(outline: Outline, { settings: { room, leftovers } }: Class
     : { seats: seats(room.armies), leftovers };
 }
 
-function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
-  return [...students].filter(([, { place }]) => all || place === null).map(([student]) => student);
-}
+const toSeat = (state: ClassState, all: boolean): readonly Student[] =>
+  all ? [...state.students.keys()] : waitingIn(state);
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
 function boardsOf(outline: Outline, state: ClassState, all: boolean): readonly Board[] {

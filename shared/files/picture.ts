@@ -6,7 +6,7 @@ export const PICTURE_LIMITS = { bytes: MEGABYTE, side: 4096 } as const;
 
 export type PictureFault = 'not-a-picture' | 'picture-damaged' | 'picture-too-large';
 
-interface Size {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }

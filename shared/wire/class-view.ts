@@ -22,6 +22,7 @@ import type { RehearsalStatus } from '../class/parts/team.ts';
 import type { Colleague, Teacher } from '../class/model/team.ts';
 import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
 import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
+import type { Played } from '../class/state/games.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -94,23 +95,7 @@ export interface SittingView extends Sitting {
   readonly unconfirmed?: 'prepared' | 'begun';
 }
 
-export interface PlayedGame {
-  readonly round: number;
-  readonly room: string;
-  readonly session: string;
-  /** The number that its room had in the meeting, and the night or mission that it was. */
-  readonly roomNumber?: number;
-  readonly night?: number;
-  /** Which of its room's battles it was, from 1. */
-  readonly battle?: number;
-  /** The start time in milliseconds since 1970. Null if it was not recorded. */
-  readonly at: number | null;
-  /** The id of the game's lesson. */
-  readonly lesson: string | null;
-  /** The game was deleted because its retention period ended. */
-  readonly gone: boolean;
-  /** The number of the assignment, for games that were attempts at one. */
-  readonly assignment?: number;
+export interface PlayedGame extends Omit<Played, 'activity'> {
   /** The meeting in which any other game was played. */
   readonly meeting?: number;
   /** The section that held that meeting, or to which the player of an attempt belongs. */

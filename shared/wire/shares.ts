@@ -4,11 +4,10 @@
  */
 import * as v from 'valibot';
 import { seat } from '../engine/game/schemas.ts';
-import type { PlayerHeader } from '../engine/game/header.ts';
-import type { PlayerEvent } from '../engine/game/redact.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { PlayedGame } from './class-view.ts';
 import { code, session, token } from './schemas.ts';
+import type { PlayerLog } from '../engine/replay/perspective.ts';
 
 /** How many days a link may last. */
 export const SHARE_DAYS = [1, 7, 30] as const;
@@ -45,15 +44,8 @@ export interface Link {
   readonly until: number;
 }
 
-/** One seat's own log: exactly the events that the seat received during the game. */
-export interface SharedLog {
-  readonly header: PlayerHeader;
-  readonly seat: Seat;
-  readonly events: readonly PlayerEvent[];
-}
-
 /** Either a whole record with players replaced by their seats, or one seat's log. */
-export type GameView = { readonly text: string } | { readonly log: SharedLog };
+export type GameView = { readonly text: string } | { readonly log: PlayerLog };
 export type Shared = { readonly until: number } & GameView;
 
 export interface ClassGames {

@@ -8,6 +8,7 @@ import type { RosterEntry } from '../class/students/roster.ts';
 import type { UploadCommand } from '../class/students/uploaded-marks.ts';
 import { number } from '../engine/game/schemas.ts';
 import { MOST_NAMES, tidyText } from '../engine/room/names.ts';
+import { tidyLine } from '../class/tidy-line.ts';
 
 export const rawName = v.pipe(v.string(), v.maxLength(200));
 export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));
@@ -49,12 +50,7 @@ export const roster = v.pipe(
 );
 
 export const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
-const note = v.pipe(
-  v.string(),
-  v.maxLength(4 * LONGEST_NOTE),
-  v.transform((raw) => tidyText(raw, LONGEST_NOTE)),
-  v.string(),
-);
+const note = tidyLine(LONGEST_NOTE);
 
 const adjustment = v.strictObject({
   understanding: v.exactOptional(mark),

@@ -1,11 +1,11 @@
 /** A campaign as a guest on a phone sees it. The host is an older client, so the nights are those of Paxos's old campaign. */
 import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
-import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { promise } from './table/general.ts';
 import { check, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { oldCampaignSettings } from '../../bench/support/old-campaign.ts';
 
 test.use({ viewport: PHONE });
 

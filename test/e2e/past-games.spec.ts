@@ -1,9 +1,9 @@
 /** A guest finds a campaign's nights under Past games, and goes back to their seat. */
-import { oldCampaignSettings } from '../../shared/compat/campaign/settings.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
+import { oldCampaignSettings } from '../../bench/support/old-campaign.ts';
 
 test.use({ viewport: PHONE });
 

@@ -4,7 +4,6 @@ import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/c
 import { nextArrival } from '../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { direct, playPrologue } from '../../shared/protocols/paxos/play/game.ts';
 import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
@@ -15,7 +14,7 @@ import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
 import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
-import { act, headerFor, newPlay, take, viewOf, type Play } from './play.ts';
+import { act, headerFor, newPlay, take, viewOf, direct, playPrologue, type Play } from './play.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 

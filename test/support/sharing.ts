@@ -1,8 +1,8 @@
 /** Asking for links to replays, and opening them, as the page does: by plain requests. */
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import type { SharedLog } from '../../shared/wire/shares.ts';
 import type { LivePlayer } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
+import type { PlayerLog } from '../../shared/engine/replay/perspective.ts';
 
 type Server = Pick<LiveServer, 'origin'>;
 
@@ -15,7 +15,7 @@ export interface Said {
     readonly link?: string;
     readonly until?: number;
     readonly text?: string;
-    readonly log?: SharedLog;
+    readonly log?: PlayerLog;
   };
 }
 

@@ -4,7 +4,6 @@ import { stageBot } from '../../shared/compat/lessons/script-bot.ts';
 import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { direct, playPrologue } from '../../shared/protocols/paxos/play/game.ts';
 import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
@@ -14,7 +13,7 @@ import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/engine/game/seats.ts';
 import { letterOf } from '../../shared/engine/game/message-log.ts';
-import { act, take, viewOf, type Play } from './play.ts';
+import { act, take, viewOf, direct, playPrologue, type Play } from './play.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { grouped } from '../../../shared/class/collections.ts';
+  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -16,7 +17,6 @@
   import RoomCard from './RoomCard.svelte';
   import RunControls from './RunControls.svelte';
   import { waitingIn } from './seat-options.ts';
-  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
   import StepLayout from './StepLayout.svelte';
 
   /** A step with games: the controls for all rooms, a card for each, and who needs help. */

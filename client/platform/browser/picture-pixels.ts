@@ -1,9 +1,5 @@
 /** Scales a picture's pixels down, and chooses what goes behind the transparent ones. */
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from '../../../shared/files/picture.ts';
 
 /** Red, green, blue and opacity, row by row, as in `ImageData`. */
 interface Pixels extends Size {

@@ -1,8 +1,9 @@
 /** Turns a pasted or dropped file into a picture that a class accepts. Drawing it anew also drops a photo's location. */
-import { inspectPicture, PICTURE_LIMITS, type PictureFault } from '../../../shared/files/picture.ts';
+import { inspectPicture, PICTURE_LIMITS, type PictureFault, type Size } from '../../../shared/files/picture.ts';
 import { sizeFault } from '../../../shared/files/text-file.ts';
 import { formatOf, isAnimated, type PictureFormat } from './picture-formats.ts';
-import { backdropFor, BACKDROPS, shrink, type Size, type Tile } from './picture-pixels.ts';
+import { backdropFor, BACKDROPS, shrink, type Tile } from './picture-pixels.ts';
+import { nextTask } from './frame-queue.ts';
 
 /** A small file can declare more pixels than a browser has memory for. */
 const MOST_PIXELS = 210_000_000;
@@ -81,9 +82,7 @@ async function* tilesOf(image: Drawable): AsyncGenerator<Tile> {
       context.drawImage(image, -left, -top);
       yield { left, top, width, height, data: context.getImageData(0, 0, width, height).data };
       // Lets the page respond in between.
-      await new Promise((resolve) => {
-        setTimeout(resolve);
-      });
+      await nextTask();
     }
   }
 }

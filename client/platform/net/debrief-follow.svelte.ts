@@ -15,11 +15,10 @@ import {
 } from '../../../shared/wire/debrief.ts';
 import type { Requester } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
+import { pause } from '../browser/reachable.ts';
 
 const GAP_MS = 100;
 const NOBODY: Followers = { follow: 0, wander: 0 };
-
-const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 export class DebriefFollow {
   /** The cursor as the server last sent it. Null while nobody leads. */

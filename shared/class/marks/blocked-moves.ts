@@ -1,9 +1,8 @@
 /** Finds the wrong moves that the referee kept out of a game. Its record lacks them, but the players' pages reported them. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
-import type { PlayerEvent } from '../../engine/game/redact.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { Aided, Member } from '../../engine/room/events.ts';
@@ -37,7 +36,6 @@ function blockedIn(protocol: PlayedProtocol, record: SessionRecord, aids: readon
   const header = record.header as GameHeader;
   const { faultOf, moveIn } = protocol.teaching.marking;
   const state = newGame(protocol, header);
-  const seenBy = newRedactor(protocol, state.referee);
   const views = protocol.outline
     .seats(header.armies)
     .map((seat) => protocol.newView(protocol.playerHeader(header, seat), seat));
@@ -58,8 +56,7 @@ function blockedIn(protocol: PlayedProtocol, record: SessionRecord, aids: readon
         if (faultOf(view, move) === attempt.rule) blocked.delete(attempt);
         pending.delete(seat);
       }
-      const seen = seenBy(event, { role: 'player', seat });
-      if (seen !== null) protocol.viewEvent(view, seen as PlayerEvent);
+      showEvent(protocol, state.referee, [view], event);
       for (const { member, aid, seq } of reported) {
         const rule = aid.type === 'stopped' && member === players.get(seat) ? faultOf(view, aid.command) : null;
         const last = pending.get(seat);

@@ -1,10 +1,9 @@
 /** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
 import type { Move } from '../../engine/game/commands.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
-import type { PlayerEvent } from '../../engine/game/redact.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { seedAt } from '../../learning/lessons/scene-questions.ts';
@@ -63,7 +62,6 @@ export function evidenceIn(
   const header = record.header as GameHeader;
 
   const state = newGame(protocol, header);
-  const seenBy = newRedactor(protocol, state.referee);
   const seats = protocol.outline
     .seats(header.armies)
     .map((seat) => new SeatAttempts(protocol, header, seat, decisions, routine));
@@ -71,8 +69,7 @@ export function evidenceIn(
     const reported = aids.filter(({ seq }) => seq === event.seq);
     for (const seat of seats) {
       seat.before(event);
-      const seen = seenBy(event, { role: 'player', seat: seat.view.seat });
-      if (seen !== null) protocol.viewEvent(seat.view, seen as PlayerEvent);
+      showEvent(protocol, state.referee, [seat.view], event);
       seat.after(event, reported);
     }
     evolve(protocol, state, event);

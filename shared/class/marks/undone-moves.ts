@@ -1,9 +1,8 @@
 /** Who kept a game waiting. Nobody else misses it, so a student loses nothing if the red army or a classmate left them no move. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
+import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
-import type { PlayerEvent } from '../../engine/game/redact.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { PlayedProtocol } from '../protocol.ts';
@@ -17,7 +16,6 @@ export function leftMoveUndone(
 ): ReadonlySet<Member> {
   const header = record.header as GameHeader;
   const state = newGame(protocol, header);
-  const seenBy = newRedactor(protocol, state.referee);
   const found = new Set<Member>();
   const followed = [...new Set(seats)].map((seat) => ({
     seat,
@@ -32,8 +30,7 @@ export function leftMoveUndone(
       const isCovered = seating?.bot === true && seating.player === player;
       if (player !== null && dueSince !== null && (isCovered || event.at - dueSince >= SHORTEST_ACTIVITY_MS))
         found.add(player);
-      const seen = seenBy(event, { role: 'player', seat });
-      if (seen !== null) protocol.viewEvent(view, seen as PlayerEvent);
+      showEvent(protocol, state.referee, [view], event);
       if (seating !== null) one.player = personSeated(seating);
       const isDue = one.player !== null && protocol.teaching.playing.nextMove(view, event.at) !== null;
       one.dueSince = isDue ? ((seating === null ? dueSince : null) ?? event.at) : null;

@@ -17,6 +17,7 @@ export interface Played {
   /** The number that its room had in the meeting, and the night or mission that it was. */
   readonly roomNumber?: number;
   readonly night?: number;
+  /** Which of its room's battles it was, from 1. */
   readonly battle?: number;
   /** Present if the games of its step count as one activity. */
   readonly activity?: Activity;

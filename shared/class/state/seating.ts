@@ -189,3 +189,7 @@ export function leftOver({ students }: ClassState): readonly { readonly student:
     place !== null && isOnlooker(place) && !byHand ? [{ student, room: place.room }] : [],
   );
 }
+
+export function waitingIn({ students }: ClassState): readonly Student[] {
+  return [...students].filter(([, { place }]) => place === null).map(([student]) => student);
+}

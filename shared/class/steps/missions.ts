@@ -18,6 +18,7 @@ import {
   rotated,
   seatCompany,
   FEWEST_IN_NEW_ROOM,
+  waitingIn,
   type RoomPlaces,
 } from '../state/seating.ts';
 import { outlineInPlay } from '../state/games.ts';
@@ -294,10 +295,6 @@ function leastShared(places: RoomPlaces): SeatPlace | null {
     .filter(({ role }) => role === 'player')
     .sort((a, b) => partners(a) - partners(b));
   return place === undefined ? null : { ...place, role: 'partner' };
-}
-
-function waitingIn({ students }: ClassState): readonly Student[] {
-  return [...students].filter(([, { place }]) => place === null).map(([student]) => student);
 }
 
 function freeSeatCount(outline: Outline, state: ClassState): number {

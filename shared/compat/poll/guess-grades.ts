@@ -4,11 +4,6 @@ import type { GuessGrade, GuessGrades } from './model.ts';
 export const QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
 export type Question = (typeof QUESTIONS)[number];
 
-/** Whether every given answer is graded `right`. */
-export function isAllRight(grades: GuessGrades): boolean {
-  return QUESTIONS.every((question) => grades[question] === null || grades[question] === 'right');
-}
-
 /** Counts per question: answers given, right answers, and lucky guesses. */
 export interface GradeCounts {
   readonly given: Readonly<Record<Question, number>>;

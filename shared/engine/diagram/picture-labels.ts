@@ -48,10 +48,11 @@ interface LabelRequest extends Wanted {
   readonly seq: number;
 }
 
-interface PlacedMark {
+export interface PlacedMark {
   readonly key: string;
   readonly mark: Mark;
   readonly point: Point;
+  /** The mark's centre. It is shifted towards the past, so that the mark ends at its act. */
   readonly centre: Point;
 }
 

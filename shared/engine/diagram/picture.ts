@@ -2,12 +2,12 @@
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { PROJECTOR_SPACING, PROJECTOR_EDGE, projectorLanes } from './projector.ts';
-import type { Flight, LineStyle, Mark, SpaceTime } from './space-time.ts';
+import type { Flight, LineStyle, SpaceTime } from './space-time.ts';
 import { timeOfSeq, timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
 import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
-import { labelsIn, type PictureLabel, type Words } from './picture-labels.ts';
+import { labelsIn, type PictureLabel, type Words, type PlacedMark } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks } from './compact.ts';
 import { IN_VIEW, type Viewport } from './viewport.ts';
@@ -46,13 +46,7 @@ export interface PictureLetter extends Paled {
   readonly end: Point;
 }
 
-export interface PictureMark extends Paled {
-  readonly key: string;
-  readonly mark: Mark;
-  readonly point: Point;
-  /** The mark's centre. It is shifted towards the past, so that the mark ends at its act. */
-  readonly centre: Point;
-}
+export type PictureMark = PlacedMark & Paled;
 
 interface Since {
   readonly seat: Seat;

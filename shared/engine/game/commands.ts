@@ -1,6 +1,7 @@
 /** The commands of a game, and the actors that send them. The actor is a separate argument, never part of a command. */
 import type { Cue } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
+import type { Seated } from './events.ts';
 
 /** A player's move. The protocol defines its types and fields, and the engine passes it through unread. */
 export interface Move {
@@ -41,12 +42,8 @@ export type HostCommand =
   | { readonly type: 'dawn'; readonly within: number };
 
 /** The game's room sends this command to say who plays a seat. */
-export interface SeatingCommand {
+export interface SeatingCommand extends Pick<Seated, 'seat' | 'player' | 'bot' | 'program'> {
   readonly type: 'seat';
-  readonly seat: Seat;
-  readonly player: string | null;
-  readonly bot: boolean;
-  readonly program?: true;
 }
 
 /** The clock's command. It makes due messengers arrive, and ends the game at dawn. */

@@ -17,6 +17,7 @@ import {
   type Referee,
   type SceneState,
 } from './state.ts';
+import type { PlayerView } from './view.ts';
 
 export function newGame(protocol: Protocol, header: GameHeader, digest: Sha256 = sha256): GameState {
   const state: GameState = {
@@ -55,6 +56,15 @@ export function newRedactor(
   const reveal = protocol.revealer(referee);
   return (event, viewer) =>
     redact(event, viewer, find) ?? (viewer.role === 'player' ? reveal(event, viewer.seat) : null);
+}
+
+/** Adds to each view what its seat sees of an event. Call it before the event is applied to the referee. */
+export function showEvent(protocol: Protocol, referee: Referee, views: Iterable<PlayerView>, event: GameEvent): void {
+  const seenBy = newRedactor(protocol, referee);
+  for (const view of views) {
+    const seen = seenBy(event, { role: 'player', seat: view.seat });
+    if (seen !== null) protocol.viewEvent(view, seen as PlayerEvent);
+  }
 }
 
 /** Applies an event from `decide` or from a log. */
@@ -124,11 +134,7 @@ function followScript(state: GameState, { type, letter }: LetterMoved): void {
 
 /** Call this before the event is applied to the rest of the state. */
 function followScene(protocol: Protocol, state: GameState, scene: SceneState, event: GameEvent): void {
-  const seenBy = newRedactor(protocol, state.referee);
-  for (const [seat, view] of scene.views) {
-    const seen = seenBy(event, { role: 'player', seat });
-    if (seen !== null) protocol.viewEvent(view, seen as PlayerEvent);
-  }
+  showEvent(protocol, state.referee, scene.views.values(), event);
   switch (event.type) {
     case 'stepped': {
       const step = stepAt(scene.scene, event.step);

@@ -6,7 +6,7 @@ import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type Header } from './header.ts'
 import { addToLog, newMessageLog } from './message-log.ts';
 import type { RecordError } from './record-error.ts';
 import type { RecordFormat } from './record-format.ts';
-import { faultIn, STAMP, type Fault, type JsonObject, type Table } from './record-validation.ts';
+import { faultIn, STAMP, isObject, type Fault, type JsonObject, type Table } from './record-validation.ts';
 
 /** Any line after the header: a protocol event, or an event of another type. */
 export interface RecordEvent {
@@ -109,13 +109,11 @@ function readLine(line: string, doubtful: boolean): { readonly object: JsonObjec
   } catch {
     return { code: 'not-json', params: {} };
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return { code: 'not-an-object', params: {} };
-  }
+  if (!isObject(value)) return { code: 'not-an-object', params: {} };
   if (doubtful && hasReservedKey(value)) {
     return { code: 'reserved-key', params: { key: '__proto__' } };
   }
-  return { object: value as JsonObject };
+  return { object: value };
 }
 
 /** Walks with a list rather than by recursion: a hostile line may nest half a million deep. */

@@ -12,6 +12,7 @@ import {
 import { withoutLeftovers } from '../../class/class.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { sizeOf, type Append } from '../base/store.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassDeps } from './deps.ts';
 import {
   readShelf,
@@ -57,7 +58,7 @@ export class ClassArchive {
   /** Where the last attempt at a snapshot began, so that one that fails is not repeated at once. */
   #tried: Pick<Snapshot, 'length' | 'size'>;
   /** Writes and rebuilds run one at a time. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #inTurn = oneAtATime();
   #isDue = false;
   readonly #shelves = new Map<string, StoredShelf>();
 
@@ -108,8 +109,8 @@ export class ClassArchive {
   }
 
   /** Resolves once nothing is being written. */
-  async settled(): Promise<void> {
-    await this.#queue;
+  settled(): Promise<void> {
+    return this.#inTurn(() => Promise.resolve());
   }
 
   /** The durable state, with the shelved work of this scope. `who`: only this one's work is needed. */
@@ -133,12 +134,6 @@ export class ClassArchive {
     );
     const { state } = this.#log;
     return { ...state, portfolio: work.reduce((all, [key, its]) => withEntry(all, key, its), state.portfolio) };
-  }
-
-  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const result = this.#queue.then(work);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 
   /** Shelves are written first. After a crash, the old snapshot still holds their work, and shelves it again. */

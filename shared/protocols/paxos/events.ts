@@ -2,6 +2,7 @@
  * The events of the protocol: what happened, in order, as the session record holds it (SPEC.md, "The record").
  * A game adds further types around these; whoever judges ignores them.
  */
+import type * as Engine from '../../engine/game/events.ts';
 import type { Captured, Delivered, Ended, Stamp, Unstamped } from '../../engine/game/events.ts';
 import type { AcceptLetter, AnnounceLetter, PrepareLetter, Reply } from './letters.ts';
 import type { Notebook } from './notebook.ts';
@@ -10,27 +11,19 @@ import type { Acceptor, Proposer, Seat } from '../../engine/game/seats.ts';
 /** A letter that leaves without answering one. Replies leave inside `answered`. */
 export type SentLetter = PrepareLetter | AcceptLetter | AnnounceLetter;
 
-export interface Sent extends Stamp {
-  readonly type: 'sent';
+export interface Sent extends Engine.Sent {
   readonly letter: SentLetter;
 }
 
-/** A general's one act: the notebook as it stands after it, and the reply that left, or none. */
-export interface Answered extends Stamp {
-  readonly type: 'answered';
+export interface Answered extends Engine.Answered {
   readonly by: Acceptor;
-  readonly re: string;
   readonly notebook: Notebook;
   readonly reply: Reply | null;
 }
 
-/** A general edits the notebook with no letter. */
-export interface Wrote extends Stamp {
-  readonly type: 'wrote';
+export interface Wrote extends Engine.Wrote {
   readonly by: Acceptor;
   readonly notebook: Notebook;
-  /** The world did it, and not the general: rain has erased the notebook. */
-  readonly world?: true;
 }
 
 /** An officer declares that a value is chosen, and attaches the letters that prove it. */

@@ -48,7 +48,7 @@ function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): Judg
     isMistake(one) && !isExcused(one, event, ruined) ? [one.rule] : [],
   );
   const vote = event.type === 'answered' ? voteOf(generalActOf(referee, event)) : null;
-  const minds = taught(referee, event).map((seat) => {
+  const minds = seatsReached(referee, event).map((seat) => {
     const knowledge = knowledgeOf(referee, seat);
     return { seat, knowledge, before: knowledge.known };
   });
@@ -60,9 +60,14 @@ function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): Judg
   return { event, broken, chosen: referee.chosen.length > chosen, vote, learned };
 }
 
-/** The seats that may learn something from an event. */
-function taught({ messages, settings: { tent } }: Referee, event: ProtocolEvent): readonly Seat[] {
-  if (event.type === 'answered') return tent === 'shared' ? [event.by, proposerOf(armyOf(event.by))] : [event.by];
+/** The seats whose state or knowledge an event can change. In a shared tent, the officer sees the general's vote. */
+export function seatsReached(
+  { messages, settings: { tent } }: Referee,
+  event: GameEvent | ProtocolEvent,
+): readonly Seat[] {
+  if (event.type === 'sent') return [event.letter.from];
+  if (event.type === 'answered' && tent === 'shared') return [event.by, proposerOf(armyOf(event.by))];
+  if (event.type === 'answered' || event.type === 'wrote') return [event.by];
   const letter = event.type === 'delivered' ? letterOf(messages, event.letter) : null;
   return letter === null ? [] : [letter.to];
 }

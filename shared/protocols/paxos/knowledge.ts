@@ -52,3 +52,7 @@ export function firstKnownAt(values: ReadonlyMap<string, number>): { value: stri
   for (const [value, seq] of values) return { value, seq };
   return null;
 }
+
+/** The time on which a seat would act: the first that it knew, or else the first that it was told. */
+export const beliefIn = ({ known, told }: Knowledge): string | null =>
+  (firstKnownAt(known) ?? firstKnownAt(told))?.value ?? null;

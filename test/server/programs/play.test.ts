@@ -14,7 +14,6 @@ import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
 import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
-import { oldCampaignSettings } from '../../../shared/compat/campaign/settings.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -25,6 +24,7 @@ import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { missionSettings } from '../../../shared/compat/rounds/ladder.ts';
 import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
+import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
 const PAXOS = [process.execPath, 'test/support/programs/paxos.mjs'];

@@ -1,5 +1,8 @@
 /** A class's generic code asks a step for a trait or a rule, so that a new kind of step changes none of it. */
+import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+import { STEP_KINDS } from '../../../shared/class/steps/table.ts';
 
 /** `model/plan.ts` lists the kinds, and builds the prepared plans from them. */
 const GENERIC = globSync('shared/class/**/*.ts', { ignore: ['shared/class/steps', 'shared/class/model/plan.ts'] });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { countGrades, isAllRight, QUESTIONS } from '../../../shared/compat/poll/guess-grades.ts';
+import { countGrades, QUESTIONS } from '../../../shared/compat/poll/guess-grades.ts';
 import { gradeGuess as gradeAgainst } from '../../../shared/compat/poll/grade-guess.ts';
 import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -116,5 +116,4 @@ test('only what was asked and answered is counted', () => {
     right: { chosen: 1, value: 0, open: 1, known: 0 },
     lucky: { chosen: 1, value: 0, open: 1, known: 0 },
   });
-  expect(all.map(isAllRight)).toEqual([false, true, false]);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { gather, pass, type Friend, type Habits } from '../../../bench/support/friend.ts';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 import { MOST_HUNCHES } from '../../../shared/compat/campaign/hunches.ts';
-import { oldCampaignSettings } from '../../../shared/compat/campaign/settings.ts';
 import { countStars } from '../../../shared/engine/game/verdict.ts';
 import { campaignSettings, FIRST_READY_MS, READY_MS } from '../../../shared/engine/room/campaign.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';

@@ -1,8 +1,8 @@
 /** A room whose host has gone. */
 import { expect, test } from 'vitest';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
+import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { oldCampaignSettings } from '../../../shared/compat/campaign/settings.ts';
 
 const nothing = (): undefined => undefined;
 const TAKE_OVER = { type: 'take-over' } as const;

@@ -67,6 +67,6 @@ function officerAt({ header, officers, drawing }: SessionIndex, seat: Proposer, 
     };
   if (value !== null) return { title: m.replay_proposes(), detail: pairSign({ n, value }) };
   const quorum = quorumOf(header.armies);
-  const detail = m.replay_promises({ count: Math.min(promises.length, quorum), quorum });
+  const detail = m.replay_promises({ count: Math.min(promises, quorum), quorum });
   return { title: m.replay_asks({ n }), detail };
 }

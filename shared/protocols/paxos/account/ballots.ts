@@ -3,10 +3,9 @@ import { quorumOf, type Acceptor, type Proposer } from '../../../engine/game/sea
 import type { Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, trailsOf, type Trail } from '../../../engine/replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
-import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
+import { isRequest, samePair, voteIn, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import { acceptedIn } from './insight.ts';
 import { fortIn, vanguardEnd, type FortNote } from '../march/fort-game.ts';
 
 export interface Ballot {
@@ -133,12 +132,11 @@ export function nthProof({ verdict, trails }: Game, nth: number): Proof | null {
   const held = trails.filter((trail) => trail.letter.to === officer && arrivedBy(trail, seq));
   const last = held.find(({ arrived }) => arrived === seq);
   // In a shared tent, a vote that the officer sees can complete the proof.
-  const pair =
-    (last && acceptedIn(last.letter)) ?? verdict.chosen.findLast((one) => one.value === value && one.seq <= seq);
+  const pair = (last && voteIn(last.letter)) ?? verdict.chosen.findLast((one) => one.value === value && one.seq <= seq);
   if (pair === undefined) return null;
   const letters = held
     .map(({ letter }) => letter)
-    .filter((letter) => samePair(acceptedIn(letter), pair))
+    .filter((letter) => samePair(voteIn(letter), pair))
     .filter(({ from }, i, all) => all.findIndex((one) => one.from === from) === i);
   return { officer, seq, pair: { n: pair.n, value: pair.value }, letters };
 }

@@ -1,6 +1,6 @@
 /** What one player could know of a game's outcome. */
 import type { Verdict } from '../judge/verdict.ts';
-import type { Letter, Pair } from '../letters.ts';
+import { voteIn } from '../letters.ts';
 import { isAcceptor, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 
@@ -42,16 +42,10 @@ function witnesses(
   for (const event of index?.events ?? []) {
     if (event.seq > until) break;
     const letter = event.type === 'delivered' ? index?.drawing.posted.get(event.letter)?.letter : undefined;
-    const pair = letter?.to === seat ? acceptedIn(letter) : null;
+    const pair = letter?.to === seat ? voteIn(letter) : null;
     if (letter === undefined || pair?.value !== value || !isAcceptor(letter.from)) continue;
     byNumber.set(pair.n, (byNumber.get(pair.n) ?? new Set()).add(letter.from));
   }
   const [n, most] = [...byNumber].sort(([, a], [, b]) => b.size - a.size)[0] ?? [0, []];
   return { n, by: [...most].sort() };
-}
-
-/** The acceptance that a letter is evidence of. */
-export function acceptedIn(letter: Letter): Pair | null {
-  if (letter.kind === 'accepted') return letter;
-  return letter.kind === 'promise' ? letter.accepted : null;
 }

@@ -9,7 +9,7 @@ import { dutifulAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import { review } from '../judge/review.ts';
-import { firstKnownAt } from '../knowledge.ts';
+import { firstKnownAt, beliefIn } from '../knowledge.ts';
 import type { Letter, Pair, Request } from '../letters.ts';
 import { ownNumbers } from '../own-numbers.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
@@ -112,6 +112,8 @@ function deliver(line: Line, { id }: Letter): void {
   if (line.referee.messages.undelivered.has(id)) play(line, { type: 'delivered', letter: id });
 }
 
+const beliefOf = ({ referee }: Line, seat: Seat): string | null => beliefIn(knowledgeOf(referee, seat));
+
 /** The last such letter that has arrived or still can, and has no answer yet. */
 function findLetter({ events, referee }: Line, isWanted: (letter: Letter) => boolean): Letter | undefined {
   const { letters, undelivered } = referee.messages;
@@ -156,12 +158,6 @@ function collect(line: Line, officer: Proposer, generals: readonly Acceptor[], n
 function playStep(line: Line, { type, proposal: { officer, n, value }, generals }: Step): void {
   if (type === 'promised') collect(line, officer, generals, n);
   else for (const general of generals) replyTo(line, officer, general, n, value);
-}
-
-/** The time on which a seat would act. */
-function beliefOf({ referee }: Line, seat: Seat): string | null {
-  const { known, told } = knowledgeOf(referee, seat);
-  return (firstKnownAt(known) ?? firstKnownAt(told))?.value ?? null;
 }
 
 /**

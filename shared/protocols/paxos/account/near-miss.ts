@@ -15,6 +15,7 @@ import { isOwnNumber } from '../own-numbers.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { generalIn } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
+import { subsets } from '../tally.ts';
 import { votesFor, wishOf, type Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 
@@ -125,11 +126,6 @@ export function plansAfter(
     .map(({ steps }) => steps);
   const chosen = start.proposals.find((one) => samePair(one, referee.chosen[0] ?? null)) ?? null;
   return { start, chosen, plans: plans.sort((a, b) => a.length - b.length) };
-}
-
-function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
 }
 
 function survives(trail: Trail<Letter>, seq: number): boolean {

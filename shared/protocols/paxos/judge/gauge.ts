@@ -9,6 +9,7 @@ import { isRequest, type Pair } from '../letters.ts';
 import { roundIn, type Referee } from '../referee.ts';
 import type { Allowed } from '../safe-values.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
+import { binarySearch } from '../../../engine/diagram/binary-search.ts';
 
 export interface Gauge {
   /** Numbers of the rounds in which something more may be chosen, ascending. */
@@ -50,7 +51,8 @@ function shaken({ live, seen }: Gauge, { proposed }: Referee, acceptors: readonl
   const found: number[] = [];
   acceptors.forEach(({ promised, accepted }, i) => {
     const before = seen[i] ?? { promised: 0, accepted: null };
-    for (let at = placeOf(live, before.promised); (live[at] ?? promised) < promised; at += 1) found.push(live[at] ?? 0);
+    for (let at = binarySearch(live, (n) => n >= before.promised); (live[at] ?? promised) < promised; at += 1)
+      found.push(live[at] ?? 0);
     if (accepted !== before.accepted) found.push(...live.filter((n) => !proposed.has(n)));
     seen[i] = { promised, accepted };
   });
@@ -62,7 +64,7 @@ function weigh(gauge: Gauge, referee: Referee, acceptors: readonly AcceptorState
   const { quorum } = referee;
   count(gauge, gauge.shares.get(n), -1);
   gauge.shares.delete(n);
-  const place = placeOf(gauge.live, n);
+  const place = binarySearch(gauge.live, (one) => one >= n);
   const isLive = gauge.live[place] === n;
   const round = referee.rounds.has(n) ? roundIn(referee, n) : null;
   if (round === null || isSettled(round, acceptors, quorum)) {
@@ -90,15 +92,4 @@ function read({ counts, openCount, reading }: Gauge, later: Allowed, chosen: Rea
   const values = [...new Set([...counts.keys(), ...later.values, ...chosen])].sort();
   const next = openCount > 0 || later.open ? [...values, 'open'] : values;
   return next.length === reading.length && next.every((value, i) => value === reading[i]) ? reading : next;
-}
-
-/** Where n stands in an ascending list, or would. */
-function placeOf(live: readonly number[], n: number): number {
-  let [low, high] = [0, live.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((live[middle] ?? n) < n) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -8,8 +8,7 @@ import {
   type Acceptor,
   type Seat,
 } from '../../../engine/game/seats.ts';
-import { canProve } from '../knowledge.ts';
-import { claimOf } from '../play/bots/officer-bot.ts';
+import { provenClaim } from '../play/bots/officer-bot.ts';
 import { adviceOn } from '../play/help.ts';
 import { highestReported } from '../safe-values.ts';
 import { isVanguards, type MarchMove, type PageAnswer } from './events.ts';
@@ -104,13 +103,9 @@ function generalMove(view: MarchView, now: number, { triage, horse }: Way): Marc
 
 /** The attack that this officer can prove. */
 function provenAttack({ fort, view }: Page): MarchMove | null {
-  const { knowledge, header } = view;
-  const [value] = knowledge.known.keys();
-  if (value === undefined) return null;
-  const n = [...knowledge.evidence.keys()].find((one) =>
-    canProve(knowledge, { n: one, value }, quorumOf(header.armies)),
-  );
-  return n === undefined ? null : { ...claimOf(view, n, value), type: 'attack', fort };
+  const [value] = view.knowledge.known.keys();
+  const claim = value === undefined ? null : provenClaim(view, value);
+  return claim && { ...claim, type: 'attack', fort };
 }
 
 /** The turncoat waits this long between two outbiddings, which is about as long as the friend needs to ask again. */

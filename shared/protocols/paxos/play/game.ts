@@ -1,10 +1,8 @@
 /** The engine bound to Paxos and its types, for code that plays a game by itself, such as a rehearsal or a retry. */
-import type { Sha256 } from '../../../engine/game/chance.ts';
 import type { Actor } from '../../../engine/game/commands.ts';
 import { decide as decideAny, type Decision as AnyDecision } from '../../../engine/game/decide.ts';
 import type * as Engine from '../../../engine/game/events.ts';
 import { evolve as evolveAny, newGame as newAnyGame } from '../../../engine/game/evolve.ts';
-import { direct as directAny, playPrologue as playAnyPrologue } from '../../../engine/game/scene/director.ts';
 import { protocol } from '../protocol.ts';
 import type { Command } from './commands.ts';
 import type { GameEvent } from './events.ts';
@@ -12,10 +10,8 @@ import type { GameHeader } from './header.ts';
 import type { GameState } from './state.ts';
 
 export type Decision = AnyDecision<GameEvent>;
-type Apply = (event: GameEvent) => void;
 
-export const newGame = (header: GameHeader, digest?: Sha256): GameState =>
-  newAnyGame(protocol, header, digest) as GameState;
+export const newGame = (header: GameHeader): GameState => newAnyGame(protocol, header) as GameState;
 
 export const evolve = (state: GameState, event: GameEvent): GameState =>
   evolveAny(protocol, state, event as Engine.GameEvent) as GameState;
@@ -28,9 +24,3 @@ export function fold(header: GameHeader, events: Iterable<GameEvent>): GameState
 
 export const decide = (state: GameState, command: Command, actor: Actor, now: number): Decision =>
   decideAny(protocol, state, command, actor, now) as Decision;
-
-export const direct = (state: GameState, now: number, apply: Apply): void =>
-  directAny(protocol, state, now, apply as (event: Engine.GameEvent) => void);
-
-export const playPrologue = (state: GameState, apply: Apply): void =>
-  playAnyPrologue(protocol, state, apply as (event: Engine.GameEvent) => void);

@@ -6,11 +6,6 @@ import { officerIn } from '../referee.ts';
 import { reaches, timeout } from './scenes.ts';
 import { MOST_TIMEOUTS, type Message, type Step, type Trial } from './trial.ts';
 
-export function delivery(trial: Trial, message: Message): Step {
-  const { from, to, phase } = message;
-  return { do: 'deliver', from, to, phase, back: trial.messagesOn(message).toReversed().indexOf(message) };
-}
-
 /** What the program has sent since the game had this many messages. */
 export const sentSince = (trial: Trial, start: number): readonly Message[] =>
   trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
@@ -83,7 +78,7 @@ function* otherPromises(trial: Trial, seat: Proposer, n: number): Iterable<Step>
     const isForN = ({ letter }: Message): boolean => letter.n === n && letter.kind !== 'reject';
     const promise = (): Message | undefined => trial.messagesOn({ from: acceptor, to: seat, phase: 1 }).find(isForN);
     const prepare = trial.messagesOn({ from: seat, to: acceptor, phase: 1 }).find(isForN);
-    if (prepare !== undefined && promise() === undefined) yield delivery(trial, prepare);
+    if (prepare !== undefined && promise() === undefined) yield trial.deliveryOf(prepare);
     const message = promise();
     if (message?.letter.kind === 'promise') promises.push({ message, report: message.letter.accepted });
   }
@@ -92,5 +87,5 @@ function* otherPromises(trial: Trial, seat: Proposer, n: number): Iterable<Step>
     ({ report }, i) => i >= referee.quorum - 1 && (report?.value ?? setup.values[0]) !== sent,
   );
   if (top === -1) return;
-  for (const { message } of promises.slice(top + 1 - referee.quorum, top + 1)) yield delivery(trial, message);
+  for (const { message } of promises.slice(top + 1 - referee.quorum, top + 1)) yield trial.deliveryOf(message);
 }

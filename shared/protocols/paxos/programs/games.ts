@@ -11,7 +11,7 @@ import {
 } from '../../../engine/game/seats.ts';
 import { Dice } from '../../../engine/game/dice.ts';
 import { testing, type Game as LabGame } from '../../../learning/lab/role.ts';
-import { delivery, insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
+import { insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
 import {
   CRASH,
   hiddenVote,
@@ -24,6 +24,7 @@ import {
   type Steps,
 } from './scenes.ts';
 import { MOST_TIMEOUTS, type Message, type Setup, type Step, type Trial } from './trial.ts';
+import { subsets } from '../tally.ts';
 
 export type Role = 'acceptor' | 'proposer';
 
@@ -138,11 +139,6 @@ function progressGames(role: Role): readonly Game[] {
   });
 }
 
-function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
-}
-
 /** A third of the random games are scenes in a random setup, so a program that behaves only at first meets them too. */
 export function randomGame(role: Role, seed: string): Game {
   const dice = new Dice(seed);
@@ -217,9 +213,9 @@ function* storm(trial: Trial, dice: Dice): Iterable<Step> {
     if (happens(rates.rival)) return rivalRound();
     if (happens(rates.copy)) {
       const own = trial.messages.filter(({ from, to }) => from === seat || to === seat);
-      return own.length === 0 ? [] : [delivery(trial, dice.pick(own.slice(-2 * window)))];
+      return own.length === 0 ? [] : [trial.deliveryOf(dice.pick(own.slice(-2 * window)))];
     }
-    if (!happens(rates.loss)) return [delivery(trial, dice.pick(underWay.slice(-window)))];
+    if (!happens(rates.loss)) return [trial.deliveryOf(dice.pick(underWay.slice(-window)))];
     lost.add(dice.pick(underWay));
     return [];
   }

@@ -4,7 +4,7 @@
  */
 import type { Actor } from '../../../engine/game/commands.ts';
 import type * as Engine from '../../../engine/game/events.ts';
-import { newRedactor } from '../../../engine/game/evolve.ts';
+import { showEvent } from '../../../engine/game/evolve.ts';
 import { CALM_VALLEY, type Messenger } from '../../../engine/game/network.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
@@ -16,9 +16,8 @@ import type { GameEvent, UnstampedEvent } from '../play/events.ts';
 import { decide, evolve, newGame } from '../play/game.ts';
 import { playerHeader, type GameHeader, type Header } from '../play/header.ts';
 import type { SessionRecord } from '../play/record.ts';
-import type { PlayerEvent } from '../play/redact.ts';
 import type { GameState } from '../play/state.ts';
-import { newView, viewEvent, type PlayerView } from '../play/view.ts';
+import { newView, type PlayerView } from '../play/view.ts';
 import { protocol } from '../protocol.ts';
 import { SETTINGS } from '../settings.ts';
 
@@ -71,11 +70,7 @@ function holdLetters(board: Board, past: readonly GameEvent[]): void {
 }
 
 function apply({ state, views }: Board, event: GameEvent): void {
-  const seenBy = newRedactor(protocol, state.referee);
-  for (const [seat, view] of views) {
-    const seen = seenBy(event as Engine.GameEvent, { role: 'player', seat });
-    if (seen !== null) viewEvent(view, seen as PlayerEvent);
-  }
+  showEvent(protocol, state.referee, views.values(), event as Engine.GameEvent);
   evolve(state, event);
 }
 

@@ -5,7 +5,7 @@ import { acceptorOf, proposerOf, type Seat } from '../../../engine/game/seats.ts
 import { withCorrected } from '../../../engine/replay/corrected-record.ts';
 import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
 import { asPlayed, repair } from '../judge/repair.ts';
-import { canProve, firstKnownAt } from '../knowledge.ts';
+import { canProve, beliefIn } from '../knowledge.ts';
 import { samePair, voteIn } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { impossible } from '../possible.ts';
@@ -39,22 +39,18 @@ const isGrounded = (referee: Referee, { army, value }: Ordered): boolean =>
 
 /** A closing move for the time that its player has heard of, or the arrival of such an announcement. Otherwise null. */
 function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null {
+  const heardBy = (seat: Seat): string | null => beliefIn(knowledgeOf(referee, seat));
   if (event.type === 'claimed') return restatedClaim(referee, event);
   if (event.type === 'ordered') {
-    const value = heardBy(referee, proposerOf(event.army)) ?? heardBy(referee, acceptorOf(event.army));
-    return value === undefined ? null : { ...event, value };
+    const value = heardBy(proposerOf(event.army)) ?? heardBy(acceptorOf(event.army));
+    return value === null ? null : { ...event, value };
   }
   if (event.type === 'sent' && event.letter.kind === 'announce') {
-    const value = heardBy(referee, event.letter.from);
-    return value === undefined ? null : { ...event, letter: { ...event.letter, value } };
+    const value = heardBy(event.letter.from);
+    return value === null ? null : { ...event, letter: { ...event.letter, value } };
   }
   const isArrival = event.type === 'delivered' || event.type === 'captured';
   return isArrival && impossible(referee.messages, event) === null ? event : null;
-}
-
-function heardBy(referee: Referee, seat: Seat): string | undefined {
-  const { known, told } = knowledgeOf(referee, seat);
-  return (firstKnownAt(known) ?? firstKnownAt(told))?.value;
 }
 
 function restatedClaim(referee: Referee, claim: Claimed): Claimed | null {

@@ -7,11 +7,11 @@ import { adviceForOfficer, adviceOn, hintsOn } from '../play/help.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import type { Hint } from '../play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
-import { fits, toReply, type ReplyDraft } from '../answer.ts';
+import { fits, toReply } from '../answer.ts';
 import { isRain } from '../../../engine/game/events.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
-import { firstKnownAt } from '../knowledge.ts';
-import { isRequest, type Reply } from '../letters.ts';
+import { beliefIn } from '../knowledge.ts';
+import { isRequest } from '../letters.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
 import type { PlayerHeader } from '../play/header.ts';
 
@@ -32,12 +32,6 @@ export interface Mistake {
 
 /** Doing nothing also counts as an attempt. */
 export type Attempt = PlayerCommand | 'nothing';
-
-export interface Trial {
-  readonly right: boolean;
-  /** The rules that the attempt breaks. Empty if the attempt is right, or only misses the point. */
-  readonly remarks: readonly Hint[];
-}
 
 export function mistakesIn(log: PlayerLog): readonly Mistake[] {
   const view = newView(log.header, log.seat);
@@ -76,12 +70,11 @@ export function viewBefore({ header, seat, events }: PlayerLog, { count }: Pick<
   return events.slice(0, count).reduce(viewEvent, newView(header, seat));
 }
 
-export function tryAgain(log: PlayerLog, mistake: Mistake, attempt: Attempt): Trial {
-  if (attempt === 'nothing') return { right: mayBeLeft(log, mistake), remarks: [] };
+/** Whether the attempt is a right move in place of the mistake. */
+export function tryAgain(log: PlayerLog, mistake: Mistake, attempt: Attempt): boolean {
+  if (attempt === 'nothing') return mayBeLeft(log, mistake);
   const view = viewBefore(log, mistake);
-  const remarks = wrongIn(view, attempt);
-  const right = remarks.length === 0 && isPossible(view, attempt) && isToThePoint(mistake, attempt);
-  return { right, remarks };
+  return wrongIn(view, attempt).length === 0 && isPossible(view, attempt) && isToThePoint(mistake, attempt);
 }
 
 /** A correct command to replace the mistake. Null if the player should have done nothing. */
@@ -96,10 +89,7 @@ export function solutionFor(log: PlayerLog, mistake: Mistake): PlayerCommand | n
     case 'write':
       return null;
     case 'order':
-      return {
-        type: 'order',
-        value: (firstKnownAt(view.knowledge.known) ?? firstKnownAt(view.knowledge.told))?.value ?? null,
-      };
+      return { type: 'order', value: beliefIn(view.knowledge) };
     case 'prepare':
     case 'accept':
     case 'claim':
@@ -191,12 +181,7 @@ function commandAt({ seat, events }: PlayerLog, count: number): PlayerCommand | 
     case 'sent':
       return commandToSend(sentTogether(events, count));
     case 'answered':
-      return {
-        type: 'answer',
-        re: event.re,
-        entry: event.notebook,
-        reply: event.reply === null ? null : draftOf(event.reply),
-      };
+      return { type: 'answer', re: event.re, entry: event.notebook, reply: event.reply };
     case 'wrote':
       return event.world === true ? null : { type: 'write', entry: event.notebook };
     case 'claimed':
@@ -241,15 +226,4 @@ function commandToSend(letters: readonly Sent[]): PlayerCommand | null {
   return letter.kind === 'prepare'
     ? { type: 'prepare', to: generals, n: letter.n }
     : { type: 'accept', to: generals, n: letter.n, value: letter.value };
-}
-
-function draftOf(reply: Reply): ReplyDraft {
-  switch (reply.kind) {
-    case 'promise':
-      return { kind: 'promise', accepted: reply.accepted };
-    case 'accepted':
-      return { kind: 'accepted' };
-    case 'reject':
-      return { kind: 'reject', promised: reply.promised };
-  }
 }

@@ -3,7 +3,7 @@ import { indexRecord, type SessionIndex as AnyIndex } from '../../../engine/repl
 import type { Violation } from '../finding.ts';
 import { unprovenOrders } from '../judge/battle.ts';
 import { newGauge, turnGauge } from '../judge/gauge.ts';
-import type { JudgedEvent } from '../judged-event.ts';
+import { seatsReached, type JudgedEvent } from '../judged-event.ts';
 import { notation, type SpaceTime } from '../notation.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { Header } from '../play/header.ts';
@@ -12,25 +12,19 @@ import { generalIn, knowledgeOf, officerIn, type Referee } from '../referee.ts';
 import {
   acceptorsOf,
   isAcceptor,
-  isProposer,
-  proposerOf,
   proposersOf,
-  armyOf,
   seatsOf,
   type Acceptor,
   type Proposer,
   type Seat,
 } from '../../../engine/game/seats.ts';
-import { letterOf } from '../../../engine/game/message-log.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../../engine/replay/value-timeline.ts';
 import { protocol } from '../protocol.ts';
+import { valueSent } from '../proposer-state.ts';
 import {
   BLANK_GENERAL,
   NO_KNOWLEDGE,
   BLANK_OFFICER,
-  snapshotOf,
-  standingOfGeneral,
-  standingOfOfficer,
   type GeneralStanding,
   type KnowledgeSnapshot,
   type OfficerStanding,
@@ -71,10 +65,7 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
     note(timelines.gauge, seq, gauge.reading);
     if (event.type === 'ordered') guesses = unprovenOrders(referee);
     if (chosen) note(timelines.chosen, seq, [...referee.chosenValues]);
-    for (const seat of concerned(referee, event)) {
-      if (isAcceptor(seat)) noteGeneral(timelines, seat, seq, referee);
-      else if (isProposer(seat)) noteOfficer(timelines, seat, seq, referee);
-    }
+    for (const seat of seatsReached(referee, event)) noteSeat(timelines, seat, seq, referee);
   });
   for (const guess of guesses) markGuess(index.drawing, guess);
   return { ...index, ...timelines } as SessionIndex;
@@ -89,42 +80,22 @@ function markGuess({ marks }: AnyIndex['drawing'], { seq, rule }: Violation): vo
   marks.splice(at + 1, 0, { seq, seat, time, type: 'violation', shape: 'triangle', n: null, rules: [rule] });
 }
 
-/** The seats whose state an event can change. */
-function concerned(referee: Referee, event: GameEvent): readonly Seat[] {
-  switch (event.type) {
-    case 'sent':
-      return [event.letter.from];
-    case 'delivered': {
-      const letter = letterOf(referee.messages, event.letter);
-      return letter === null ? [] : [letter.to];
-    }
-    case 'answered':
-      // In a shared tent the officer sees the vote.
-      return referee.settings.tent === 'shared' ? [event.by, proposerOf(armyOf(event.by))] : [event.by];
-    case 'wrote':
-      return [event.by];
-    default:
-      return [];
+function noteSeat({ generals, officers, minds }: Timelines, seat: Seat, seq: number, referee: Referee): void {
+  if (isAcceptor(seat)) {
+    const { notebook, acceptor } = generalIn(referee, seat);
+    const owed = { promised: acceptor.promised, accepted: acceptor.accepted };
+    const pages = generals.get(seat);
+    if (pages) note(pages, seq, { notebook, owed });
+  } else {
+    const { proposer } = officerIn(referee, seat);
+    const n = proposer.highest;
+    const pages = officers.get(seat);
+    if (pages) note(pages, seq, { n, value: valueSent(proposer, n), promises: proposer.promises.get(n)?.size ?? 0 });
   }
-}
-
-function noteGeneral({ generals, minds }: Timelines, seat: Acceptor, seq: number, referee: Referee): void {
-  const pages = generals.get(seat);
-  if (pages !== undefined) note(pages, seq, standingOfGeneral(generalIn(referee, seat)));
-  noteMind(minds, seat, seq, referee);
-}
-
-function noteOfficer({ officers, minds }: Timelines, seat: Proposer, seq: number, referee: Referee): void {
-  const pages = officers.get(seat);
-  if (pages !== undefined) note(pages, seq, standingOfOfficer(officerIn(referee, seat), referee.quorum));
-  noteMind(minds, seat, seq, referee);
-}
-
-function noteMind(minds: Timelines['minds'], seat: Seat, seq: number, referee: Referee): void {
-  const history = minds.get(seat);
-  if (history === undefined) return;
-  const before = valueAt(history, seq);
-  const now = snapshotOf(knowledgeOf(referee, seat));
+  const [mind, { known, told }] = [minds.get(seat), knowledgeOf(referee, seat)];
+  if (mind === undefined) return;
+  const before = valueAt(mind, seq);
   // Knowledge only grows, so comparing lengths is enough.
-  if (now.known.length !== before.known.length || now.told.length !== before.told.length) note(history, seq, now);
+  if (known.size !== before.known.length || told.size !== before.told.length)
+    note(mind, seq, { known: [...known.keys()], told: [...told.keys()] });
 }

@@ -5,13 +5,12 @@ import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/wa
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { direct, playPrologue } from '../../../../shared/protocols/paxos/play/game.ts';
 import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { hasEnded } from '../../../../shared/engine/game/state.ts';
 import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
-import { act, newPlay, take, viewOf } from '../../../support/play.ts';
+import { act, newPlay, take, viewOf, direct, playPrologue } from '../../../support/play.ts';
 import { hostedRoom } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { builtIn } from '../../support/lessons.ts';

@@ -67,20 +67,11 @@ describe('a session index', () => {
     }
   });
 
-  test('an officer that has the acceptances of a quorum can prove it, and not before', () => {
+  test('an officer has its number, its proposal and a count of its promises', () => {
     const { officers } = sessionIndexOf(example('story-crossing'));
     const second = officers.get('P2');
     if (second === undefined) throw new Error('no officer');
-    expect([33, 34].map((seq) => valueAt(second, seq).proven)).toEqual([false, true]);
-    expect(valueAt(second, 28)).toEqual({
-      n: 2,
-      value: '07:00',
-      promises: [
-        { army: 2, accepted: null },
-        { army: 3, accepted: null },
-      ],
-      proven: false,
-    });
+    expect(valueAt(second, 28)).toEqual({ n: 2, value: '07:00', promises: 2 });
   });
 
   test('a record that names no messengers has one for each letter until it lands', () => {

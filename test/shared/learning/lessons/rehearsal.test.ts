@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { playPrologue, evolve, newGame } from '../../../../shared/protocols/paxos/play/game.ts';
+import { evolve, newGame } from '../../../../shared/protocols/paxos/play/game.ts';
 import type { Step } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
@@ -12,6 +12,7 @@ import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
+import { playPrologue } from '../../../support/play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 /** A lesson that passes the static checks. */

@@ -70,7 +70,7 @@
   function attempt(move: Attempt): void {
     // One tap may make several moves, and the first decides.
     if (said?.isOver) return;
-    if (!tryAgain(log, mistake, move).right) {
+    if (!tryAgain(log, mistake, move)) {
       said = { words: command.type === 'answer' ? m.retry_missed_letter : m.retry_missed, isOver: false };
       return;
     }

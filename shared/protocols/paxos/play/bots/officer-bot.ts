@@ -5,6 +5,7 @@
 import { canProve, firstKnownAt } from '../../knowledge.ts';
 import { numberAbove } from '../../own-numbers.ts';
 import { highestReported } from '../../safe-values.ts';
+import { samePair, voteIn } from '../../letters.ts';
 import { acceptorsOf, armiesOf, armyOf, quorumOf, seatsOf } from '../../../../engine/game/seats.ts';
 import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';
@@ -73,12 +74,10 @@ export function paperwork(view: PlayerView): readonly PlayerCommand[] {
   const { header, seat, knowledge, order } = view;
   const value = firstKnownAt(knowledge.known)?.value;
   if (value === undefined) return [];
-  const n = [...knowledge.evidence.keys()].find((one) =>
-    canProve(knowledge, { n: one, value }, quorumOf(header.armies)),
-  );
+  const claim = provenClaim(view, value);
   const others = seatsOf(header.armies).filter((other) => other !== seat);
   return [
-    ...(hasClaimed(view) || n === undefined ? [] : [claimOf(view, n, value)]),
+    ...(hasClaimed(view) || claim === null ? [] : [claim]),
     ...(untold(view).length === 0 ? [] : [{ type: 'announce', to: others, value } as const]),
     ...(order === undefined ? [{ type: 'order', value } as const] : []),
   ];
@@ -88,9 +87,14 @@ export function paperwork(view: PlayerView): readonly PlayerCommand[] {
 export function claimOf({ received }: PlayerView, n: number, value: string): Extract<PlayerCommand, { type: 'claim' }> {
   const evidence = [...received.values()]
     .map(({ letter }) => letter)
-    .filter((letter) => {
-      const pair = letter.kind === 'promise' ? letter.accepted : letter.kind === 'accepted' ? letter : null;
-      return pair?.n === n && pair.value === value;
-    });
+    .filter((letter) => samePair(voteIn(letter), { n, value }));
   return { type: 'claim', n, value, evidence: evidence.map(({ id }) => id) };
+}
+
+export function provenClaim(view: PlayerView, value: string): ReturnType<typeof claimOf> | null {
+  const { knowledge, header } = view;
+  const n = [...knowledge.evidence.keys()].find((one) =>
+    canProve(knowledge, { n: one, value }, quorumOf(header.armies)),
+  );
+  return n === undefined ? null : claimOf(view, n, value);
 }

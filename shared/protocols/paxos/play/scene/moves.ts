@@ -1,5 +1,5 @@
 /** The move that a cue asks for, computed from the player's own view. Bots make it, and people are prompted for it. */
-import { firstKnownAt } from '../../knowledge.ts';
+import { beliefIn } from '../../knowledge.ts';
 import { valueSent } from '../../proposer-state.ts';
 import { highestReported } from '../../safe-values.ts';
 import { acceptorsOf, proposersOf } from '../../../../engine/game/seats.ts';
@@ -19,7 +19,7 @@ export function moveAsked(view: PlayerView): PlayerCommand | null {
 /** Null if the cue asks for no move. `wish`: the time to propose if the officer is free to choose. */
 export function moveFor(view: PlayerView, { task, to }: Pick<Cue, 'task' | 'to'>, wish: string): PlayerCommand | null {
   const { header, seat, knowledge } = view;
-  const heard = (firstKnownAt(knowledge.known) ?? firstKnownAt(knowledge.told))?.value;
+  const heard = beliefIn(knowledge);
   switch (task) {
     case 'prepare':
       return prepare(view);
@@ -30,11 +30,11 @@ export function moveFor(view: PlayerView, { task, to }: Pick<Cue, 'task' | 'to'>
     case 'claim':
     case 'order':
     case 'announce':
-      if (header.letters === 'announcements') return { type: 'order', value: heard ?? null };
+      if (header.letters === 'announcements') return { type: 'order', value: heard };
       if (knowledge.known.size > 0) return paperworkFor(view, task)[0] ?? null;
       return (isWorthProposing(view) ? accept(view, to, wish) : null) ?? prepare(view);
     case 'obey':
-      return view.order === undefined ? { type: 'order', value: heard ?? null } : null;
+      return view.order === undefined ? { type: 'order', value: heard } : null;
     case 'ask':
     case 'play':
       return null;

@@ -135,9 +135,9 @@ describe('tryAgain', () => {
   test('what was done is wrong again, and the solution is right', () => {
     const kinds = new Set<string>();
     for (const { log, mistake, where } of mistakes()) {
-      expect(tryAgain(log, mistake, mistake.command), where).toEqual({ right: false, remarks: mistake.remarks });
+      expect(tryAgain(log, mistake, mistake.command), where).toBe(false);
       const solution = solutionFor(log, mistake);
-      expect(tryAgain(log, mistake, solution ?? 'nothing'), where).toEqual({ right: true, remarks: [] });
+      expect(tryAgain(log, mistake, solution ?? 'nothing'), where).toBe(true);
       kinds.add(`${mistake.command.type} ${solution?.type ?? 'nothing'}`);
     }
     expect(kinds.size).toBeGreaterThan(6);
@@ -148,7 +148,7 @@ describe('tryAgain', () => {
     for (const { log, mistake, where } of mistakes()) {
       const { command } = mistake;
       if (command.type !== 'answer' || solutionFor(log, mistake) === null) continue;
-      expect(tryAgain(log, mistake, 'nothing').right, where).toBe(false);
+      expect(tryAgain(log, mistake, 'nothing'), where).toBe(false);
       count += 1;
     }
     expect(count).toBeGreaterThan(50);
@@ -158,10 +158,10 @@ describe('tryAgain', () => {
     let count = 0;
     for (const { log, mistake, where } of mistakes()) {
       if (mistake.command.type !== 'answer') continue;
-      expect(tryAgain(log, mistake, { type: 'order', value: null }).right, where).toBe(false);
+      expect(tryAgain(log, mistake, { type: 'order', value: null }), where).toBe(false);
       const other = [...viewBefore(log, mistake).received.keys()].find((id) => id !== solutionId(mistake));
       if (other === undefined) continue;
-      expect(tryAgain(log, mistake, { type: 'answer', re: other, entry: {}, reply: null }).right, where).toBe(false);
+      expect(tryAgain(log, mistake, { type: 'answer', re: other, entry: {}, reply: null }), where).toBe(false);
       count += 1;
     }
     expect(count).toBeGreaterThan(20);
@@ -169,11 +169,11 @@ describe('tryAgain', () => {
 
   test('what nobody could do is no way out', () => {
     const { log, mistake } = first(({ command }) => command.type === 'accept');
-    expect(tryAgain(log, mistake, { type: 'prepare', to: [], n: 999 }).right).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 0 }).right).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'write', entry: {} }).right).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'answer', re: 'nowhere', entry: {}, reply: null }).right).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 999 }).right).toBe(true);
+    expect(tryAgain(log, mistake, { type: 'prepare', to: [], n: 999 })).toBe(false);
+    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 0 })).toBe(false);
+    expect(tryAgain(log, mistake, { type: 'write', entry: {} })).toBe(false);
+    expect(tryAgain(log, mistake, { type: 'answer', re: 'nowhere', entry: {}, reply: null })).toBe(false);
+    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 999 })).toBe(true);
   });
 
   test('what comes later changes nothing: only what was known counts', () => {
