@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { grouped } from '../../../shared/class/collections.ts';
-  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/steps/missions.ts';
+  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
