@@ -297,7 +297,6 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await button(page, /keep waiting/i).click();
   await button(page, 'Keep waiting').click();
   await expect(page.getByText('You predicted it!')).toBeVisible();
-  await expect(page.getByText('Blocked', { exact: true })).toBeVisible();
   await expect(page.getByText('This is why two-phase commit blocks')).toBeVisible();
 
   await page.goto('/practice?concept=blocking');

@@ -48,7 +48,7 @@ for (const id of variantsFor('raft', outline.puzzles)) {
       if (state === 'won') await page.locator('.actions button').nth(1).click();
       for (const move of moves) {
         const control = page.locator(`[data-move=${puzzles.moveId(move)}]`);
-        if (!(await control.isVisible())) await page.locator(`[data-server="${move.to}"] .pile`).click();
+        while (!(await control.isVisible())) await page.locator(`[data-server="${move.to}"] .pile`).click();
         await control.click();
       }
       await page.mouse.move(0, 0);

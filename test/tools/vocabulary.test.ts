@@ -68,6 +68,25 @@ describe.each(['en', 'zh'] as const)('messages and lessons in %s', (language) =>
   });
 });
 
+test.each(
+  Object.entries({
+    条目: /订单|下令|命令/,
+    索引: /步/,
+    任期更大: /更新|更高任期/,
+    机票: /把票给/,
+    候选人: /候选者/,
+    删掉: /抹掉|删去|删除/,
+    应用: /执行/,
+  }),
+)('Raft’s Chinese has no other word for “%s”', (_, retired) => {
+  const texts = Object.entries(zh).flatMap(([key, text]) => {
+    // In the lab, an entry holds a client's command.
+    if (key.startsWith('raft_lab_')) return text.replaceAll('命令', '');
+    return /raft|^course_next$|^puzzle_(film|won)/.test(key) ? text : [];
+  });
+  expect(texts.filter((text) => retired.test(text))).toEqual([]);
+});
+
 test('Chinese neither stutters on 时间 nor has a space after its punctuation', () => {
   expect(matching('zh', /时间时|[。！？；，：、] /)).toEqual([]);
 });

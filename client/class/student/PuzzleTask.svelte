@@ -7,7 +7,7 @@
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
   import { Attempt } from '../../learning/puzzles/attempt.svelte.ts';
-  import type { Kit } from '../../learning/puzzles/kit.ts';
+  import { ruleOf, type Kit } from '../../learning/puzzles/kit.ts';
   import Note from '../../learning/puzzles/Note.svelte';
   import Screen from '../../learning/puzzles/Screen.svelte';
   import { Search } from '../../learning/puzzles/search.svelte.ts';
@@ -90,6 +90,7 @@
 {#if begun}
   <AttackScreen
     {attempt}
+    rule={ruleOf(kit, puzzle)}
     task={kit.taskWords(id, attempt.position)}
     intro={kit.howWords()}
     firstHint={words.hint}

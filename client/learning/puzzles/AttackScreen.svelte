@@ -13,15 +13,17 @@
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
   import { Search } from './search.svelte.ts';
-  import { sentenceGap } from '../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   interface Props {
     attempt: Attempt<T>;
     /** Left out, it is the challenge's goal. */
     task?: string;
+    /** The line of the plan that is under attack, if it isn't the faulty one. */
+    rule?: string | undefined;
     /** Shown before the first move. */
     intro: string;
-    /** Comes before the hints that the search finds, and points at the faulty line. */
+    /** Comes before the hints that the search finds. */
     firstHint?: string;
     /**
      * For a plan that may have no break. Its controls replace the hints, and the student is told which rules are in the
@@ -39,7 +41,7 @@
     /** Leaves the game without winning it. */
     onleave?: () => void;
   }
-  let { attempt, task, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
+  let { attempt, task, rule, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
 
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
@@ -70,7 +72,7 @@
   const hints = $derived.by((): readonly Hint<T>[] => {
     if (search.win === null || isWon) return [];
     const found = kit.hints(challenge, position, search.win);
-    return firstHint === undefined ? found : [{ text: firstHint, line: won.faulty }, ...found];
+    return firstHint === undefined ? found : [{ text: firstHint }, ...found];
   });
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
@@ -94,9 +96,21 @@
   const suggestsHint = $derived(tries >= LONG && asked === 0);
   let isHintFree = $state(false);
 
-  /** The plan opens at the line that the brief is about, not at whichever one the prologue ran last. */
-  const featured = $derived(hint?.line ?? (isAtStart ? won.faulty : undefined));
+  const attacked = $derived(rule ?? won.faulty);
   const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
+
+  /** Help that has been asked for or sent. It takes the line's place. */
+  const help = $derived.by(() => {
+    if (undo !== null)
+      return sentences([m.puzzle_lost(), kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))]);
+    return hint?.text ?? (search.failed && askedAfter === moves ? m.puzzle_search_failed() : '');
+  });
+  const line = $derived.by(() => {
+    if (isWon) return won.words;
+    if (isAtStart) return intro;
+    const isOver = hasRunOut && unaided !== undefined;
+    return remark ?? sentences([kit.turnWords(challenge, positions), isOver ? m.puzzle_run_out() : '']);
+  });
 
   function play(id: string): void {
     const move = kit.model.legalMove(challenge, position, id);
@@ -134,15 +148,8 @@
 </script>
 
 {#if isLookingBack}
-  <FilmScreen
-    {kit}
-    task={task ?? kit.goalWords(challenge, position)}
-    setup={challenge}
-    {positions}
-    intro={m.puzzle_so_far()}
-    isNarrated
-  >
-    {#snippet verdict()}<p>{intro}</p>{/snippet}
+  <FilmScreen {kit} rule={attacked} setup={challenge} {positions} intro={m.puzzle_so_far()} isNarrated>
+    {#snippet verdict()}{intro}{/snippet}
     {#snippet onward()}<button class="button primary" onclick={() => (isLookingBack = false)}>
         {m.puzzle_begin()}
       </button>{/snippet}
@@ -150,10 +157,9 @@
 {:else}
   <Screen
     bind:this={screen}
-    task={task ?? kit.goalWords(challenge, position)}
-    isAttacking
     isFitted={isWon}
-    heading={isWon ? won.heading : undefined}
+    heading={isWon ? won.heading : m.puzzle_task({ task: task ?? kit.goalWords(challenge, position) })}
+    headingAs={isWon ? 'title' : 'lead'}
     board={{
       scene: kit.sceneOf(challenge, positions),
       onmove: isWon ? undefined : play,
@@ -161,38 +167,19 @@
       ending,
       stars: won.stars,
     }}
-    code={isWon && won.faulty
-      ? { plan, active: [won.faulty], faulty: [won.faulty] }
-      : {
-          plan,
-          added: isWon ? changedLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
-          active: featured === undefined ? kit.linesRun(challenge, position, positions.at(-2)) : [featured],
-        }}
+    code={{
+      plan,
+      active: attacked === undefined ? [] : [attacked],
+      faulty: isWon && won.faulty ? [won.faulty] : [],
+      added: isWon ? changedLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
+    }}
   >
-    {#snippet status()}<kit.Status {challenge} {position} />{/snippet}
-    <div class="stack-1" role="status" bind:this={text}>
-      {#if sentHint.id !== null && !isWon}<b>{m.help_sent()}</b>
-        {#if sentHint.note !== ''}<p class="breaks">{m.help_sent_note({ note: sentHint.note })}</p>{/if}{/if}
-      {#if isWon}
-        <Note tone="good">{won.words}</Note>
-      {:else if undo !== null}
-        <Note>
-          <b>{m.puzzle_lost()}</b>{sentenceGap()}{kit.lossWords(
-            challenge,
-            positions.slice(0, positions.length - undo + 1),
-          )}
-        </Note>
-      {:else if hint !== undefined}
-        <Note>{hint.text}</Note>
-      {:else if search.failed && askedAfter === moves}
-        <Note tone="bad">{m.puzzle_search_failed()}</Note>
-      {:else if isAtStart}
-        <p>{intro}</p>
-      {:else}
-        <p>{kit.turnWords(challenge, positions)}</p>
-        {#if remark !== null}<Note>{remark}</Note>
-        {:else if hasRunOut && unaided !== undefined}<Note>{m.puzzle_run_out()}</Note>{/if}
-      {/if}
+    <div class="line breaks" role="status" bind:this={text}>
+      {#if !isWon && sentHint.id !== null}
+        {@const note = sentHint.note === '' ? '' : m.help_sent_note({ note: sentHint.note })}
+        <Note><b>{m.help_sent()}</b>{sentenceGap()}{sentences([note, help])}</Note>
+      {:else if !isWon && help !== ''}<Note>{help}</Note>
+      {:else}{line}{/if}
     </div>
     {#snippet actions()}
       {#if isWon}
@@ -230,3 +217,10 @@
     {/snippet}
   </Screen>
 {/if}
+
+<style>
+  /* It runs on from the goal. */
+  .line {
+    display: inline;
+  }
+</style>

@@ -10,17 +10,18 @@
   import { narrated, paceOf, QUICK } from './pace.ts';
   import type { Guess } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
-  import { sentenceGap } from '../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
   interface Props {
     kit: Kit<T>;
-    task?: string;
     heading?: string;
-    /** Replaces the task and the heading once the verdict is shown, because it would give that away. */
+    /** Replaces the heading once the verdict is shown, because it would give that away. */
     conclusion?: string;
     setup: T['challenge'];
     positions: readonly T['position'][];
+    /** The line of the plan that is under attack. */
+    rule?: string | undefined;
     /** The lines that a repair has changed. */
     added?: readonly string[];
     /** The position at which the film begins. */
@@ -33,8 +34,7 @@
      */
     dawn?: boolean;
     /**
-     * The film runs to this position without captions, and waits there with the verdict and the last of the `added` lines.
-     * The student may then play on.
+     * The film runs to this position without captions, and waits there with the verdict. The student may then play on.
      */
     stopAt?: number | undefined;
     opensAtStop?: boolean;
@@ -50,11 +50,11 @@
   }
   let {
     kit,
-    task,
     heading,
     conclusion,
     setup,
     positions,
+    rule,
     added = [],
     from = 0,
     attackEnds = Infinity,
@@ -81,7 +81,7 @@
   let text = $state<HTMLElement>();
   const isOver = $derived(frame >= positions.length);
   const isStopped = $derived(frame === stop);
-  const concludes = $derived(conclusion !== undefined && (isOver || isStopped));
+  const title = $derived((isOver || isStopped ? conclusion : undefined) ?? heading);
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
   const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
@@ -99,7 +99,7 @@
   const captions = $derived(
     isNarrated ? narrated(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1))) : highlights,
   );
-  /** The frame whose caption and plan line are shown. Nobody could read them if they changed with every move. */
+  /** The frame whose caption is shown. Nobody could read it if it changed with every move. */
   const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);
   const duration = $derived(paceOf(captions)[frame]);
 
@@ -125,44 +125,40 @@
     isPlaying = true;
   }
 
-  const active = $derived.by(() => {
-    if (isStopped && added.length > 0) return added.slice(-1);
-    return !isStopped && (told === from || isOver)
-      ? added
-      : kit.linesRun(setup, positions[told] ?? position, positions[told - 1]);
+  const caption = $derived.by(() => {
+    if (frame === from) return intro;
+    if (isPlaying) return captions[told];
+    return sentences([frame > attackEnds ? m.puzzle_film_open() : '', kit.turnWords(setup, shown)]);
+  });
+
+  const mark = $derived((stop === undefined ? isOver : isStopped) ? guess : undefined);
+  /** What leads up to the verdict. A student who has just predicted this very move needn't be told it. */
+  const upshot = $derived.by(() => {
+    const isUntold = isStopped && guess?.at !== stopAt;
+    const move = isUntold ? (kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)) : '';
+    return sentences([mark?.isRight === false ? mark.outcome : '', move]);
   });
 </script>
 
 <Screen
   bind:this={screen}
-  task={concludes ? undefined : task}
-  heading={concludes ? conclusion : heading}
+  heading={title ?? intro}
+  headingAs={title === undefined ? 'hidden' : 'title'}
   isFitted={stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),
     ending,
     tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
   }}
-  code={{ plan: kit.planOf(setup, shown), added, active }}
+  code={{ plan: kit.planOf(setup, shown), added, active: rule === undefined ? [] : [rule] }}
 >
-  {#snippet status()}<kit.Status challenge={setup} {position} />{/snippet}
-  <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
-    {#if guess !== undefined && (stop === undefined ? isOver : isStopped)}
-      {@const { isRight, outcome } = guess}
-      <p class="guess">
-        <Icon name={isRight ? 'check' : 'close'} />
-        <b>{isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>{sentenceGap()}{outcome}
-      </p>
-    {/if}
-    {#if isStopped && (guess === undefined || guess.at !== stopAt)}
-      <p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>
-    {/if}
-    {#if isOver || isStopped}{@render verdict()}
-    {:else if frame === from}<p>{intro}</p>
-    {:else if isPlaying}<p>{captions[told]}</p>
-    {:else}<p>
-        {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}{sentenceGap()}{kit.turnWords(setup, shown)}
-      </p>{/if}
+  <div class="line" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
+    {#if isOver || isStopped}
+      {#if mark}
+        <Icon name={mark.isRight ? 'check' : 'close'} />
+        <b>{mark.isRight ? m.puzzle_predicted_right() : m.puzzle_predicted_wrong()}</b>{sentenceGap()}
+      {/if}{upshot}{upshot && sentenceGap()}{@render verdict()}
+    {:else}{caption}{/if}
   </div>
   {#snippet actions()}
     {#if isOver}
@@ -202,7 +198,7 @@
 </Screen>
 
 <style>
-  .guess :global(.icon) {
+  .line > :global(.icon) {
     display: inline;
     width: 1.1em;
     height: 1.1em;

@@ -20,7 +20,7 @@
   let { plan, choices, onpick, faulty = [], added = [] }: Props = $props();
 
   const uid = $props.id();
-  const wide = new MediaQuery('min-width: 60rem');
+  const wide = new MediaQuery('min-width: 62rem');
   const unlocked = $derived(plan.flatMap(({ lines }) => lines.flatMap(({ id }) => (choices[id]?.length ? [id] : []))));
   /** A single unlocked line is always open. On a phone, the locked lines would push its choices off the screen. */
   const isSingle = $derived(unlocked.length === 1);
@@ -144,7 +144,7 @@
     padding-block: 2px;
   }
   /* The officer's lines stand beside the general's, so that the whole plan is in view. */
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .many :global(.whole) {
       display: grid;
       grid-template: auto auto auto 1fr / 1fr 1fr;
@@ -196,7 +196,7 @@
   .choice {
     justify-content: space-between;
     padding: var(--s-1) var(--s-2);
-    font-size: max(1em, 0.9375rem);
+    font-size: var(--text-2);
     font-weight: 400;
     line-height: 1.25;
     text-align: start;

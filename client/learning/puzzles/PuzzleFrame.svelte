@@ -49,7 +49,7 @@
     white-space: nowrap;
   }
   /* The longest title still takes one line. */
-  @media (max-width: 380px) {
+  @media (max-width: 36rem) {
     h1 {
       font-size: var(--text-2);
     }

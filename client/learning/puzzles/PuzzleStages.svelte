@@ -11,7 +11,6 @@
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
   import FilmScreen from './FilmScreen.svelte';
-  import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import PuzzleSummary from './PuzzleSummary.svelte';
   import RepairChoice from './RepairChoice.svelte';
@@ -23,7 +22,7 @@
   /** `search` runs from the puzzle's first position. It gives the par. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
-  const { kit, id, puzzle, attempt, stage } = $derived(run);
+  const { kit, id, puzzle, attempt, stage, rule } = $derived(run);
   const { flaw } = $derived(puzzle);
   const words = $derived(kit.puzzleWords(id));
   const brief = $derived(words.headStart ?? words.brief);
@@ -57,13 +56,13 @@
 {:else if stage === 'old-attack'}
   <FilmScreen
     {kit}
-    task={kit.taskWords(id)}
+    {rule}
     heading={m.puzzle_old_attack()}
     setup={puzzle}
     positions={kit.model.positionsOf(puzzle, run.attack)}
     intro={words.brief}
   >
-    {#snippet verdict()}<Note tone="good">{words.why}</Note>{/snippet}
+    {#snippet verdict()}{words.why}{/snippet}
     {#snippet onward()}
       <button class="button" onclick={() => run.begin()}>{m.puzzle_by_hand()}</button>
       {@render repair()}
@@ -72,6 +71,7 @@
 {:else if stage === 'attack'}
   <AttackScreen
     {attempt}
+    {rule}
     task={kit.taskWords(id, attempt.position)}
     intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
     firstHint={words.hint}

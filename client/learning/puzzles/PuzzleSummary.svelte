@@ -5,7 +5,6 @@
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import FilmScreen from './FilmScreen.svelte';
-  import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import ReplayLink from './ReplayLink.svelte';
 
@@ -23,7 +22,7 @@
   const guess = $derived(puzzle.flaw === null ? undefined : run.guess(puzzle.flaw.right));
 </script>
 
-{#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
+{#snippet verdict()}{words.takeaway}{/snippet}
 
 {#snippet onward()}
   {#if !run.isPreview}
@@ -49,7 +48,7 @@
 
 <FilmScreen
   {kit}
-  task={kit.taskWords(id)}
+  rule={run.rule}
   conclusion={words.earned}
   setup={film.challenge}
   positions={film.positions}
@@ -59,7 +58,7 @@
   opensAtStop={guess === undefined}
   {guess}
   dawn
-  intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
+  intro={m.puzzle_rematch()}
   {verdict}
   {onward}
 />

@@ -23,7 +23,7 @@
   );
 </script>
 
-<Screen task={kit.taskWords(id)} heading={m.puzzle_rewrite()}>
+<Screen heading={m.puzzle_rewrite()}>
   <p>{kit.puzzleWords(id).question}</p>
   <PlanEditor
     plan={kit.planOf(puzzle)}

@@ -10,7 +10,6 @@
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
   const protocols = offeredProtocols();
-  const uid = $props.id();
   const { kit, id } = $derived(run);
   const { challenge, added, positions } = $derived(run.trial(repair));
   const { at, move, question, options, answer, isTapped = false } = $derived(run.prediction(repair));
@@ -37,23 +36,21 @@
 </script>
 
 <Screen
-  task={kit.taskWords(id)}
-  heading={m.puzzle_predict()}
+  heading={question}
+  headingAs="lead"
   isFitted
   board={{ scene: kit.sceneOf(challenge, shown), hinted: move, picking: isTapped ? picking : undefined }}
-  code={{ plan: kit.planOf(challenge, shown), added, active: added }}
+  code={{ plan: kit.planOf(challenge, shown), added, active: run.rule === undefined ? [] : [run.rule] }}
 >
-  {#snippet status()}<kit.Status {challenge} position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}
-  <p id="{uid}-question">{question}</p>
   {#snippet actions()}
-    <div role="group" aria-labelledby="{uid}-question">
+    <div role="group" aria-label={question}>
       {#if isTapped}
         <button class={['button', { primary: tapped > 0 }]} data-guess={tapped} onclick={() => predict(tapped)}>
           {m.puzzle_predict_answer({ answer: options[tapped] ?? '' })}
         </button>
       {:else}
         {#each options as option, index (index)}
-          <button class="button primary" data-guess={index} onclick={() => predict(index)}>{option}</button>
+          <button class="button" data-guess={index} onclick={() => predict(index)}>{option}</button>
         {/each}
       {/if}
     </div>
@@ -65,10 +62,5 @@
     display: flex;
     flex: 1;
     gap: var(--s-2);
-  }
-  button {
-    flex: 1 1 0;
-    padding-inline: var(--s-1);
-    line-height: 1.15;
   }
 </style>

@@ -4,7 +4,6 @@
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';
-  import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import { Search } from './search.svelte.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
@@ -12,7 +11,7 @@
   /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
-  const { kit, id, puzzle } = $derived(run);
+  const { kit, rule } = $derived(run);
   const { challenge, added, positions, isBroken, attackEnds, stopAt } = $derived(run.trial(repair));
   const reason = $derived(kit.failureWords(repair));
   const attempt = untrack(() => new Attempt(kit, challenge));
@@ -24,13 +23,13 @@
   const leave = (): void => void (run.stage = 'choose');
 </script>
 
-{#snippet failure()}<Note tone="bad"><b>{m.puzzle_repair_fails()}</b>{sentenceGap()}{reason}</Note>{/snippet}
+{#snippet failure()}<b class="fault-text">{m.puzzle_repair_fails()}</b>{sentenceGap()}{reason}{/snippet}
 {#snippet another()}<button class="button primary" onclick={leave}>{m.puzzle_repair_another()}</button>{/snippet}
 
 {#if stage === 'rematch'}
   <FilmScreen
     {kit}
-    task={kit.taskWords(id)}
+    {rule}
     setup={challenge}
     {positions}
     {added}
@@ -42,7 +41,7 @@
   >
     {#snippet verdict()}
       {#if isBroken}{@render failure()}
-      {:else}<Note><b>{m.puzzle_attack_fails()}</b>{sentenceGap()}{m.puzzle_repair_weak()}</Note>{/if}
+      {:else}{m.puzzle_attack_fails()}{/if}
     {/snippet}
     {#snippet onward()}
       {#if isBroken}{@render another()}
@@ -57,7 +56,7 @@
 {:else if stage === 'watch' && search.win !== null}
   <FilmScreen
     {kit}
-    task={kit.goalWords(challenge)}
+    {rule}
     setup={challenge}
     positions={new Attempt(kit, challenge, search.win).positions}
     from={kit.model.prologue?.(challenge).length ?? 0}
@@ -70,7 +69,7 @@
   <AttackScreen
     {attempt}
     intro={kit.powerWords(challenge)}
-    won={{ heading: m.puzzle_repair_broken(), faulty: puzzle.flaw?.line, words: reason }}
+    won={{ heading: m.puzzle_repair_broken(), faulty: rule, words: reason }}
     onward={another}
     onleave={leave}
   />

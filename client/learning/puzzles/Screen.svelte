@@ -5,56 +5,59 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
-  import { listed, sentenceGap } from '../../ui/words/text.ts';
+  import { listed } from '../../ui/words/text.ts';
   import SceneBoard from './SceneBoard.svelte';
 
-  /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
+  /**
+   * The layout of every stage of a puzzle: the rule under attack, the board, and one line. A laptop has room for the
+   * whole plan around the rule.
+   */
   interface Props {
-    /** Stays at the top, and the heading then goes above the text. Without a heading, it serves as one. */
-    task?: string | undefined;
-    /** The student is pursuing the task, rather than watching an attack or repairing the plan. */
-    isAttacking?: boolean;
-    heading?: string | undefined;
-    /** Stands at the top, beside the task or the heading. */
-    status?: Snippet;
-    /** Left out for a picture that needs the room. */
+    heading: string;
+    /** `lead` begins the line instead of standing above it, and `page` is the page's own heading. */
+    headingAs?: 'title' | 'lead' | 'page' | 'hidden';
+    /** Its active line is the rule. Left out for a picture that needs the room. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
     /** For content with two columns. */
     isWide?: boolean;
     /** The board shrinks to the room that the text and the controls leave. Not for a board with moves on it. */
     isFitted?: boolean;
     board?: ComponentProps<typeof SceneBoard>;
-    children: Snippet;
+    /** Takes the board's place. */
+    picture?: Snippet;
+    children?: Snippet;
     actions: Snippet;
   }
   let {
-    task,
-    isAttacking = false,
     heading,
-    status,
+    headingAs = 'title',
     code,
     board,
+    picture,
     isWide = false,
     isFitted = false,
     children,
     actions,
   }: Props = $props();
 
-  const wide = new MediaQuery('min-width: 60rem');
-  const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
-  const folded = $derived(board !== undefined && !wide.current);
+  /** The pixels that three compact camps need. */
+  const THREE_CAMPS = 360;
+
+  const laptop = new MediaQuery('min-width: 62rem');
+  const phone = new MediaQuery('max-width: 36rem');
+  const low = new MediaQuery('max-height: 500px');
+  const isPlaying = $derived(board !== undefined || picture !== undefined);
+  const isSideways = $derived(isPlaying && low.current && !phone.current && !laptop.current);
   let title = $state<HTMLElement>();
   let bar = $state<HTMLElement>();
 
-  /** How much has given way to a verdict on a short phone: first the camps' names, and then the task. */
-  let squeezed = $state(0);
-  const fitsThreeCamps = new MediaQuery('min-width: 22.5rem');
+  /** On a short phone, the camps' names have given way to a verdict. */
+  let isSqueezed = $state(false);
   const maySqueeze = $derived.by(() => {
     if (board === undefined || board.onmove !== undefined || 'Board' in board.scene) return false;
-    return folded && !sideways.current && fitsThreeCamps.current && board.scene.far.length <= 3;
+    return !laptop.current && !isSideways && innerWidth >= THREE_CAMPS && board.scene.far.length <= 3;
   });
-  const isTight = $derived(maySqueeze && squeezed > 0);
-  const showsTask = $derived(task !== undefined && !(isTight && squeezed > 1 && heading !== undefined));
+  const isTight = $derived(maySqueeze && isSqueezed);
 
   const cast = castHere();
   /** The charge in words, for a screen reader. */
@@ -75,17 +78,16 @@
     if (document.activeElement === document.body) title?.focus({ preventScroll: true });
   }
 
-  /** Brings this text out from under the buttons. Scrolling is the last resort, because it cuts off the plan's line. */
+  /** Brings this text out from under the buttons. Scrolling is the last resort, because it cuts off the rule. */
   export async function reveal(text: HTMLElement): Promise<void> {
-    const covered = (): number => text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
-    if (covered() <= 0) return;
-    if (maySqueeze && squeezed < 2) {
-      squeezed += 1;
+    const covered = text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
+    if (covered <= 0) return;
+    if (maySqueeze && !isSqueezed) {
+      isSqueezed = true;
       await tick();
-      focus();
       return reveal(text);
     }
-    scrollBy({ top: covered(), behavior: prefersReducedMotion.current ? 'auto' : 'smooth' });
+    scrollBy({ top: covered, behavior: prefersReducedMotion.current ? 'auto' : 'smooth' });
   }
 
   onMount(() => {
@@ -94,108 +96,91 @@
   });
 </script>
 
-{#snippet headline()}
-  <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
-{/snippet}
-
-{#snippet goal()}<b>{isAttacking ? m.puzzle_goal() : m.puzzle_goal_red()}</b>{sentenceGap()}{task}{/snippet}
-
 <div
   class="screen"
   class:wide={isWide}
-  class:fitted={(isFitted || isTight) && board !== undefined && !sideways.current}
-  class:playing={board}
+  class:fitted={(isFitted || isTight) && isPlaying && !isSideways}
+  class:playing={isPlaying}
   class:planned={code}
-  class:sideways={board && sideways.current}
+  class:sideways={isSideways}
 >
-  <div class="head">
-    {#if !showsTask}{@render headline()}
-    {:else if heading === undefined}<h2 class="task no-outline" tabindex="-1" bind:this={title}>{@render goal()}</h2>
-    {:else}<p class="task">{@render goal()}</p>{/if}
-    {@render status?.()}
+  <!-- The words come first, so that Tab leads from the heading to the board. -->
+  <div class={['say', { 'stack-2': !isPlaying }]}>
+    <svelte:element
+      this={headingAs === 'page' ? 'h1' : 'h2'}
+      class={['heading no-outline', headingAs, { 'heading-4': !isPlaying }]}
+      tabindex="-1"
+      bind:this={title}
+    >
+      {heading}
+    </svelte:element>
+    {@render children?.()}
   </div>
-  {#if board}
+  {#if isPlaying}
     <div class="board">
-      <SceneBoard {...board} compact={sideways.current || isTight} />
-      <p class="hidden" aria-live="polite">{dawnWords}</p>
+      {#if board}
+        <SceneBoard {...board} compact={isSideways || isTight} />
+        <p class="hidden" aria-live="polite">{dawnWords}</p>
+      {/if}
+      {@render picture?.()}
     </div>
   {/if}
-  <div class="say stack-2">
-    {#if showsTask && heading !== undefined}{@render headline()}{/if}
-    {@render children()}
-  </div>
-  {#if code}
-    <div class="code">
-      <PlanCard {...code} {folded} active={folded ? (code.active ?? []).slice(-1) : (code.active ?? [])} />
-    </div>
-  {/if}
+  {#if code}<div class="code"><PlanCard {...code} folded={isPlaying && !laptop.current} /></div>{/if}
   <div class="actions" bind:this={bar}>{@render actions()}</div>
 </div>
 
 <style>
   .screen {
+    /* `--above` is the height of anything that a page puts between its header and this. */
+    --room: calc(100dvh - 3.25rem - var(--above, 0px));
     display: flex;
     flex-direction: column;
     gap: var(--s-3);
-    max-width: 40rem;
-    /* `--above` is the height of anything that a page puts between its header and this. */
-    min-height: calc(100dvh - 3.25rem - var(--above, 0px));
+    max-width: 44rem;
+    min-height: var(--room);
     margin: 0 auto;
     padding: var(--s-2) var(--s-3) 0;
   }
   .playing {
-    gap: 3px;
+    gap: var(--s-1);
     padding-top: 0;
   }
-  .head {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--s-2);
-  }
-  .playing .head {
-    min-height: 2.1rem;
-  }
-  .playing h2 {
-    font-size: 0.875rem;
-    line-height: 1.15;
-  }
-  .playing .head h2:not(.task) {
-    font: 700 var(--text-3) / 1 var(--font-display);
-  }
-  .head .task {
-    font: 0.875rem / 1.15 var(--font-body);
-  }
-  .task b {
-    float: left;
-    margin-right: 0.3em;
-    color: var(--violation);
-    line-height: inherit;
-  }
   .playing .say {
-    gap: var(--s-1);
+    font-size: var(--text-2);
+  }
+  .playing .say,
+  .playing .say :global(:lang(zh)) {
+    line-height: 1.35;
+  }
+  .playing .heading {
+    font: 600 var(--text-3) / 1.3 var(--font-display);
+  }
+  .playing .heading.lead {
+    display: inline;
+    font: inherit;
+    font-weight: 600;
   }
   /* The board's size doesn't depend on the text around it, so a letter never moves away from a finger. */
   .board {
-    --usual: min(100dvh - 19rem - var(--above, 0px), 33rem);
+    --usual: min(var(--room) - 14rem, 35rem);
     display: grid;
+    grid-template: 1fr / minmax(0, 1fr);
+    order: -1;
     min-height: var(--usual);
     margin: 0 calc(-1 * var(--s-3));
+  }
+  .playing:not(.planned) .board {
+    --usual: min(var(--room) - 12rem, 35rem);
   }
   .fitted .board {
     flex: 1 1 0;
     min-height: min-content;
     max-height: var(--usual);
   }
-  .playing .say,
-  .playing .say :global(:lang(zh)) {
-    font-size: 0.875rem;
-    line-height: 1.35;
-  }
   .playing .code {
     position: relative;
     z-index: 1;
-    order: -1;
+    order: -2;
     height: 3.4rem;
   }
   .playing .code:has(:global([open])) {
@@ -210,7 +195,7 @@
     bottom: 0;
     display: flex;
     align-items: center;
-    gap: var(--s-2);
+    gap: var(--s-1) var(--s-2);
     margin-top: auto;
     padding: var(--s-1) 0;
     background: var(--paper);
@@ -218,46 +203,38 @@
   /* The link to the next item joins the row, and the offer of a scene takes a row of its own. */
   .actions:has(> :global(.next)) {
     flex-wrap: wrap;
-    row-gap: var(--s-1);
   }
   .actions > :global(.next.next) {
     display: contents;
   }
-  .actions > :global(.next > .button) {
-    flex: 9 1 11rem;
-    min-height: var(--touch);
-    padding: 0 var(--s-2);
-    font: 600 1em / 1.15 var(--font-body);
-  }
-  .actions > :global(.next > .button + .button) {
-    flex-basis: 100%;
-    border: 0;
-    background: none;
-    box-shadow: none;
-    font-size: var(--text-1);
-    text-decoration: underline;
-  }
-  .actions > :global(.button) {
+  .actions :global(.button:not(.square)) {
     flex: 1 1 auto;
-    padding-inline: var(--s-2);
+    padding: 0 var(--s-2);
     line-height: 1.15;
   }
-  .actions > :global(.primary) {
+  .actions > :global(.button.primary) {
     flex-grow: 3;
+  }
+  .actions > :global(.next > .button.button) {
+    flex: 9 1 10rem;
+    min-height: var(--touch);
+    font-size: inherit;
+  }
+  .actions > :global(.next > .button + .button.button) {
+    flex-basis: 100%;
   }
   .actions > :global(.square) {
     flex: none;
-    padding: 0;
   }
   .sideways {
     display: grid;
-    grid-template: auto auto 1fr auto / minmax(0, 1fr) minmax(22.5rem, 63%);
+    grid-template: auto 1fr auto / minmax(0, 1fr) minmax(22.5rem, 63%);
     column-gap: var(--s-2);
     max-width: none;
     padding-right: 0;
   }
   .sideways .board {
-    grid-area: 1 / 2 / 5;
+    grid-area: 1 / 2 / 4;
     align-self: start;
     min-height: calc(100dvh - 3.25rem);
     margin: 0;
@@ -266,59 +243,44 @@
     height: auto;
   }
   .sideways .actions {
-    --s-2: var(--s-1);
+    grid-row: 3;
     flex-wrap: wrap;
   }
-  @media (max-width: 24rem) {
-    .actions {
-      --s-2: var(--s-1);
-    }
-  }
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .screen {
-      --board-size: 0.9375rem;
+      --board-size: var(--text-2);
       --plan-size: var(--text-2);
-      --tall: clamp(26rem, 100dvh - 19.5rem - var(--above, 0px), 36rem);
+      --tall: clamp(26rem, var(--room) - 13rem, 38rem);
       gap: var(--s-3);
       min-height: 0;
       padding-top: var(--s-4);
+    }
+    .screen,
+    .playing .say {
       font-size: var(--text-3);
     }
     .wide {
       max-width: 64rem;
     }
-    .planned {
+    .planned,
+    .playing {
       display: grid;
-      grid-template: auto auto 1fr auto / minmax(0, 2fr) minmax(0, 3fr);
-      gap: 0 var(--s-6);
+      grid-template: auto 1fr auto / minmax(0, 2fr) minmax(0, 3fr);
+      column-gap: var(--s-6);
       max-width: 74rem;
       padding-inline: var(--s-5);
-    }
-    .planned > * {
-      grid-column: 2;
-      margin-bottom: var(--s-2);
     }
     .planned > .code.code {
       grid-area: 1 / 1 / -1;
       height: auto;
     }
-    .planned:not(.playing) .actions {
-      margin-top: var(--s-3);
-      margin-bottom: auto;
+    .actions {
+      margin-block: 0 auto;
     }
-    .playing h2,
-    .playing .head h2:not(.task) {
-      font: 700 var(--text-4) / 1.2 var(--font-display);
-    }
-    .head .task {
-      font-size: var(--text-3);
-    }
-    .playing .say,
-    .playing .say :global(:lang(zh)) {
-      font-size: 1rem;
+    .playing .heading {
+      font-size: var(--text-4);
     }
     .playing .say {
-      align-content: start;
       min-height: 6.5rem;
     }
     .board {
@@ -326,30 +288,24 @@
       margin-inline: 0;
     }
     .fitted {
-      grid-template-rows: min-content minmax(min-content, var(--tall)) min-content min-content 1fr;
-      height: calc(100dvh - 3.25rem - var(--above, 0px));
+      grid-template-rows: minmax(min-content, var(--tall)) min-content 1fr;
+      height: var(--room);
     }
     .fitted .board {
       max-height: none;
     }
     /* Without a plan, the text stands beside the board. */
     .playing:not(.planned) {
-      display: grid;
-      grid-template: 1fr auto 1fr / minmax(0, 3fr) minmax(0, 2fr);
-      gap: var(--s-4) var(--s-6);
-      max-width: 74rem;
+      grid-template: 1fr 1fr / minmax(0, 3fr) minmax(0, 2fr);
       height: auto;
-      padding: var(--s-6) var(--s-5) 0;
+      padding-top: var(--s-6);
     }
     .playing:not(.planned) .board {
       grid-area: 1 / 1 / -1;
-      min-height: calc(var(--tall) + 7rem);
+      min-height: calc(var(--tall) + 4rem);
     }
-    .playing:not(.planned) .head {
+    .playing:not(.planned) .say {
       align-self: end;
-    }
-    .playing:not(.planned) .actions {
-      margin-block: 0 auto;
     }
   }
   @media (max-height: 500px) {

@@ -1,13 +1,12 @@
 import type { Component, Snippet } from 'svelte';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
-import type { Model, Types } from '../../../shared/learning/puzzles/part.ts';
+import type { Model, Puzzle, Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { News, OwnScene, Scene } from './scene.ts';
 
-/** A hint may also point at a line of the plan, or at a move on the board. */
+/** A hint may also point at a move on the board. */
 export interface Hint<T extends Types> {
   readonly text: string;
-  readonly line?: string | undefined;
   readonly move?: T['move'] | undefined;
 }
 
@@ -54,13 +53,9 @@ export interface Kit<T extends Types = Types> {
   readonly searchScript: string;
   /** Describes the last position of a game. */
   readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene | OwnScene;
-  /** A few words beside the heading on how things stand. */
-  readonly Status: Component<{ challenge: T['challenge']; position: T['position'] }>;
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
-  /** The lines of the plan that the move from `before` ran. The last one matters most. */
-  readonly linesRun: (challenge: T['challenge'], position: T['position'], before?: T['position']) => readonly string[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */
   readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
   /** Asks about the last move, if it puts the plan to the test. `isTurningPoint`: it shows a repair at work. */
@@ -77,7 +72,7 @@ export interface Kit<T extends Types = Types> {
   ) => readonly Hint<T>[];
 
   readonly puzzleWords: (id: string) => PuzzleWords;
-  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen until the plan is repaired. */
+  /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen during the attack. */
   readonly taskWords: (id: string, position?: T['position']) => string;
   /** Why a wrong repair fails. */
   readonly failureWords: (repair: string) => string;
@@ -92,9 +87,11 @@ export interface Kit<T extends Types = Types> {
   /** Why a game can't be won. Its last position is the first lost one. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
 
+  /** The line of the plan that a puzzle without a flaw puts to the test. */
+  readonly testedLine?: string;
   /** The ids of the opening moves that the course makes for the student. */
   readonly headStart?: (id: string) => readonly string[] | undefined;
-  /** A note under the last move. `unaided`: the student gets no hints. */
+  /** Takes the place of the words on the last move. `unaided`: the student gets no hints. */
   readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
@@ -116,3 +113,6 @@ export interface Kit<T extends Types = Types> {
   /** The one screen of a puzzle that can't be won. */
   readonly impossible?: () => Promise<{ readonly default: Component }>;
 }
+
+/** The line of the plan that a puzzle attacks. */
+export const ruleOf = (kit: Kit, { flaw }: Puzzle): string | undefined => flaw?.line ?? kit.testedLine;

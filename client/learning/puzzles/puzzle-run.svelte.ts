@@ -12,7 +12,7 @@ import { progress } from '../progress/progress.svelte.ts';
 import { keepSolution } from '../progress/solutions.ts';
 import { changedLines } from '../../ui/parts/plan-sections.ts';
 import { Attempt } from './attempt.svelte.ts';
-import type { Kit, Prediction } from './kit.ts';
+import { ruleOf, type Kit, type Prediction } from './kit.ts';
 
 /** A repair that awaits the student's prediction, or a wrong one on trial. */
 interface Repairing {
@@ -30,7 +30,7 @@ export type Guess = Asked & { readonly isRight: boolean };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
-  /** The lines that the repair has changed. The one that the student rewrote comes last. */
+  /** The lines that the repair has changed. */
   readonly added: readonly string[];
   /** Where the film waits with its verdict, unless the attack still works. */
   readonly stopAt: number | undefined;
@@ -76,6 +76,11 @@ export class PuzzleRun {
     else if (stage !== 'attack') this.showAttack();
   }
 
+  /** The line of the plan that is under attack. */
+  get rule(): string | undefined {
+    return ruleOf(this.kit, this.puzzle);
+  }
+
   get isRepaired(): boolean {
     return this.tried.some((repair) => repair === this.puzzle.flaw?.right);
   }
@@ -105,9 +110,7 @@ export class PuzzleRun {
   trial(repair: string): Trial {
     const { kit, puzzle } = this;
     const challenge = kit.model.repaired(puzzle, repair);
-    const isRewritten = (line: string): number => Number(line === puzzle.flaw?.line);
-    const changed = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
-    const added = changed.toSorted((a, b) => isRewritten(a) - isRewritten(b));
+    const added = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
     const rematch = kit.model.rematch(puzzle, this.attack, challenge);
     // A wrong plan might fail if other letters arrived, so its film must not pick some and then look safe.
     const playsOn = repair === puzzle.flaw?.right || kit.isAboutProgress?.(puzzle) === true;

@@ -21,15 +21,16 @@
   }
   let { plan, active = [], faulty = [], added = [], folded = false, unlocked = [], control }: Props = $props();
 
-  const lines = $derived(plan.flatMap((section) => section.lines));
+  /** A line that stands alone says whose rule it is, or it would read as an order to the reader. */
+  const lines = $derived(plan.flatMap(({ name, lines }) => lines.map((line) => ({ ...line, role: name }))));
   const running = $derived(lines.filter(({ id }) => active.includes(id)));
 </script>
 
-{#snippet words({ id, text, term }: PlanLine, isAlone = false)}
+{#snippet words({ id, text, term }: PlanLine, role?: string)}
   <span>
     {#if faulty.includes(id)}<b class="mark">{m.pseudocode_mark_faulty()}</b>
     {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>
-    {:else if isAlone}<b class="rule">{m.pseudocode_mark_rule()}</b>{/if}
+    {:else if role !== undefined}<b class="rule">{m.pseudocode_mark_rule({ role })}</b>{/if}
     {text}
   </span>
   {#if term !== '' && !text.includes(term)}<i class="term">{term}</i>{/if}
@@ -68,7 +69,7 @@
         <span class="running">
           {#each running as line (line.id)}
             <span class="line" class:faulty={faulty.includes(line.id)} class:added={added.includes(line.id)}>
-              {@render words(line, true)}
+              {@render words(line, line.role)}
             </span>
           {:else}
             <span class="line bold">{m.pseudocode_unfold()}</span>

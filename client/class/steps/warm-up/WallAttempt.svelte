@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import { ruleOf, type Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import PlanCard from '../../../ui/parts/PlanCard.svelte';
@@ -11,7 +11,7 @@
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
   let { kit, id, attempt }: { kit: Kit; id: string; attempt: ShownAttempt } = $props();
 
-  const { puzzle, positions, position, scene, at, count, words, isWon } = $derived(frameOf(kit, id, attempt));
+  const { puzzle, positions, scene, at, count, words, isWon } = $derived(frameOf(kit, id, attempt));
 </script>
 
 <div class="attempt">
@@ -20,11 +20,7 @@
     <p>{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
   </header>
   <Fitted reflows>
-    <PlanCard
-      plan={kit.planOf(puzzle, positions)}
-      active={at === 0 ? [] : kit.linesRun(puzzle, position, positions.at(-2))}
-      folded={false}
-    />
+    <PlanCard plan={kit.planOf(puzzle, positions)} active={[ruleOf(kit, puzzle) ?? '']} folded={false} />
   </Fitted>
   <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
   <div class="caption" role="status">

@@ -9,14 +9,13 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Kit } from '../../../learning/puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
-import ChosenTimes from './ChosenTimes.svelte';
 import Comeback from './Comeback.svelte';
 import { highlight, newsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import StaleAccept from './StaleAccept.svelte';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
-import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+import { goalWords, hintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = { ask: AskFirst, promise: StaleAccept };
@@ -54,9 +53,7 @@ const kit: Kit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf,
-  Status: ChosenTimes,
   planOf: (challenge, positions) => planSections(challenge.plan, isChosenOpen(challenge, positions?.at(-1))),
-  linesRun: ({ plan }, { last }) => linesRun(plan, last),
   highlight,
   predictionOf,
   newsOf,
@@ -73,6 +70,7 @@ const kit: Kit<Types> = {
   powerWords,
   turnWords,
   lossWords,
+  testedLine: 'chosen',
   headStart: (id) => HEAD_STARTS[id],
   remark,
   isAboutProgress: ({ goal }) => goal.kind !== 'split',

@@ -45,18 +45,6 @@ const generalsWords = (generals: readonly number[]): string =>
 const seatOf = ({ officer, general }: Move): string =>
   seatLabel(general === undefined ? proposerOf(officer) : acceptorOf(general));
 
-/** The lines of the plan that a move ran. The last one matters most. */
-export function linesRun(plan: Plan, turn: Turn | null): readonly LineId[] {
-  if (turn === null || turn.move.kind === 'cut') return [];
-  if (turn.move.kind === 'raid') return turn.move.general === undefined ? ['number'] : ['store'];
-  if (turn.move.kind === 'start') return hasPhaseOne(plan) ? ['number', 'prepare'] : ['number', 'pick', 'propose'];
-  const spelled = (line: LineId): LineId[] => (isSpelledOut(plan) && turn.reply?.kind !== 'reject' ? [line] : []);
-  if (turn.request === undefined) return ['wait', ...spelled('count')];
-  if (turn.request.value !== null)
-    return turn.chose === undefined ? [...spelled('raise'), 'accept'] : ['accept', 'chosen'];
-  return turn.proposed === undefined ? ['promise', ...spelled('report')] : ['promise', 'wait', 'pick'];
-}
-
 /** Tells the last move of a game. */
 export function turnWords(setup: Setup, positions: readonly Position[]): string {
   const { plan } = setup;

@@ -1,12 +1,11 @@
 <script lang="ts">
-  import { keyOf } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { fitLetters, foldLetters, slotsIn } from './layout.ts';
   import Letter from './Letter.svelte';
   import type { LetterView } from './view.ts';
 
-  /** The road to one server, with the letters that wait on it. Its pile opens over the valley, beside the logs. */
+  /** The road to one server, with the letters that wait on it. A letter never leaves its lane, so the pile is read a page at a time. */
   interface Props {
     name: string;
     names: readonly string[];
@@ -15,72 +14,52 @@
     /** The pixels in an em. */
     em: number;
     hinted: string | undefined;
-    isOpen: boolean;
-    /** Another gate's pile lies over this one. */
-    isCovered: boolean;
-    ontoggle: () => void;
+    /** The pile's pages count from 1. */
+    page: number;
+    onturn: (page: number) => void;
     onpress: ((id: string) => void) | undefined;
   }
-  let { name, names, letters, isBarred, em, hinted, isOpen, isCovered, ontoggle, onpress }: Props = $props();
+  let { name, names, letters, isBarred, em, hinted, page, onturn, onpress }: Props = $props();
 
   let width = $state(0);
   let height = $state(0);
-  let pile = $state<HTMLElement>();
   /** In ems. A gate that hasn't been measured yet is taken for a phone's. */
   const [wide, high] = $derived([width / em || 17, height / em || 8]);
   /** Someone who only watches has no use for idle letters. */
   const waiting = $derived(
     letters.filter(({ id, state }) => onpress !== undefined || state !== 'idle' || id === hinted),
   );
-  const { shown, piled } = $derived(foldLetters(waiting, slotsIn(wide, high), hinted));
-  const live = $derived(piled.filter(({ state }) => state !== 'idle').length);
-  const { columns, scale, isLow, isPileBelow } = $derived(
-    isOpen ? fitLetters(wide, Infinity, waiting.length, false) : fitLetters(wide, high, shown.length, piled.length > 0),
-  );
-  const heading = $derived(m.raft_board_letters_to({ name }));
-
-  function onkeydown(event: KeyboardEvent): void {
-    if (!isOpen || keyOf(event) !== 'Escape') return;
-    ontoggle();
-    pile?.focus();
-  }
+  const slots = $derived(slotsIn(wide, high));
+  const { shown, piled } = $derived(foldLetters(waiting, slots, hinted));
+  const rest = $derived(piled.slice(page * (slots - 1)));
+  const drawn = $derived(page === 0 ? shown : piled.slice((page - 1) * (slots - 1), page * (slots - 1)));
+  const live = $derived(rest.filter(({ state }) => state !== 'idle').length);
+  const hasPile = $derived(page > 0 || piled.length > 0);
+  const { columns, scale, isLow, isPileBelow } = $derived(fitLetters(wide, high, drawn.length, hasPile));
 </script>
 
-<svelte:window {onkeydown} />
-
-{#snippet some(list: readonly LetterView[])}
-  {#each list as letter (letter.id)}
-    <Letter {letter} sender={names[letter.from] ?? ''} isHinted={letter.id === hinted} {isLow} {onpress} />
-  {/each}
-{/snippet}
-
-<div class="gate" class:covered={isCovered} bind:clientWidth={width} bind:clientHeight={height}>
-  {#if shown.length === 0}<div class="road" class:barred={isBarred}>
+<div class="gate" bind:clientWidth={width} bind:clientHeight={height}>
+  {#if drawn.length === 0}<div class="road" class:barred={isBarred}>
       <Icon name={isBarred ? 'close' : 'leave'} />
     </div>{/if}
   <div
     class="letters"
-    class:open={isOpen}
+    class:open={page > 0}
     class:pile-below={isPileBelow}
     style:--scale={scale}
     style:--columns={columns}
     role="group"
-    aria-label={heading}
+    aria-label={m.raft_board_letters_to({ name })}
   >
-    {#if !isOpen}{@render some(shown)}{/if}
-    {#if isOpen || piled.length > 0}
-      <button class="pile" class:live={live > 0 && !isOpen} aria-expanded={isOpen} onclick={ontoggle} bind:this={pile}>
-        <Icon name={isOpen ? 'close' : 'letters'} />
-        {#if isOpen}{heading}
-        {:else if live > 0}{m.raft_board_more({ count: live })}
-        {:else}{m.raft_board_pile({ count: piled.length })}{/if}
+    {#each drawn as letter (letter.id)}
+      <Letter {letter} sender={names[letter.from] ?? ''} isHinted={letter.id === hinted} {isLow} {onpress} />
+    {/each}
+    {#if hasPile}
+      <button class="pile" class:live={live > 0} onclick={() => onturn(rest.length > 0 ? page + 1 : 0)}>
+        <Icon name={rest.length > 0 ? 'letters' : 'close'} />
+        {#if live > 0}{m.raft_board_more({ count: live })}
+        {:else}{m.raft_board_pile({ count: rest.length })}{/if}
       </button>
-    {/if}
-    {#if isOpen}
-      {@const idle = waiting.filter(({ state }) => state === 'idle')}
-      {@render some(waiting.filter((letter) => !idle.includes(letter)))}
-      {#if idle.length > 0}<p>{m.raft_board_piled()}</p>{/if}
-      {@render some(idle)}
     {/if}
   </div>
 </div>
@@ -96,11 +75,8 @@
     color: var(--on-valley-2);
     forced-color-adjust: none;
   }
-  .covered {
-    visibility: hidden;
-  }
   .road,
-  .letters:not(.open) {
+  .letters {
     grid-area: 1 / 1;
   }
   .road {
@@ -135,15 +111,6 @@
   }
   .open {
     --t-sent: 0s;
-    position: absolute;
-    z-index: 2;
-    inset: 0 0 0 auto;
-    grid-auto-rows: 4.7em;
-    align-content: start;
-    width: var(--gate);
-    row-gap: 0.3em;
-    overflow-y: auto;
-    background: var(--valley-deep);
   }
   .pile {
     display: flex;
@@ -169,17 +136,5 @@
       1px -1px var(--valley),
       4px -4px #e3d6b8;
     color: var(--on-bright);
-  }
-  p {
-    grid-column: 1 / -1;
-    align-self: center;
-    padding-inline: 0.6em;
-    font-size: var(--size);
-  }
-  .open .pile {
-    flex-direction: row-reverse;
-    grid-column-start: 1;
-    justify-content: space-between;
-    padding: 0 0.6em;
   }
 </style>

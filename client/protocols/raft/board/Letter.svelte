@@ -137,6 +137,9 @@
   .letter * {
     line-height: 1.05;
   }
+  .letter :lang(zh) {
+    line-height: 1.2;
+  }
   button {
     cursor: pointer;
   }

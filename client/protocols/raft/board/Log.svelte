@@ -129,7 +129,7 @@
   .band {
     position: absolute;
     inset: auto 0 0;
-    height: 1.15em;
+    height: 1.25em;
     background: var(--chosen);
     color: var(--on-bright);
     font-size: 0.82em;

@@ -39,8 +39,8 @@
   const em = $derived(pixels.ruler / 10 || 12);
   const logWidth = $derived(pixels.log / em || 16);
 
-  /** The pile that the reader has opened, and the step that they have turned to. The next move or hint resets both. */
-  let chosen = $derived.by((): { pile?: number | undefined; step?: number } => {
+  /** The page of a pile and the step that the reader has turned to. The next move or hint resets both. */
+  let chosen = $derived.by((): { pile?: number; page?: number; step?: number } => {
     void [turn, hinted];
     return {};
   });
@@ -90,6 +90,7 @@
             />{/if}
         </div>
       </div>
+      {#if letters && onmove}<small class="limits">{view.limits}</small>{/if}
     </div>
     <ul aria-label={m.raft_board_logs()}>
       {#each servers as server, id (id)}
@@ -132,9 +133,8 @@
               isBarred={server.outage !== undefined}
               {em}
               {hinted}
-              isOpen={chosen.pile === id}
-              isCovered={(chosen.pile ?? id) !== id}
-              ontoggle={() => (chosen = { ...chosen, pile: chosen.pile === id ? undefined : id })}
+              page={chosen.pile === id ? (chosen.page ?? 0) : 0}
+              onturn={(page) => (chosen = { ...chosen, pile: id, page })}
               onpress={onmove && ((move) => void press(move, id))}
             />
           {/if}
@@ -158,6 +158,7 @@
     --on-bright: #241d14;
     --gate: max(12.4 * var(--size), 41.5%);
     --power: 4.7em;
+    --leading: 1.05;
     position: relative;
     display: flex;
     flex-direction: column;
@@ -169,12 +170,22 @@
     text-align: start;
     isolation: isolate;
   }
+  /* Chinese characters fill their line, where Latin letters leave room above and below. */
+  .raft:lang(zh) {
+    --leading: 1.25;
+  }
   /* Short logs leave their room to the letters. */
   .short {
     --gate: min(55%, 100% - 13.6 * var(--size));
   }
   .raft .rows :global(*) {
-    line-height: 1.05;
+    line-height: var(--leading);
+  }
+  .limits {
+    align-self: center;
+    color: var(--on-valley-2);
+    font-size: 0.88em;
+    text-align: center;
   }
   .valley {
     background: var(--valley);
@@ -210,7 +221,7 @@
   }
   /* Room for two rows of letters. */
   .gated.few.playing li {
-    min-height: 7.4em;
+    min-height: 7.9em;
   }
   .camp {
     position: relative;

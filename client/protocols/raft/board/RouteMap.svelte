@@ -60,7 +60,7 @@
       />
     {/each}
   </svg>
-  <svg viewBox="0 0 {width} {height}" aria-hidden="true">
+  <svg viewBox="0 0 {width} {height}" font-size="12" aria-hidden="true">
     {#if sites.length === 0}<path class="track" d={roadOf([start, { x: width, y: height * 0.35 }])} />{/if}
     {#each ways as { planned }, id (id)}<path class="track" d={roadOf(planned)} />{/each}
     {#each ['verge', 'road'] as layer (layer)}
@@ -164,7 +164,6 @@
     fill: var(--on-valley-2);
     stroke: var(--valley);
     stroke-width: 3;
-    font: 12px var(--font-body);
     paint-order: stroke;
   }
   .reached text {

@@ -50,9 +50,6 @@
     font-size: var(--standing-size, 1em);
     white-space: nowrap;
   }
-  b {
-    font-family: var(--font-display);
-  }
   .leader {
     padding: 0.1em 0.45em;
     border-radius: var(--r-round);

@@ -47,11 +47,12 @@ export function foldLetters(
   const kept = live
     .toSorted((a, b) => Number(b.id === hinted) - Number(a.id === hinted) || b.term - a.term)
     .slice(0, slots - Number(hasPile));
-  return { shown: live.filter((one) => kept.includes(one)), piled: letters.filter((one) => !kept.includes(one)) };
+  const piled = [...live, ...letters.filter((one) => !live.includes(one))].filter((one) => !kept.includes(one));
+  return { shown: live.filter((one) => kept.includes(one)), piled };
 }
 
 /** In a letter's own ems: its width, and its height with three lines and with four. */
-const LETTER = { width: 6.5, low: 3.2, tall: 4.4 };
+const LETTER = { width: 6.5, low: 3.5, tall: 4.7 };
 /** In the board's ems: a gate's margins, and a pile that lies under the letters. */
 const [MARGIN, STRIP] = [0.4, 2];
 /** Letters are enlarged by up to `LARGEST`, and a gate gets a third column only if they stay `READABLE`. */

@@ -73,6 +73,8 @@ export interface BoardView {
   readonly hidesLogs?: boolean | undefined;
   /** Draws the routes on a map as well. */
   readonly hasMap?: boolean | undefined;
+  /** How far a game may go. It stands over the letters while there are moves to make. */
+  readonly limits?: string | undefined;
   /** The number of moves so far. An open pile closes when it changes. */
   readonly turn?: number | undefined;
   /** Where the last move happened, and how that server took the letter, if there was one. */

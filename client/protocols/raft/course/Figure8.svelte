@@ -7,11 +7,11 @@
   /** Figure 8 with the five servers of the Raft paper, one panel at a time. */
   let { shown = $bindable(), onend }: { shown: number; onend: () => void } = $props();
 
-  /** Each log is the terms of its entries, and a star marks the leader. */
+  /** Each log is the terms of its entries, with a star for the leader and a cross for a server that is down. */
   const PANELS = [
     { name: 'a', logs: ['*12', '12', '1', '1', '1'], words: m.raft_figure_a },
-    { name: 'b', logs: ['12', '12', '1', '1', '*13'], words: m.raft_figure_b },
-    { name: 'c', logs: ['*124', '12', '12', '1', '13'], words: m.raft_figure_c },
+    { name: 'b', logs: ['x12', '12', '1', '1', '*13'], words: m.raft_figure_b },
+    { name: 'c', logs: ['*124', '12', '12', '1', 'x13'], words: m.raft_figure_c },
     { name: 'd', logs: ['13', '13', '13', '13', '*13'], words: m.raft_figure_d },
     { name: 'e', logs: ['*124', '124', '124', '1', '13'], words: m.raft_figure_e },
   ] as const;
@@ -20,20 +20,21 @@
 
   const panel = $derived(PANELS[shown] ?? PANELS[0]);
   const servers = $derived(
-    panel.logs.map((text, id): ServerView => ({
-      name: `S${id + 1}`,
-      log: Array.from(text.replace('*', ''), Number).map((term) => ({ term, place: FIRST_PLACE + term - 1 })),
-      role: text.startsWith('*') ? 'leader' : undefined,
-    })),
+    panel.logs.map((text, id): ServerView => {
+      const log = Array.from(text.replace(/\D/, ''), Number).map((term) => ({ term, place: FIRST_PLACE + term - 1 }));
+      const role = text.startsWith('*') ? 'leader' : undefined;
+      const route = role && panel.name === 'e' ? log : [];
+      return { name: `S${id + 1}`, log, role, route, outage: text.startsWith('x') ? 'down' : undefined };
+    }),
   );
 </script>
 
-<Stage heading={m.raft_figure_heading()} task={m.raft_figure_intro()} news={panel.words()}>
+<Stage heading={m.raft_figure_heading()} line={panel.words()}>
   <RaftBoard view={{ servers }} />
   <div role="group" aria-label={m.raft_figure_heading()}>
     {#each PANELS as { name }, index (name)}
       <button
-        class={['button', { primary: index === shown }]}
+        class={['button', { plain: index !== shown }]}
         aria-pressed={index === shown}
         onclick={() => (shown = index)}
       >

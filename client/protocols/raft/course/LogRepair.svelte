@@ -43,9 +43,10 @@
     }),
   );
 
-  const news = $derived.by(() => {
+  const line = $derived.by(() => {
     const reply = replies.at(-1);
-    if (reply === undefined) return '';
+    if (reply === undefined)
+      return (follower === C ? m.raft_repair_task : m.raft_repair_blind)({ count: LETTERS[follower] });
     if (isRepaired) return isOver ? m.raft_repair_end() : m.raft_repair_done();
     if (isSpent) return follower === C ? m.raft_repair_spent() : m.raft_repair_spent_blind();
     const { step, effect } = reply;
@@ -62,12 +63,7 @@
   }
 </script>
 
-<Stage
-  heading={follower === C ? m.raft_repair_heading() : m.raft_repair_blind_heading()}
-  task={follower === C ? m.raft_repair_task({ count: LETTERS[C] }) : m.raft_repair_blind({ count: LETTERS[B] })}
-  {news}
-  tone={isRepaired ? 'good' : 'plain'}
->
+<Stage heading={m.raft_repair_heading({ who: NAMES[follower] })} {line}>
   <RaftBoard view={{ servers, last: replies.length > 0 ? view.last : { at: follower } }} />
   <div class="valley">
     <div class="tally">
@@ -110,7 +106,7 @@
     overflow: hidden;
     background: var(--valley);
     color: var(--on-valley);
-    font-size: calc(1.3 * var(--board-size, 0.75rem));
+    font-size: var(--text-2);
     forced-color-adjust: none;
   }
   .tally {

@@ -72,11 +72,7 @@
   }
 </script>
 
-<Stage
-  heading={CAPTIONS[step].heading()}
-  task={CAPTIONS[step].words()}
-  news={step === 'start' ? m.raft_quiet_start_move() : ''}
->
+<Stage heading={CAPTIONS[step].heading()} line={CAPTIONS[step].words()}>
   <RaftBoard {view} {hinted} onmove={play} />
   {#snippet actions()}{#if step === 'end'}<NextInCourse after="quiet-term" />{/if}{/snippet}
 </Stage>

@@ -34,8 +34,7 @@
 </script>
 
 {#if isComparing}
-  <h1 class="hidden">{m.course_item_raft_and_paxos()}</h1>
-  <Screen heading={m.raft_paper_heading()}>
+  <Screen heading={m.raft_paper_heading()} headingAs="page">
     <p>{m.raft_paper_names()}</p>
     <p>{m.raft_paper_simpler()}</p>
     <p>{m.raft_paper_reads()}</p>
@@ -71,7 +70,6 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: 0.9375em;
     table-layout: fixed;
   }
   th,

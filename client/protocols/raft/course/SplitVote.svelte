@@ -129,12 +129,7 @@
   }
 </script>
 
-<Stage
-  heading={TASKS[act].heading()}
-  task={TASKS[act].task()}
-  {news}
-  tone={rule === 'revote' ? 'bad' : isSolved ? 'good' : 'plain'}
->
+<Stage heading={TASKS[act].heading()} line={news || TASKS[act].task()}>
   <div class="election">
     <RaftBoard
       {view}

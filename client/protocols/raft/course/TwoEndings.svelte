@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { prefersReducedMotion } from 'svelte/motion';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import Icon from '../../../ui/parts/Icon.svelte';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { viewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
@@ -33,6 +35,8 @@
     empty: { label: m.raft_endings_empty_button, news: m.raft_endings_empty },
     wait: { label: m.raft_endings_wait_button, news: m.raft_endings_wait },
   };
+  /** The time that a rewind spends on each move. */
+  const REWIND_MS = 500;
 
   let found = $state.raw<readonly Ending[]>([]);
   let moves = $state.raw<readonly string[]>([]);
@@ -44,8 +48,18 @@
     isAtEnd: () => idea === 'empty',
   });
 
+  /** The moves that a rewind has yet to take off the board. Each question starts from the fork, and the way back is shown. */
+  let undoing = $state.raw<readonly string[]>([]);
+  const isRewinding = $derived(undoing.length > 0);
+  $effect(() => {
+    if (undoing.length === 0) return undefined;
+    const timer = setTimeout(() => (undoing = undoing.slice(0, -1)), REWIND_MS);
+    return () => clearTimeout(timer);
+  });
+
+  const played = $derived(idea === null ? moves : IDEAS[idea]);
   const sought = $derived(ENDINGS.filter((one) => !found.includes(one)));
-  const { challenge, positions, position } = $derived(fromFork(idea === null ? moves : IDEAS[idea]));
+  const { challenge, positions, position } = $derived(fromFork(played));
   const view = $derived(viewOf(challenge, positions));
   const ending = $derived(endingOf(position));
   const reached = $derived(sought.find((one) => one === ending));
@@ -71,8 +85,10 @@
     isHinted = false;
   }
 
-  function rewind(from: Ending): void {
-    found = [...found, from];
+  function rewind(): void {
+    undoing = prefersReducedMotion.current ? [] : played;
+    if (reached) found = [...found, reached];
+    idea = null;
     show([]);
   }
 
@@ -82,8 +98,9 @@
   }
 </script>
 
-<Stage heading={heading()} task={task()} {news} tone={reached || idea === 'empty' ? 'good' : 'plain'}>
-  {#if sought.length === 0}<RaftBoard view={withNoOps(view, 3)} />
+<Stage heading={isRewinding ? m.raft_endings_rewinding() : heading()} line={isRewinding ? '' : news || task()}>
+  {#if isRewinding}<RaftBoard view={viewOf(challenge, fromFork(undoing).positions)} />
+  {:else if sought.length === 0}<RaftBoard view={withNoOps(view, 3)} />
   {:else}
     <RaftBoard
       view={offering(view, isOffered)}
@@ -93,16 +110,16 @@
   {/if}
   {#snippet actions()}
     {#if idea === 'empty'}<NextInCourse after="two-endings" />
+    {:else if idea !== null || reached || isRewinding}
+      <button class="button primary" aria-disabled={isRewinding} onclick={() => isRewinding || rewind()}>
+        <Icon name="first" />{m.raft_endings_rewind()}
+      </button>
     {:else if sought.length === 0}
       {#each Object.keys(IDEAS) as Idea[] as one (one)}
-        <button class="button" data-move={one} aria-pressed={one === idea} onclick={() => attempt(one)}>
+        <button class="button" data-move={one} onclick={() => attempt(one)}>
           {IDEA_WORDS[one].label()}
         </button>
       {/each}
-    {:else if reached}
-      <button class="button primary" onclick={() => rewind(reached)}>
-        {sought.length > 1 ? m.raft_endings_rewind() : m.puzzle_continue()}
-      </button>
     {:else}
       <button
         class={['button', { primary: isStuck }]}

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Note from '../../../learning/puzzles/Note.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -44,8 +43,16 @@
     if (isRepaired) return m.raft_complete_inherited();
     if (hasWon) return appends === 0 ? m.raft_complete_wins({ who }) : m.raft_complete_unfit();
     if (hasAskedMajority) return isElecting ? m.raft_complete_loses({ who }) : m.raft_complete_overlap();
-    return votes.length < asked.length ? m.raft_complete_refused() : '';
+    if (isElecting) return m.raft_complete_later();
+    return votes.length < asked.length ? m.raft_complete_refused() : m.raft_complete_task();
   });
+  /** The answers to the latest letters. Once an append has gone out, the votes are history. */
+  const answers = $derived(
+    FIVE.map((_, id) => {
+      if (appends > 0) return id === RIVAL ? isRepaired : undefined;
+      return asked.includes(id) ? votes.includes(id) : undefined;
+    }),
+  );
 
   function tap(id: number): void {
     if (isElecting) [candidate, asked, appends] = [id, [...FIVE.keys()], 0];
@@ -60,49 +67,50 @@
 </script>
 
 <Screen heading={isElecting ? m.raft_complete_later_heading() : m.raft_complete_heading()}>
-  <p class="task" aria-live="polite">{isElecting ? m.raft_complete_later() : m.raft_complete_task()}</p>
-  <div class="ring" role="group" aria-label={m.raft_board_logs()}>
-    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-      <polyline class="holders" points={pointsOf(holdersIn(logs))} />
-      {#each asked as id (id)}
-        <polyline class="request" class:granted={votes.includes(id)} points={pointsOf([candidate, id])} />
+  <p role="status">{news}</p>
+  {#snippet picture()}
+    <div class="ring" role="group" aria-label={m.raft_board_logs()}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        <polyline class="holders" points={pointsOf(holdersIn(logs))} />
+        {#each answers as granted, id (id)}
+          {#if granted !== undefined}<polyline class="request" class:granted points={pointsOf([candidate, id])} />{/if}
+        {/each}
+      </svg>
+      {#each SPOTS as [x, y], id (id)}
+        {@const name = FIVE[id] ?? ''}
+        {@const isAsked = asked.includes(id)}
+        {@const isCandidate = isAsked && id === candidate}
+        <button
+          class="bare-button"
+          class:candidate={isCandidate}
+          style:left="{x}%"
+          style:top="{y}%"
+          data-pick={id}
+          aria-pressed={isElecting ? isCandidate : isAsked}
+          onclick={() => tap(id)}
+        >
+          <span class="hidden">{m.raft_board_general({ who: name })}</span>
+          <span class="line">
+            <Crest {id} {name} />
+            {#if isCandidate}<b>
+                {appends > 0 ? m.raft_board_role({ role: 'leader' }) : m.raft_complete_votes({ count: votes.length })}
+              </b>
+            {:else if answers[id] !== undefined}
+              <Icon name={answers[id] ? 'check' : 'close'} />
+              {answers[id] ? m.raft_complete_yes() : m.raft_complete_no()}
+            {/if}
+          </span>
+          <span class="line">
+            {#each logs[id] ?? [] as entry (entry.place)}
+              <span class="entry" style:background={colourOf(entry.term)}>
+                {m.raft_board_term(entry)} <b>{placeName(entry)}</b>
+              </span>
+            {/each}
+          </span>
+        </button>
       {/each}
-    </svg>
-    {#each SPOTS as [x, y], id (id)}
-      {@const name = FIVE[id] ?? ''}
-      {@const isAsked = asked.includes(id)}
-      {@const isCandidate = isAsked && id === candidate}
-      <button
-        class="bare-button"
-        class:candidate={isCandidate}
-        style:left="{x}%"
-        style:top="{y}%"
-        data-pick={id}
-        aria-pressed={isElecting ? isCandidate : isAsked}
-        onclick={() => tap(id)}
-      >
-        <span class="hidden">{m.raft_board_general({ who: name })}</span>
-        <span class="line">
-          <Crest {id} {name} />
-          {#if isCandidate}<b>{m.raft_complete_votes({ count: votes.length })}</b>
-          {:else if isAsked}
-            <Icon name={votes.includes(id) ? 'check' : 'close'} />
-            {votes.includes(id) ? m.raft_complete_yes() : m.raft_complete_no()}
-          {/if}
-        </span>
-        <span class="line">
-          {#each logs[id] ?? [] as entry (entry.place)}
-            <span class="entry" style:background={colourOf(entry.term)}>
-              {m.raft_board_term(entry)} <b>{placeName(entry)}</b>
-            </span>
-          {/each}
-        </span>
-      </button>
-    {/each}
-  </div>
-  <div class="result" role="status">
-    {#if news !== ''}<Note tone={isRepaired || (hasAskedMajority && !isElecting) ? 'good' : 'plain'}>{news}</Note>{/if}
-  </div>
+    </div>
+  {/snippet}
   {#snippet actions()}
     {@const isReady = hasAskedMajority && !isElecting}
     {#if isRepaired}{@render children()}
@@ -118,24 +126,13 @@
 </Screen>
 
 <style>
-  .task,
-  .result,
-  .result :global(p) {
-    line-height: 1.35;
-  }
-  .task {
-    min-height: 4.05em;
-  }
-  .result {
-    min-height: 5.5em;
-  }
   .ring {
     --crest: 1.9em;
     position: relative;
-    width: min(100%, 30em);
+    width: min(92%, 30em);
     height: 23em;
-    margin: 0 auto 0.5em;
-    font-size: 0.75rem;
+    margin: auto;
+    font-size: var(--text-1);
   }
   svg {
     width: 100%;
@@ -190,21 +187,21 @@
     border: 1px solid;
     border-radius: 0.3em;
     color: #241d14;
-    line-height: 1.1;
+    line-height: 1.25;
     text-align: center;
     animation: written var(--t-seal) var(--ease);
   }
   .entry b {
-    font: 700 1.15em / 1.1 var(--font-display);
+    font: 700 1.15em / 1.25 var(--font-display);
   }
   @keyframes written {
     from {
       opacity: 0;
     }
   }
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .ring {
-      font-size: 1rem;
+      font-size: var(--text-3);
     }
   }
 </style>

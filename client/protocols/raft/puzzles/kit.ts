@@ -16,8 +16,7 @@ import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 import { sceneFor } from '../board/scene.ts';
 import Completeness from './Completeness.svelte';
-import Limits from './Limits.svelte';
-import { faultyLine, linesRun, planOf } from './plan.ts';
+import { faultyLine, planOf } from './plan.ts';
 import { predictionOf } from './prediction.ts';
 import { viewOf } from './view.ts';
 import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
@@ -65,13 +64,18 @@ function lossWords(challenge: Challenge, positions: readonly Position[]): string
   return m.raft_hint_lost({ move: moveWords(before, move) });
 }
 
+/** Why the buttons for timeouts and orders will run out. */
+function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly Position[]): string {
+  if (orders === undefined) return m.raft_board_entries({ terms, entries });
+  return m.raft_board_orders_left({ terms, count: Math.max(0, orders - (positions.at(-1)?.orders.length ?? 0)) });
+}
+
 const kit: Kit<Types> = {
   model: puzzles,
   searchScript,
-  sceneOf: (challenge, positions) => sceneFor(viewOf(challenge, positions)),
-  Status: Limits,
+  sceneOf: (challenge, positions) =>
+    sceneFor({ ...viewOf(challenge, positions), limits: limitsOf(challenge, positions) }),
   planOf,
-  linesRun,
   highlight,
   predictionOf,
   hints,

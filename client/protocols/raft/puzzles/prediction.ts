@@ -13,9 +13,9 @@ import {
 import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
 import type { Prediction } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { listed } from '../../../ui/words/text.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
 import { faultyLine, playsAlike } from './plan.ts';
-import { erasedBy, factsOf, lastTurn, logBehind, outcomeFor, placesIn, sentences, type Turn } from './words.ts';
+import { erasedBy, factsOf, lastTurn, logBehind, outcomeFor, placesIn, type Turn } from './words.ts';
 
 const namesOf = (ids: readonly Id[]): string =>
   ids.length === 0 ? m.raft_predict_nobody() : listed(ids.map((id) => NAMES[id]));
@@ -76,7 +76,12 @@ function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, { from
   return {
     ...tapped(ids),
     question: m.raft_predict_winners(),
-    outcome: m.raft_predicted_winners({ names: namesOf(ids), backers: namesOf(backersOf(from)), who: NAMES[from] }),
+    outcome: m.raft_predicted_winners({
+      names: namesOf(ids),
+      count: backersOf(from).length,
+      backers: namesOf(backersOf(from)),
+      who: NAMES[from],
+    }),
   };
 }
 

@@ -12,16 +12,10 @@ import {
   type Position,
 } from '../../../../shared/protocols/raft/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { listed } from '../../../ui/words/text.ts';
+import { listed, sentences } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
 
 export const placesIn = (log: Log): string => listed(log.map(placeName));
-
-export const sentences = (all: readonly string[]): string =>
-  all
-    .filter(Boolean)
-    .reduce((first, second) => m.puzzle_sentences({ first, second }), '')
-    .trim();
 
 /** The log that a leader's letter was copied from. */
 export const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
@@ -66,6 +60,16 @@ export function lastTurn(challenge: Challenge, positions: readonly Position[]): 
 
 export function erasedBy({ before, after }: Turn, id: Id): Log {
   return before.generals[id].log.filter(({ place }, index) => after.generals[id].log[index]?.place !== place);
+}
+
+/** A check compares terms at one step, so a general can take a letter although its log isn't the sender's. */
+function unnoticed({ before, after, move }: Turn): string {
+  if ('at' in move || after.refusal !== null) return '';
+  const [sent, { log }] = [logBehind(before, move).slice(0, move.step), after.generals[move.to]];
+  const entry = sent.findLast(({ step, place }) => step <= log.length && log[step - 1]?.place !== place);
+  if (entry === undefined) return '';
+  const facts = { ...factsOf(before, move), checked: entry.step };
+  return termAt(log, entry.step) === entry.term ? m.raft_turn_same_term(facts) : m.raft_turn_unchecked(facts);
 }
 
 /** What a general has lost, and what it has achieved. */
@@ -170,7 +174,7 @@ function answerWords(turn: Turn, letter: Delivery): string {
     if (log.length < checked) return m.raft_turn_too_short(check);
     return rule === 'exact' ? m.raft_turn_too_long(check) : m.raft_turn_later_entry(check);
   }
-  const unchecked = check.held !== check.stated ? m.raft_turn_unchecked(check) : '';
+  const unchecked = unnoticed(turn);
   if (letter.kind === 'march') return sentences([m.raft_turn_told(facts), unchecked]);
   const held = after.generals[letter.to].log.slice(checked, letter.step);
   const isKept = held[0]?.place === log[checked]?.place;
@@ -241,10 +245,9 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   ]);
 }
 
-/** Says where letters have gone: one that didn't fit or changed nothing, or a move's that all went straight into the pile. */
+/** Says where letters have gone: one that changed nothing, or a move's that all went straight into the pile. */
 export function pileWords(challenge: Challenge, position: Position): string | null {
   const { last, isIdle, refusal, generals } = position;
-  if (refusal === 'mismatch') return m.raft_board_resent();
   if (last === null || last.kind === 'raid' || !('at' in last))
     return isIdle && refusal === null ? m.raft_board_piled() : null;
   const { term, log } = generals[last.at];
@@ -269,7 +272,7 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
   const turn = lastTurn(challenge, positions);
   if (turn === null || 'at' in turn.move) return milestone(challenge, positions);
   if (turn.after.refusal !== null) return answerWords(turn, turn.move);
-  return milestone(challenge, positions) ?? (replyWords(turn, turn.move) || null);
+  return sentences([unnoticed(turn), milestone(challenge, positions) ?? replyWords(turn, turn.move)]) || null;
 }
 
 /** What the last move did for one general, which answers a prediction about that general. */

@@ -3,7 +3,7 @@
   import { positionAfter, type PosedQuestion } from '../../../../shared/protocols/raft/questions/question.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { sentences } from '../puzzles/words.ts';
+  import { sentences } from '../../../ui/words/text.ts';
 
   /** The three logs, and the letter that a question is about. The routes would give away what is committed. */
   let { question }: { question: PosedQuestion } = $props();

@@ -9,8 +9,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../../learning/puzzles/kit.ts';
 import { highlight, predictionOf } from './film.ts';
 import { remark, sceneOf } from './scene.ts';
-import Standing from './Standing.svelte';
-import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
+import { hints, lossWords, planOf, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
@@ -49,9 +48,7 @@ const kit: Kit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf,
-  Status: Standing,
   planOf,
-  linesRun,
   highlight,
   predictionOf,
   hints,

@@ -38,7 +38,7 @@ export function planOf(challenge: Challenge, positions: readonly Position[] = []
     'commit',
     'vote',
     ...(isAboutDoubt(challenge) ? (['follow', 'ask', 'doubt'] as const) : []),
-    ...positions.flatMap((position) => linesRun(challenge, position)),
+    ...positions.flatMap((position) => linesRun(position)),
   ]);
   const line = (id: LineId, text: string, term = ''): PlanSection['lines'] =>
     shown.has(id) ? [{ id, text, term }] : [];
@@ -76,7 +76,7 @@ function informant({ acts }: Position): string | null {
   return answer === undefined || answer.reply?.kind === 'unsure' ? null : cast.label(answer.by);
 }
 
-export function linesRun(_: Challenge, position: Position): readonly LineId[] {
+function linesRun(position: Position): readonly LineId[] {
   const { move, acts } = position;
   if (move === null) return ['prepare'];
   if (move.kind === 'raid') return [];

@@ -157,13 +157,17 @@ describe.each(FLAWED)('%s', (id) => {
     }
   });
 
-  test('the plan opens at the faulty line', () => {
-    open(id, 'attack');
-    const faulty = kit
-      .planOf(puzzle)
-      .flatMap(({ lines }) => lines)
-      .find((one) => one.id === line);
-    expect(document.querySelector('.pseudocode .active').textContent).toContain(faulty.text);
+  test('the faulty line stays the rule on show, under its role’s name, through the whole attack', async () => {
+    const { attempt } = open(id, 'attack');
+    const { name, lines } = kit.planOf(puzzle).find((section) => section.lines.some((one) => one.id === line));
+    const faulty = lines.find((one) => one.id === line);
+    for (const one of shortestSolution(PROTOCOLS, id).slice(attempt.moves.length)) {
+      expect(document.querySelector('.code summary').textContent).toContain(`${name}: ${faulty.text}`);
+      expect(document.querySelectorAll('.say p')).toHaveLength(0);
+      attempt.play(kit.model.legalMove(puzzle, attempt.position, one));
+      await tick();
+    }
+    expect(attempt.isWon).toBe(true);
   });
 
   test('each repair gives the faulty line a new text, and each wrong one has its reason', () => {
@@ -244,9 +248,9 @@ describe('before a repair is replayed', () => {
   });
 
   test.each([
-    ['one-reply', 'ask_majority', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
+    ['one-reply', 'ask_majority', '06:00', 'You predicted it! Any majority includes'],
     ['one-reply', 'ask_majority', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
-    ['first-report', 'commonest_report', '08:00', 'You predicted it! Officer 3 proposes 08:00.'],
+    ['first-report', 'commonest_report', '08:00', 'You predicted it! This repair fails.'],
     ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
     [
       'majority-commit',
@@ -254,18 +258,14 @@ describe('before a repair is replayed', () => {
       'Commit',
       'Not as predicted. The officer gets yes from general 2. That isn’t enough',
     ],
-  ])(
-    '%s, %s: the student taps “%s”, and the replay marks it, with the task in view',
-    async (id, repair, option, mark) => {
-      const { kit } = open(id, won(id));
-      for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
-        expect(text()).toContain(`Red army’s goal: ${kit.taskWords(id)}`);
-        for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
-        await next();
-      }
-      expect(text()).toContain(mark);
-    },
-  );
+  ])('%s, %s: the student taps “%s”, and the replay marks it', async (id, repair, option, mark) => {
+    const { kit } = open(id, won(id));
+    for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
+      for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
+      await next();
+    }
+    expect(text()).toContain(mark);
+  });
 
   test.each([
     ['accept-everything', 'first_only', 'What will general 1 do with 07:00?', 'Refuse'],
@@ -313,7 +313,7 @@ test.each(WINNABLE)('the task of %s is its own, and stays after a move and a hin
   const task = run.kit.taskWords(id);
   await tap(document.querySelector('[data-move]'));
   await press('Hint');
-  expect(screen.getByRole('heading', { name: `Goal: ${task}` })).toBeTruthy();
+  expect(screen.getByRole('heading', { name: `Goal: ${task}.` })).toBeTruthy();
   expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
 });
 

@@ -231,7 +231,7 @@ describe('a lost position', () => {
     const lost = after(PUZZLES['first-report'], 's20 d21 d22');
     attack(lost);
     await press('Hint');
-    expect(screen.getByText('The plan survives this attack.')).toBeTruthy();
+    expect(screen.getByText(/^The plan survives this attack/)).toBeTruthy();
     await press('Go back 1 move');
     expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], false]);
   });
@@ -269,7 +269,7 @@ describe('a film', () => {
       onward: nothing,
       ...more,
     });
-  const caption = () => document.querySelector('.say')?.textContent.trim() ?? '';
+  const caption = () => document.querySelector('.say .line')?.textContent.trim() ?? '';
 
   test('of 14 moves takes about 12 seconds, and every caption can be read', () => {
     vi.useFakeTimers();

@@ -1,7 +1,6 @@
 /** Whatever a student does in a puzzle, the page has a sentence for it. */
 import { describe, expect, test } from 'vitest';
-import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
-import { hintWords, linesRun, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
+import { hintWords, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { hintsFor } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import { startOf } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
@@ -24,7 +23,6 @@ const CHALLENGES = Object.entries(PUZZLES).flatMap(([id, puzzle]) => [
 
 test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) => {
   const { plan } = challenge;
-  const lines = planLines(plan).map(({ id }) => id);
   for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge)))
     expect(hintWords(plan, hint)).toMatch(SENTENCE);
   for (const seed of seedsFrom(1, 20)) {
@@ -32,7 +30,6 @@ test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) =>
     for (const [index, { last }] of positions.entries()) {
       if (last === null || index === 0) continue;
       expect(turnWords(challenge, positions.slice(0, index + 1))).toMatch(SENTENCE);
-      if (last.move.kind !== 'cut') expect(lines).toContain(linesRun(plan, last).at(-1));
     }
     const { undo } = finish(analyse(model, challenge, positions));
     if (undo === null) continue;
@@ -56,7 +53,7 @@ describe('a lost game is explained by the rule at work', () => {
 });
 
 describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
-  const { model: game, hints, linesRun: linesOf, planOf } = commitKit;
+  const { model: game, hints } = commitKit;
   const { repairs } = puzzle.flaw;
 
   test.each([null, ...repairs])('with the repair %s, every move, hint and loss is told', (repair) => {
@@ -68,8 +65,6 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
       if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
       if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves).map(({ text }) => text));
       for (const sentence of told) expect(sentence).toMatch(SENTENCE);
-      const lines = planOf(challenge, positions).flatMap((section) => section.lines.map(({ id }) => id));
-      expect(lines).toEqual(expect.arrayContaining(positions.flatMap((position) => linesOf(challenge, position))));
     }
   });
 });

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { highlight } from '../../../../client/protocols/paxos/puzzles/film.ts';
 import { sceneOf } from '../../../../client/protocols/paxos/puzzles/scene.ts';
-import { linesRun, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
+import { turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
 import { kit, TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
@@ -111,14 +111,12 @@ test('under any design, every move is told and every legal move is on the board'
     const random = prngOf(seed);
     const lines = Object.entries(SANDBOX_CHOICES).map(([line, choices]) => [line, random.pickFrom(choices)]);
     const attack = challengeOf({ design: Object.fromEntries(lines), generals: 3, officers: 2 });
-    const ids = planLines(attack.plan).map(({ id }) => id);
     const positions = positionsOf(attack, randomMoves(attack, seed, 20));
     for (const [index, position] of [...positions.entries()].slice(1)) {
       const game = positions.slice(0, index + 1);
       expect(`${turnWords(attack, game)} ${highlight(attack, game) ?? ''}`, `seed ${seed}`).not.toMatch(
         /undefined|null|NaN|(eneral|fficer) 0/,
       );
-      if (ids.includes('number')) expect(ids, `seed ${seed}`).toContain(linesRun(attack.plan, position.last).at(-1));
       const { far, near, campOf, stops } = sceneOf(attack, game);
       const offered = [
         ...[...far, ...near].map(campOf).flatMap(({ start, powers = [] }) => [start, ...powers]),

@@ -60,15 +60,18 @@ test('long logs open where they differ, and can be turned to either end', async 
   expect(rowOf(1)).toContain('ends at step 9');
 });
 
-test('a pile opens, closes with Escape, and delivers its letters', async () => {
-  const letters = [{ id: 'old', kind: 'request', from: 0, to: 1, term: 1, lastStep: 0, lastTerm: 0, state: 'idle' }];
+test('a pile is read a page at a time within its own lane, and delivers its letters', async () => {
+  const request = { kind: 'request', term: 1, lastStep: 0, lastTerm: 0 };
+  const idle = ['w', 'x', 'y', 'old'].map((id) => ({ ...request, id, from: 1, to: 0, state: 'idle' }));
+  const letters = [...idle, { ...request, id: 'live', from: 0, to: 2, label: 'To C' }];
   const onmove = vi.fn();
   render(RaftBoard, { view: { servers: serversOf([[], [], []]), letters }, onmove });
-  await press('1 idle');
-  screen.getByText(/idle pile while it would change nothing/);
-  await fireEvent.keyDown(window, { key: 'Escape' });
-  expect(screen.queryByText('Vote?')).toBeNull();
-  await press('1 idle');
+  const lane = (id) => [...document.querySelectorAll(`[data-server="${id}"] .letter`)].map((one) => one.dataset.move);
+  await press('4 idle');
+  expect([lane(0), lane(2)]).toEqual([['w', 'x', 'y'], ['live']]);
+  for (const name of ['1 idle', 'Back']) await press(name);
+  expect(lane(0)).toEqual([]);
+  for (const name of ['4 idle', '1 idle']) await press(name);
   await press(/Vote\?/);
   expect(onmove.mock.calls).toEqual([['old']]);
 });

@@ -15,9 +15,10 @@ import {
 import SplitVote from '../../../../client/protocols/raft/course/SplitVote.svelte';
 import TwoEndings from '../../../../client/protocols/raft/course/TwoEndings.svelte';
 
+const motion = vi.hoisted(() => ({ current: true }));
 vi.mock('svelte/motion', async (original) => ({
   ...(await original<object>()),
-  prefersReducedMotion: { current: true },
+  prefersReducedMotion: motion,
 }));
 
 beforeEach(() => {
@@ -25,7 +26,11 @@ beforeEach(() => {
   progress.clear();
   language.choose('en');
 });
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+  motion.current = true;
+});
 
 const news = () => screen.getByRole('status').textContent;
 const row = (id: number) => document.querySelector(`[data-server="${id}"] ol`).textContent;
@@ -53,11 +58,12 @@ describe('Figure 8', () => {
     render(TwoEndings);
     for (const [moves, panel] of endings) {
       expect(await play(moves)).toContain(panel);
-      await press(/^(Try another ending|Continue)$/);
+      await press('Rewind');
     }
     for (const idea of ['copy', 'wait']) {
       await play(idea);
       expect(row(0)).not.toContain('committed');
+      await press('Rewind');
     }
     expect(progress.isDone('two-endings')).toBe(false);
     await play('empty');
@@ -66,12 +72,28 @@ describe('Figure 8', () => {
     expect(progress.isDone('two-endings')).toBe(true);
   });
 
+  test('shows the way back from a saved Mill, move by move, before it asks again', async () => {
+    vi.useFakeTimers();
+    motion.current = false;
+    render(TwoEndings);
+    await play(KEPT[0]);
+    await press('Rewind');
+    screen.getByRole('heading', { name: 'Rewinding…' });
+    const seen = [];
+    for (let move = 0; move < 5; move += 1) {
+      seen.push([/Pass/, /committed/].filter((word) => word.test(row(0))).length);
+      await vi.advanceTimersByTimeAsync(500);
+    }
+    expect(seen).toEqual([2, 2, 2, 1, 0]);
+    screen.getByRole('heading', { name: 'Erase Mill' });
+  });
+
   test('explains a dead end, and its hints lead to the missing ending', async () => {
     render(TwoEndings);
     expect(await play('aAC3-1')).toContain('nothing can overwrite Mill');
     await press('Undo');
     await play(LOST[0]);
-    await press(/^(Try another ending|Continue)$/);
+    await press('Rewind');
     expect(await play('tC vCB4')).toContain('can’t commit any more');
     await press('Undo');
     for (let hints = 0; hints < 3; hints += 1) {

@@ -28,7 +28,7 @@ async function playOnBoard(challenge, ids) {
   const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
   const { rerender } = render(SceneBoard, { scene: scene(), onmove });
   for (const id of ids) {
-    if (!control(id)) await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
+    for (let pages = 0; pages < 20 && !control(id); pages += 1) await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
     await fireEvent.click(control(id));
     await rerender({ scene: scene() });
     expect(kit.turnWords(challenge, attempt.positions)).toMatch(/^(?!.*(undefined|NaN| {2}))[ABC].+\.$/);
@@ -165,7 +165,7 @@ test('a stale leader stays only because the refusal is captured, which the board
 test('a move whose letters all go straight into a pile says so', () => {
   const puzzle = model.puzzle('march-at-once');
   const remark = (ids) => kit.remark(puzzle, Attempt.after(kit, puzzle, ids.split(' ')).position, false);
-  expect(remark('oA tC')).toMatch(/^C’s new letter is in the idle pile, because/);
+  expect(remark('oA tC')).toMatch(/^C’s new letter is idle/);
   expect(['oA', 'oA tB', 'oA tC tC', 'tB vBC2 oB'].map(remark)).toEqual([null, null, null, null]);
 });
 

@@ -1,4 +1,4 @@
-/** How Raft's track teaches: its order, its predictions, the rule that it shows for a move, and when copies appear. */
+/** How Raft's track teaches: its order, its predictions, words that agree with the board, and when copies appear. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -7,11 +7,13 @@ import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte
 import RepairPrediction from '../../../../client/learning/puzzles/RepairPrediction.svelte';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
+import { kit as workshopKit } from '../../../../client/protocols/raft/workshop/kit.ts';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
 import { solves } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { raft } from '../../../../shared/protocols/raft/index.ts';
 import { isLong } from '../../../support/seeds.ts';
 
@@ -55,9 +57,9 @@ describe('predictions', () => {
     ['old-leader', 'leaders_refuse', 'who refuses', 'C', 'C would'],
     ['patchwork', 'patchwork', 'A’s log hold', 'Mill', 'A refuses'],
     ['patchwork', 'not_later', 'A’s log hold', 'Mill and Pass', 'A writes Pass'],
-    ['empty-handed', 'empty-handed', 'who could win', 'A and B', 'A and B could'],
+    ['empty-handed', 'empty-handed', 'who could win', 'A and B', 'A and B could. Nobody else would vote for C'],
     ['empty-handed', 'covers_route', 'who could win', expect.stringMatching(/^A, B,? and C$/), 'B would'],
-    ['longest-log', 'longest-log', 'How many votes', '1', 'Just one'],
+    ['longest-log', 'longest-log', 'How many votes', '1', 'Just its own'],
     ['longest-log', 'term_or_length', 'How many votes', '3', '3 votes'],
     ['late-copy', 'late-copy', 'What will B lose', 'Nothing', 'Nothing is lost'],
     ['late-copy', 'keep_route', 'What will A lose', 'Nothing', 'A already has Ford'],
@@ -108,27 +110,12 @@ describe('predictions', () => {
   });
 });
 
-test.each([
-  ['figure-8', 'vAB3 aAB3-1 tC vCB4', 'whom'],
-  ['figure-8', 'vAB3 aAB3-1', 'commit'],
-  ['figure-8', 'aCB2-1', 'write'],
-  ['figure-8', 'tB tB vAB3', 'stale'],
-  ['two-leaders', 'tA vAB1', 'need'],
-  ['two-leaders', 'tA vAB1 tC vCB1', 'votes'],
-  ['two-leaders', 'tA vAB1 oA', 'quorum'],
-  ['old-leader', 'oA', 'order'],
-  ['old-leader', 'oA aAB1-1', 'stale'],
-  ['old-leader', 'oC aCB2-1', 'quorum'],
-  ['patchwork', 'oC oC aCA2-2', 'check'],
-  ['patchwork', 'oC oC aCB2-1 aCB2-2', 'quorum'],
-  ['late-copy', 'aAB1-1', 'write'],
-  ['late-copy', 'mAC1-2', 'follow'],
-  ['cleared-vote', 'aAC1-2', 'clear'],
-  ['late-vote', 'vAC1', 'count'],
-])('in %s, the last move of %s is decided by the line “%s”', (id, moves, line) => {
-  const { challenge, position, positions, moveIds } = after(id, moves);
-  expect(moveIds.join(' ')).toBe(moves);
-  expect(kit.linesRun(challenge, position, positions.at(-2)).at(-1)).toBe(line);
+test('a general who marches on a rival’s entry of the same term is said to, and the workshop’s rule allows it', () => {
+  const challenge = { plan: { ...RAFT, votes: 'many' }, start: [], terms: 1 };
+  const { positions } = Attempt.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
+  expect(kit.highlight(challenge, positions)).toMatch(/C’s step 1 differs from A’s, but has the same term.*to Ford/);
+  const lines = workshopKit.board.planOf(challenge).flatMap((section) => section.lines);
+  expect(lines.find(({ id }) => id === 'follow').text).toContain('term matches');
 });
 
 describe('a delivered letter', () => {
@@ -169,7 +156,8 @@ test('a rival can neither avoid a committed entry’s holders nor get a later en
   }
   await fireEvent.click(general('C'));
   await tap('Send Lake to D');
-  expect(general('D').textContent).not.toContain('Lake');
+  expect(general('D').textContent).not.toMatch(/Lake|Yes/);
+  expect(general('D').textContent).toContain('No');
   await tap('Back up, and send both');
   expect(general('D').textContent).toMatch(/Pass.*Lake/s);
   screen.getByText('Next');
