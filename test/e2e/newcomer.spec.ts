@@ -56,7 +56,7 @@ test('a newcomer climbs through the first lessons', async ({ page }) => {
   await answerQuestion();
   await expect(reached).toBeVisible();
 
-  await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/lessons/one-officer');
+  await expect(page.getByRole('link', { name: /^下一节：/ })).toHaveAttribute('href', '/lessons/one-officer');
   await page.getByRole('banner').getByRole('link', { name: '课程', exact: true }).tap();
   const chapter = page.getByRole('group').filter({ hasText: '承诺与报告' });
   await expect(chapter).toContainText('1/4');

@@ -158,7 +158,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await check(page, 'a prediction');
   expect(await fits()).toBe(true);
   await press('Refuse');
-  await expect(page.getByText('General 1 refuses 07:00.')).toBeVisible();
+  await expect(page.getByText('That stops this attack')).toBeVisible();
   await press('Show me');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();

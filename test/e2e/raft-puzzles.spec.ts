@@ -70,3 +70,25 @@ test('on a phone, an append is large enough to read, with its heading clear of t
   await expectHeading('aAB1-2');
   await expect(page.locator('[data-move=aAB1-2] .entries')).toContainText('step 2');
 });
+
+test.describe('in Chinese', () => {
+  test.use({ locale: 'zh-CN' });
+
+  test('a role, an entry and a letter have room for the whole height of their characters', async ({ page }) => {
+    await page.goto('/puzzles/late-copy');
+    await page.locator('.leader').waitFor();
+    const cramped = await page.locator('.leader, .entry > *').evaluateAll((labels) =>
+      labels.flatMap((label) => {
+        const { lineHeight, fontSize } = getComputedStyle(label);
+        return parseFloat(lineHeight) < 1.19 * parseFloat(fontSize) ? [label.textContent] : [];
+      }),
+    );
+    expect(cramped).toEqual([]);
+    const spills = await page
+      .locator('.letter > :last-child')
+      .evaluateAll((lines) =>
+        lines.map((line) => line.getBoundingClientRect().bottom - line.parentElement.getBoundingClientRect().bottom),
+      );
+    expect(Math.max(...spills)).toBeLessThan(1);
+  });
+});

@@ -82,7 +82,7 @@ test.each(
   const texts = Object.entries(zh).flatMap(([key, text]) => {
     // In the lab, an entry holds a client's command.
     if (key.startsWith('raft_lab_')) return text.replaceAll('命令', '');
-    return /raft|^course_next$|^puzzle_(film|won)/.test(key) ? text : [];
+    return /(^|_)raft|^course_next$|^puzzle_(film|won)/.test(key) ? text : [];
   });
   expect(texts.filter((text) => retired.test(text))).toEqual([]);
 });

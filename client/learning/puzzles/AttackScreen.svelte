@@ -159,7 +159,7 @@
     bind:this={screen}
     isFitted={isWon}
     heading={isWon ? won.heading : m.puzzle_task({ task: task ?? kit.goalWords(challenge, position) })}
-    headingAs={isWon ? 'title' : 'lead'}
+    headingAs={isWon ? 'title' : help === '' ? 'lead' : 'hidden'}
     board={{
       scene: kit.sceneOf(challenge, positions),
       onmove: isWon ? undefined : play,

@@ -3,6 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import FilmScreen from './FilmScreen.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
@@ -26,7 +27,7 @@
 
 {#snippet onward()}
   {#if !run.isPreview}
-    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}>•••</button>
+    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}><Icon name="menu" /></button>
     <div class="more floating" id="{uid}-more" popover>
       <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
       {#if puzzle.flaw !== null}

@@ -189,6 +189,9 @@
   .playing .code :global(summary) {
     min-height: 3.4rem;
   }
+  .playing .code :global(summary .term) {
+    display: none;
+  }
   .actions {
     position: sticky;
     z-index: 2;

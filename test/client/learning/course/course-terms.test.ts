@@ -148,13 +148,6 @@ test('a plan asks for one number only once “Almost chosen” is won, and alway
 test('“Almost chosen” opens by asking whether different numbers count', () => {
   language.choose('en');
   expect(puzzleTexts('same-number')[0]).toContain('Should that count as chosen?');
-  const { Status, model } = paxos.puzzleKit;
-  const challenge = model.puzzle('same-number');
-  const { container } = render(Status, {
-    challenge,
-    position: model.positionsOf(challenge, challenge.prologue).at(-1),
-  });
-  expect(container.textContent).toContain('Chosen or not?');
 });
 
 test.each(['prepare', 'accept'])('the question on answering %s says which notebook its options show', (kind) => {

@@ -70,7 +70,7 @@ test('the quiet term explains each thing as it appears, and has no idle pile', a
   render(QuietTerm);
   for (const [move, shown, explained] of [
     ['tA', 'Vote?', /Tap a letter/],
-    ['vAB1', 'leader', /Clients send it/],
+    ['vAB1', 'leader', /It takes the bookings/],
     ['oA', 'step 1', /copy that entry/],
     ['aAB1-1', 'committed', /it’s final/],
   ]) {

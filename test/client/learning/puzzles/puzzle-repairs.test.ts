@@ -9,6 +9,7 @@ import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import PuzzleStages from '../../../../client/learning/puzzles/PuzzleStages.svelte';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import PlanCard from '../../../../client/ui/parts/PlanCard.svelte';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import {
   protocolOfPuzzle,
@@ -114,6 +115,14 @@ test('moves are scored only once the student plays a finished puzzle again', () 
   expect(run.isScored).toBe(true);
 });
 
+test('a rule that stands alone names its role, and doesn’t order the reader about', () => {
+  const plan = paxosKit.planOf(paxosKit.model.puzzle('memory-only'));
+  render(PlanCard, { plan, active: ['store'], folded: true });
+  expect(document.querySelector('summary').textContent).toMatch(
+    /Each general:\s+Promises and acceptances stay unwritten/,
+  );
+});
+
 const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
 
 describe.each(FLAWED)('%s', (id) => {
@@ -157,12 +166,16 @@ describe.each(FLAWED)('%s', (id) => {
     }
   });
 
-  test('the faulty line stays the rule on show, under its role’s name, through the whole attack', async () => {
+  test('the faulty line stays the rule on show through the whole attack', async () => {
     const { attempt } = open(id, 'attack');
-    const { name, lines } = kit.planOf(puzzle).find((section) => section.lines.some((one) => one.id === line));
-    const faulty = lines.find((one) => one.id === line);
+    const faulty = kit
+      .planOf(puzzle)
+      .flatMap(({ lines }) => lines)
+      .find((one) => one.id === line);
     for (const one of shortestSolution(PROTOCOLS, id).slice(attempt.moves.length)) {
-      expect(document.querySelector('.code summary').textContent).toContain(`${name}: ${faulty.text}`);
+      expect([...document.querySelectorAll('.code .active')].map((rule) => rule.textContent)).toEqual([
+        expect.stringContaining(faulty.text),
+      ]);
       expect(document.querySelectorAll('.say p')).toHaveLength(0);
       attempt.play(kit.model.legalMove(puzzle, attempt.position, one));
       await tick();
@@ -221,7 +234,7 @@ test('the right repair runs to the move that fails, and waits there for the stud
   expect(progress.isDone('accept-everything')).toBe(true);
   expect(text()).toContain('Replaying the attack');
   await vi.advanceTimersByTimeAsync(2500);
-  expect(text()).toContain('General 1 refuses 07:00');
+  expect(text()).toContain('You predicted it!');
   expect(document.querySelector('.added')?.textContent).toContain('hold one already');
   await press('Play on');
   await vi.advanceTimersByTimeAsync(60_000);

@@ -28,7 +28,8 @@ async function playOnBoard(challenge, ids) {
   const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
   const { rerender } = render(SceneBoard, { scene: scene(), onmove });
   for (const id of ids) {
-    for (let pages = 0; pages < 20 && !control(id); pages += 1) await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
+    for (let pages = 0; pages < 20 && !control(id); pages += 1)
+      await fireEvent.click(screen.getByLabelText(`Letters to ${id[2]}`).querySelector('.pile'));
     await fireEvent.click(control(id));
     await rerender({ scene: scene() });
     expect(kit.turnWords(challenge, attempt.positions)).toMatch(/^(?!.*(undefined|NaN| {2}))[ABC].+\.$/);
@@ -97,7 +98,7 @@ test.each([
   ['tA vAB1 oA tB vBA2', 'A joins term 2 and steps down. A refuses: B’s log has no entries, and its own has 1.'],
   ['tA vAB1 oA rA tA vAB2 aAB2-1', 'A doesn’t commit: the entry is from term 1, not term 2.'],
   ['tA vAB1 oA rA tA vAB2', 'Its old entries keep their terms'],
-  ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill: that was never committed'],
+  ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill, which was never committed'],
 ])('the last move of %s is told with its reason', (ids, words) => {
   const { challenge, positions } = Attempt.after(kit, attackOn(RAFT), ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toContain(words);
@@ -133,7 +134,7 @@ test('Figure 8 shows an old entry’s term, the loss of a committed entry, and w
   expect(control('aAB3-1').textContent).toMatch(/A, term 3\s+term 1\s+Mill\s+step 1/);
   expect(kit.turnWords(puzzle, after('tC vCB4 aCB4-1'))).toContain('B’s log loses Mill.');
   expect(kit.lossWords(puzzle, after('oA aAB3-2'))).toContain('A majority hold Pass');
-  expect(kit.lossWords(puzzle, Attempt.after(kit, puzzle, ['aCB2-1']).positions)).toContain('nobody will vote for A');
+  expect(kit.lossWords(puzzle, Attempt.after(kit, puzzle, ['aCB2-1']).positions)).toContain('neither will vote for it');
 });
 
 test('a vote request shows where the candidate’s log ends, once voters look at it', async () => {

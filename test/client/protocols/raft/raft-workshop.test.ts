@@ -52,7 +52,7 @@ test.each(task.answers)('the winning design %j is told why each of its own lines
   expect(screen.getByRole('link', { name: /in the lab/ }).getAttribute('href')).toBe('/lab/raft');
   await fireEvent.click(screen.getByRole('button', { name: 'Your plan' }));
   expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
-  screen.getByText(/^Majorities overlap.*a majority within reach/);
+  screen.getByText(/^While all keep the rules.*needs a majority/);
 });
 
 test('the variants gain and cost what the last screen says', () => {
