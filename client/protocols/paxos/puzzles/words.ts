@@ -4,14 +4,7 @@ import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
 import { obstaclesIn, type Hint, type Obstacle } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import type { Challenge, Goal } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import {
-  hasNumbers,
-  hasPhaseOne,
-  hasPromises,
-  isSpelledOut,
-  type LineId,
-  type Plan,
-} from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { hasNumbers, hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -20,7 +13,6 @@ import {
   type Move,
   type Position,
   type Setup,
-  type Turn,
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../../ui/words/seats.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { Dawn } from '../../../learning/puzzles/dawn.svelte.ts';
   import DawnNote from '../../../learning/puzzles/DawnNote.svelte';
   import type { Play } from '../../../learning/puzzles/scene.ts';
@@ -18,14 +19,15 @@
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
    * give their room to the map. `--board-size` sets the text size.
    */
-  let { view, onmove, hinted, picking, compact = false, ending, stars }: Play & { view: BoardView } = $props();
+  let { view, onmove, hinted, picking, ending, stars }: Play & { view: BoardView } = $props();
 
   /** The least width of a step, in ems. */
   const STEP = 2;
 
+  const low = new MediaQuery('max-height: 500px');
   const dawn = new Dawn(() => ending);
   const { servers, last, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
-  const hasMap = $derived(view.hasMap === true && (!compact || dawn.ending !== undefined));
+  const hasMap = $derived(view.hasMap === true && (!low.current || dawn.ending !== undefined));
   const letters = $derived(
     dawn.ending ? undefined : view.letters?.filter(({ id, isCopy }) => !(hidesCopies && isCopy) || id === hinted),
   );

@@ -23,6 +23,7 @@
   });
 </script>
 
-<Screen bind:this={screen} {heading} headingAs="page" picture={children} {actions}>
+<!-- A course page's header is a little higher than a puzzle's. -->
+<Screen --above="0.25rem" bind:this={screen} {heading} headingAs="page" picture={children} {actions}>
   <p role="status" bind:this={text}>{line}</p>
 </Screen>

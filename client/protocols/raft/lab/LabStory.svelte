@@ -157,7 +157,7 @@
     background: var(--action);
     color: var(--on-action);
   }
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .story {
       grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
       padding-inline: var(--s-5);
@@ -172,7 +172,7 @@
       overflow-y: auto;
     }
     .board {
-      --board-size: 1rem;
+      --board-size: var(--text-2);
       min-height: 26rem;
     }
   }

@@ -46,7 +46,7 @@
 <style>
   dd {
     margin: 0 0 var(--s-2);
-    font: 0.8125rem / 1.4 var(--font-mono);
+    font: var(--text-1) / 1.4 var(--font-mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

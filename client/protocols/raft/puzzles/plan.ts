@@ -1,5 +1,5 @@
 /** A plan of Raft as pseudocode. */
-import { RAFT, type Plan } from '../../../../shared/protocols/raft/design.ts';
+import type { Plan } from '../../../../shared/protocols/raft/design.ts';
 import { game } from '../../../../shared/protocols/raft/moves.ts';
 import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles, RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
