@@ -23,7 +23,15 @@
   });
 </script>
 
-<!-- A course page's header is a little higher than a puzzle's. -->
-<Screen --above="0.25rem" bind:this={screen} {heading} headingAs="page" picture={children} {actions}>
-  <p role="status" bind:this={text}>{line}</p>
-</Screen>
+<div>
+  <Screen bind:this={screen} {heading} headingAs="page" picture={children} {actions}>
+    <p role="status" bind:this={text}>{line}</p>
+  </Screen>
+</div>
+
+<style>
+  /* A course page's header is a little higher than a puzzle's. */
+  div {
+    --above: 0.25rem;
+  }
+</style>
