@@ -3,9 +3,9 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import FilmScreen from './FilmScreen.svelte';
-  import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import ReplayLink from './ReplayLink.svelte';
 
@@ -23,11 +23,11 @@
   const guess = $derived(puzzle.flaw === null ? undefined : run.guess(puzzle.flaw.right));
 </script>
 
-{#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
+{#snippet verdict()}{words.takeaway}{/snippet}
 
 {#snippet onward()}
   {#if !run.isPreview}
-    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}>•••</button>
+    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}><Icon name="menu" /></button>
     <div class="more floating" id="{uid}-more" popover>
       <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
       {#if puzzle.flaw !== null}
@@ -49,7 +49,7 @@
 
 <FilmScreen
   {kit}
-  task={kit.taskWords(id)}
+  rule={run.rule}
   conclusion={words.earned}
   setup={film.challenge}
   positions={film.positions}
@@ -59,7 +59,7 @@
   opensAtStop={guess === undefined}
   {guess}
   dawn
-  intro={puzzle.flaw === null ? '' : m.puzzle_rematch()}
+  intro={m.puzzle_rematch()}
   {verdict}
   {onward}
 />

@@ -4,14 +4,7 @@ import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
 import { obstaclesIn, type Hint, type Obstacle } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import type { Challenge, Goal } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import {
-  hasNumbers,
-  hasPhaseOne,
-  hasPromises,
-  isSpelledOut,
-  type LineId,
-  type Plan,
-} from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { hasNumbers, hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -20,7 +13,6 @@ import {
   type Move,
   type Position,
   type Setup,
-  type Turn,
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../../ui/words/seats.ts';
@@ -44,18 +36,6 @@ const generalsWords = (generals: readonly number[]): string =>
   generals.length === 1 ? seatLabel(acceptorOf(generals[0] ?? 0)) : m.puzzle_generals({ list: listed(generals) });
 const seatOf = ({ officer, general }: Move): string =>
   seatLabel(general === undefined ? proposerOf(officer) : acceptorOf(general));
-
-/** The lines of the plan that a move ran. The last one matters most. */
-export function linesRun(plan: Plan, turn: Turn | null): readonly LineId[] {
-  if (turn === null || turn.move.kind === 'cut') return [];
-  if (turn.move.kind === 'raid') return turn.move.general === undefined ? ['number'] : ['store'];
-  if (turn.move.kind === 'start') return hasPhaseOne(plan) ? ['number', 'prepare'] : ['number', 'pick', 'propose'];
-  const spelled = (line: LineId): LineId[] => (isSpelledOut(plan) && turn.reply?.kind !== 'reject' ? [line] : []);
-  if (turn.request === undefined) return ['wait', ...spelled('count')];
-  if (turn.request.value !== null)
-    return turn.chose === undefined ? [...spelled('raise'), 'accept'] : ['accept', 'chosen'];
-  return turn.proposed === undefined ? ['promise', ...spelled('report')] : ['promise', 'wait', 'pick'];
-}
 
 /** Tells the last move of a game. */
 export function turnWords(setup: Setup, positions: readonly Position[]): string {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { Dawn } from '../../../learning/puzzles/dawn.svelte.ts';
   import DawnNote from '../../../learning/puzzles/DawnNote.svelte';
   import type { Play } from '../../../learning/puzzles/scene.ts';
@@ -18,14 +19,15 @@
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
    * give their room to the map. `--board-size` sets the text size.
    */
-  let { view, onmove, hinted, picking, compact = false, ending, stars }: Play & { view: BoardView } = $props();
+  let { view, onmove, hinted, picking, ending, stars }: Play & { view: BoardView } = $props();
 
   /** The least width of a step, in ems. */
   const STEP = 2;
 
+  const low = new MediaQuery('max-height: 500px');
   const dawn = new Dawn(() => ending);
   const { servers, last, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
-  const hasMap = $derived(view.hasMap === true && (!compact || dawn.ending !== undefined));
+  const hasMap = $derived(view.hasMap === true && (!low.current || dawn.ending !== undefined));
   const letters = $derived(
     dawn.ending ? undefined : view.letters?.filter(({ id, isCopy }) => !(hidesCopies && isCopy) || id === hinted),
   );
@@ -39,8 +41,8 @@
   const em = $derived(pixels.ruler / 10 || 12);
   const logWidth = $derived(pixels.log / em || 16);
 
-  /** The pile that the reader has opened, and the step that they have turned to. The next move or hint resets both. */
-  let chosen = $derived.by((): { pile?: number | undefined; step?: number } => {
+  /** The page of a pile and the step that the reader has turned to. The next move or hint resets both. */
+  let chosen = $derived.by((): { pile?: number; page?: number; step?: number } => {
     void [turn, hinted];
     return {};
   });
@@ -90,6 +92,7 @@
             />{/if}
         </div>
       </div>
+      {#if letters && onmove}<small class="limits">{view.limits}</small>{/if}
     </div>
     <ul aria-label={m.raft_board_logs()}>
       {#each servers as server, id (id)}
@@ -132,9 +135,8 @@
               isBarred={server.outage !== undefined}
               {em}
               {hinted}
-              isOpen={chosen.pile === id}
-              isCovered={(chosen.pile ?? id) !== id}
-              ontoggle={() => (chosen = { ...chosen, pile: chosen.pile === id ? undefined : id })}
+              page={chosen.pile === id ? (chosen.page ?? 0) : 0}
+              onturn={(page) => (chosen = { ...chosen, pile: id, page })}
               onpress={onmove && ((move) => void press(move, id))}
             />
           {/if}
@@ -158,6 +160,7 @@
     --on-bright: #241d14;
     --gate: max(12.4 * var(--size), 41.5%);
     --power: 4.7em;
+    --leading: 1.05;
     position: relative;
     display: flex;
     flex-direction: column;
@@ -169,12 +172,22 @@
     text-align: start;
     isolation: isolate;
   }
+  /* Chinese characters fill their line, where Latin letters leave room above and below. */
+  .raft:lang(zh) {
+    --leading: 1.25;
+  }
   /* Short logs leave their room to the letters. */
   .short {
     --gate: min(55%, 100% - 13.6 * var(--size));
   }
   .raft .rows :global(*) {
-    line-height: 1.05;
+    line-height: var(--leading);
+  }
+  .limits {
+    align-self: center;
+    color: var(--on-valley-2);
+    font-size: 0.88em;
+    text-align: center;
   }
   .valley {
     background: var(--valley);
@@ -210,7 +223,7 @@
   }
   /* Room for two rows of letters. */
   .gated.few.playing li {
-    min-height: 7.4em;
+    min-height: 7.9em;
   }
   .camp {
     position: relative;

@@ -9,6 +9,7 @@ import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import PuzzleStages from '../../../../client/learning/puzzles/PuzzleStages.svelte';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import PlanCard from '../../../../client/ui/parts/PlanCard.svelte';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import {
   protocolOfPuzzle,
@@ -114,6 +115,14 @@ test('moves are scored only once the student plays a finished puzzle again', () 
   expect(run.isScored).toBe(true);
 });
 
+test('a rule that stands alone names its role, and doesn’t order the reader about', () => {
+  const plan = paxosKit.planOf(paxosKit.model.puzzle('memory-only'));
+  render(PlanCard, { plan, active: ['store'], folded: true });
+  expect(document.querySelector('summary').textContent).toMatch(
+    /Each general:\s+Promises and acceptances stay unwritten/,
+  );
+});
+
 const FLAWED = allPuzzles(PROTOCOLS).filter((id) => kitOf(id).model.puzzle(id).flaw !== null);
 
 describe.each(FLAWED)('%s', (id) => {
@@ -157,13 +166,21 @@ describe.each(FLAWED)('%s', (id) => {
     }
   });
 
-  test('the plan opens at the faulty line', () => {
-    open(id, 'attack');
+  test('the faulty line stays the rule on show through the whole attack', async () => {
+    const { attempt } = open(id, 'attack');
     const faulty = kit
       .planOf(puzzle)
       .flatMap(({ lines }) => lines)
       .find((one) => one.id === line);
-    expect(document.querySelector('.pseudocode .active').textContent).toContain(faulty.text);
+    for (const one of shortestSolution(PROTOCOLS, id).slice(attempt.moves.length)) {
+      expect([...document.querySelectorAll('.code .active')].map((rule) => rule.textContent)).toEqual([
+        expect.stringContaining(faulty.text),
+      ]);
+      expect(document.querySelectorAll('.say p')).toHaveLength(0);
+      attempt.play(kit.model.legalMove(puzzle, attempt.position, one));
+      await tick();
+    }
+    expect(attempt.isWon).toBe(true);
   });
 
   test('each repair gives the faulty line a new text, and each wrong one has its reason', () => {
@@ -217,7 +234,7 @@ test('the right repair runs to the move that fails, and waits there for the stud
   expect(progress.isDone('accept-everything')).toBe(true);
   expect(text()).toContain('Replaying the attack');
   await vi.advanceTimersByTimeAsync(2500);
-  expect(text()).toContain('General 1 refuses 07:00');
+  expect(text()).toContain('You predicted it!');
   expect(document.querySelector('.added')?.textContent).toContain('hold one already');
   await press('Play on');
   await vi.advanceTimersByTimeAsync(60_000);
@@ -244,9 +261,9 @@ describe('before a repair is replayed', () => {
   });
 
   test.each([
-    ['one-reply', 'ask_majority', '06:00', 'You predicted it! Officer 2 adopts 06:00.'],
+    ['one-reply', 'ask_majority', '06:00', 'You predicted it! Any majority includes'],
     ['one-reply', 'ask_majority', '07:00', 'Not as predicted. Officer 2 adopts 06:00.'],
-    ['first-report', 'commonest_report', '08:00', 'You predicted it! Officer 3 proposes 08:00.'],
+    ['first-report', 'commonest_report', '08:00', 'You predicted it! This repair fails.'],
     ['first-order-wins', 'same_time', 'It’s stopped', 'Not as predicted. The attack still works.'],
     [
       'majority-commit',
@@ -254,18 +271,14 @@ describe('before a repair is replayed', () => {
       'Commit',
       'Not as predicted. The officer gets yes from general 2. That isn’t enough',
     ],
-  ])(
-    '%s, %s: the student taps “%s”, and the replay marks it, with the task in view',
-    async (id, repair, option, mark) => {
-      const { kit } = open(id, won(id));
-      for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
-        expect(text()).toContain(`Red army’s goal: ${kit.taskWords(id)}`);
-        for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
-        await next();
-      }
-      expect(text()).toContain(mark);
-    },
-  );
+  ])('%s, %s: the student taps “%s”, and the replay marks it', async (id, repair, option, mark) => {
+    const { kit } = open(id, won(id));
+    for (const next of [() => choose(repair), () => press(option), () => press('Skip to the result')]) {
+      for (const spoiler of [mark, kit.puzzleWords(id).earned]) expect(text()).not.toContain(spoiler);
+      await next();
+    }
+    expect(text()).toContain(mark);
+  });
 
   test.each([
     ['accept-everything', 'first_only', 'What will general 1 do with 07:00?', 'Refuse'],
@@ -313,7 +326,7 @@ test.each(WINNABLE)('the task of %s is its own, and stays after a move and a hin
   const task = run.kit.taskWords(id);
   await tap(document.querySelector('[data-move]'));
   await press('Hint');
-  expect(screen.getByRole('heading', { name: `Goal: ${task}` })).toBeTruthy();
+  expect(screen.getByRole('heading', { name: `Goal: ${task}.` })).toBeTruthy();
   expect(allPuzzles(PROTOCOLS).filter((other) => kitOf(other).taskWords(other) === task)).toEqual([id]);
 });
 
