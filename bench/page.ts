@@ -117,8 +117,8 @@ async function linkVisit(context: BrowserContext, link: string, ready: string): 
 /** Opens a class as an instructor does, and returns the students' link. */
 async function classLink(context: BrowserContext): Promise<string> {
   const page = await context.newPage();
-  await page.goto(`http://127.0.0.1:${server.port}/`);
-  await page.getByRole('button', { name: 'Start a class' }).click();
+  await page.goto(`http://127.0.0.1:${server.port}/desk`);
+  await page.getByRole('button', { name: 'Start a class', exact: true }).click();
   await page.waitForURL(/\/desk\//);
   const { pathname } = new URL(page.url());
   await context.close();

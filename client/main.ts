@@ -11,6 +11,7 @@ import { HAS_SERVER, IS_EMBEDDED } from './platform/browser/base.ts';
 import { nextTask } from './platform/browser/frame-queue.ts';
 import { repairLocation, startRouter } from './platform/browser/navigation.ts';
 import { noteHowOpened } from './platform/browser/opened-by-user.ts';
+import './platform/browser/theme.svelte.ts';
 import { followTranslation } from './platform/browser/translated-texts.ts';
 import { loadCatalogue } from './platform/i18n/catalogues.ts';
 import { language } from './platform/i18n/language.svelte.ts';

@@ -60,33 +60,29 @@
   const protocols = subjectsAmong(playableProtocols());
 </script>
 
-{#snippet defined(definitions: readonly Definition[])}
-  <ul class="stack-3">
-    {#each definitions as definition (definition)}
-      <li id={definition} tabindex="-1">
-        <p class="name">{definitionName(definition)}</p>
-        <p>{definitionWords(definition)}</p>
-      </li>
-    {/each}
-  </ul>
+{#snippet entry(name: string, means: string, id?: string)}
+  <li {id} tabindex="-1">
+    <p class="heading-3">{name}</p>
+    <p>{means}</p>
+  </li>
 {/snippet}
 
-{#snippet explained(entries: Entries)}
-  <ul class="stack-3">
-    {#each entries as [name, means] (name)}
-      <li>
-        <p class="name">{name()}</p>
-        <p>{means()}</p>
-      </li>
-    {/each}
-  </ul>
+{#snippet chapter(heading: string, entries: Entries, definitions: readonly Definition[] = [], opening?: string)}
+  <!-- The handout has the referee's definitions alone. -->
+  <section class="card stack-4 pad-4-5" class:screen-only={entries.length > 0} aria-label={heading}>
+    <h2 class="heading-5">{heading}</h2>
+    {#if opening}<p>{opening}</p>{/if}
+    <ul class="stack-3">
+      {#each entries as [name, means] (name)}{@render entry(name(), means())}{/each}
+      {#each definitions as id (id)}{@render entry(definitionName(id), definitionWords(id), id)}{/each}
+    </ul>
+  </section>
 {/snippet}
 
 <Page title={m.glossary_title()}>
   {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
-  <div class="glossary page-body stack-4">
+  <div class="glossary page-body medium stack-4">
     <h1 class="heading-6">{m.glossary_title()}</h1>
-    <p class="large muted screen-only">{m.glossary_words()}</p>
     <p class="wrap-2 screen-only">
       <PrintButton />
       <a class="button" href="https://lamport.azurewebsites.net/pubs/paxos-simple.pdf" target="_blank" rel="noreferrer">
@@ -95,33 +91,16 @@
     </p>
     <section class="card stack-4 pad-4-5" aria-labelledby="terms-heading">
       <h2 class="heading-5" id="terms-heading">{m.glossary_terms()}</h2>
-      <p class="columns muted screen-only" aria-hidden="true">
+      <p class="columns muted small screen-only" aria-hidden="true">
         <span>{m.glossary_army()}</span><span>{m.glossary_paxos()}</span><span>{m.glossary_symbol()}</span>
       </p>
       <GlossaryTable />
     </section>
-    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="concepts-heading">
-      <h2 class="heading-5" id="concepts-heading">{m.glossary_concepts()}</h2>
-      {@render explained(CONCEPTS)}
-    </section>
-    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="systems-heading">
-      <h2 class="heading-5" id="systems-heading">{m.glossary_systems()}</h2>
-      {@render explained(SYSTEMS)}
-    </section>
-    <section class="card stack-4 pad-4-5" aria-labelledby="definitions-heading">
-      <h2 class="heading-5" id="definitions-heading">{m.glossary_definitions()}</h2>
-      {@render defined(DEFINITIONS)}
-    </section>
-    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="raft-heading">
-      <h2 class="heading-5" id="raft-heading">{m.term_raft()}</h2>
-      {@render explained(RAFT)}
-    </section>
-    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="commit-heading">
-      <h2 class="heading-5" id="commit-heading">{m.course_chapter_commit()}</h2>
-      <p>{m.glossary_not_paxos()}</p>
-      {@render explained(TRANSACTIONS)}
-      {@render defined(COMMIT_DEFINITIONS)}
-    </section>
+    {@render chapter(m.glossary_concepts(), CONCEPTS)}
+    {@render chapter(m.glossary_systems(), SYSTEMS)}
+    {@render chapter(m.glossary_definitions(), [], DEFINITIONS)}
+    {@render chapter(m.term_raft(), RAFT)}
+    {@render chapter(m.course_chapter_commit(), TRANSACTIONS, COMMIT_DEFINITIONS, m.glossary_not_paxos())}
     <section class="card stack-4 pad-4-5" aria-labelledby="rules-heading">
       <h2 class="heading-5" id="rules-heading">{m.glossary_rules()}</h2>
       <!-- The printed glossary is a one-page handout on the first protocol. -->
@@ -136,43 +115,35 @@
 </Page>
 
 <style>
-  .glossary {
-    max-width: 54rem;
-  }
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr) minmax(0, 0.9fr);
     gap: 0 var(--s-3);
-    font-size: var(--text-1);
   }
   li {
     scroll-margin-top: var(--s-4);
-    line-height: 1.45;
   }
   li:target,
   li:focus {
     background: var(--army-3-soft);
   }
-  .name {
-    font: 700 var(--text-3) / 1.3 var(--font-display);
-  }
   /* Fits the terms, definitions and rules on one sheet, as a handout. */
   @media print {
-    .glossary {
+    .glossary.medium {
       display: block;
       max-width: none;
       padding: 0;
       columns: 3;
       column-gap: 4mm;
-      font-size: 7.25pt;
+      font-size: 0.645em;
     }
     h1 {
       column-span: all;
-      font-size: 13pt;
+      font-size: 1.8em;
     }
     h2 {
       margin-top: 2mm;
-      font-size: 9pt;
+      font-size: 1.25em;
     }
     section {
       display: block;
@@ -185,8 +156,8 @@
     p {
       line-height: 1.25;
     }
-    .name {
-      font-size: 8pt;
+    .heading-3 {
+      font-size: 1.1em;
       line-height: 1.2;
     }
   }

@@ -33,9 +33,10 @@
   import { campaignOutline } from '../../shared/engine/game/outline.ts';
 
   /** On a phone the messengers are too small to be worth animating. */
-  const wide = new MediaQuery('min-width: 760px', true);
+  const wide = new MediaQuery('min-width: 62rem', true);
 
   const offered = playableProtocols();
+  const account = HAS_SIGN_IN ? recallAccount() : null;
 
   /** The road of a friend's link. Null without one. The page is prerendered without a router. */
   const linked = new URLSearchParams(location.search).get('road');
@@ -90,7 +91,7 @@
 </script>
 
 <Page title={m.home_title()}>
-  {#snippet bar()}<a class="past" href={withBase('/replay')}>{m.library_title()}</a>{/snippet}
+  {#snippet bar()}<a class="button plain" href={withBase('/replay')}>{m.library_title()}</a>{/snippet}
   <BackLinks />
   {#if isRoad}
     <section class="challenge card stack-2 pad-4" aria-labelledby="road-heading">
@@ -105,38 +106,34 @@
     <Valley still={!wide.current} />
     <h1 id="pitch">{m.home_heading()}</h1>
     <div class="pitch">
-      <p class="lead">{m.home_lead()}</p>
+      <p class="lead muted">{m.home_lead()}</p>
       {#if !isRoad}{@render ways()}{/if}
     </div>
   </section>
   <div class="band">
     {#if HAS_SERVER}
-      <section class="broad" aria-labelledby="join-heading">
+      <section class="broad stack-2" aria-labelledby="join-heading">
         <h2 class="heading-4" id="join-heading">{m.home_code()}</h2>
         <JoinForm bind:name bind:code />
       </section>
     {/if}
-    <section class:broad={!HAS_SERVER} aria-labelledby="learn-heading">
+    <section class="stack-2" class:broad={!HAS_SERVER} aria-labelledby="learn-heading">
       <h2 class="heading-4" id="learn-heading">{m.home_learn()}</h2>
       <CourseStart compact>
         <a href={withBase('/lessons')}>{m.home_chapters()}</a>
-        <a href={withBase('/lessons?track=raft')}>{m.home_raft()}</a>
       </CourseStart>
     </section>
     {#if HAS_SERVER}
-      <section aria-labelledby="teach-heading">
+      <section class="stack-2" aria-labelledby="teach-heading">
         <h2 class="heading-4" id="teach-heading">{m.home_teach()}</h2>
-        <OpenClass />
-        {#if HAS_SIGN_IN}
-          {@const label = recallAccount()?.label}
-          <a class="tap-line muted breaks" href={withBase('/desk')}>
-            {label === undefined ? m.home_find_classes() : m.sign_in_as({ label })}
-          </a>
-        {/if}
-        <a class="tap-line muted" href={withBase('/board')}>{m.home_board()}</a>
+        <div>
+          <OpenClass demo />
+          <a class="classes bold" href={withBase('/desk')}>{m.home_classes()}</a>
+          {#if account}<p class="muted small breaks">{m.sign_in_as({ label: account.label })}</p>{/if}
+        </div>
       </section>
     {:else}
-      <section class="serverless" aria-labelledby="serverless-heading">
+      <section class="serverless stack-2" aria-labelledby="serverless-heading">
         <h2 class="heading-4" id="serverless-heading">{m.serverless_title()}</h2>
         <p class="muted">{m.serverless_words()}</p>
         <NeedsServer />
@@ -146,18 +143,11 @@
   <section class="story stack-3" aria-labelledby="story-heading">
     <h2 class="heading-5" id="story-heading">{m.home_story()}</h2>
     <Story />
-    <p>{m.home_games()}</p>
-    <p class="more wrap-2">
-      <a class="button" href={withBase('/replay/story-crossing')}>{m.home_example()}</a>
-      <a class="button" href={withBase('/judge')}>{m.home_judge_link()}</a>
-      <a class="button" href={withBase('/lab')}>{m.home_labs()}</a>
-      {#if HAS_SERVER}<a class="button" href={withBase('/desk')}>{m.home_sign_in()}</a>{/if}
-    </p>
   </section>
 </Page>
 
 {#snippet ways()}
-  <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
+  <form class="line-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
     {#if asksName}
       <TextField
         id="host-name"
@@ -177,8 +167,7 @@
     {/if}
     <button
       type="button"
-      class="button main-button"
-      class:primary={!HAS_SERVER}
+      class={['button', HAS_SERVER ? 'plain' : 'primary main-button']}
       data-early="bots"
       aria-disabled={opening}
       onclick={() => void play()}
@@ -194,13 +183,6 @@
 {/snippet}
 
 <style>
-  .past {
-    padding: var(--s-2) var(--s-1);
-    color: inherit;
-    font-weight: 600;
-    text-underline-offset: 3px;
-    white-space: nowrap;
-  }
   .challenge {
     margin: var(--s-4) max(var(--s-4), 50% - 20rem);
   }
@@ -232,30 +214,33 @@
     padding: var(--s-3) 4vw var(--s-1);
   }
   .lead {
-    color: var(--ink-2);
-    font-size: 1rem;
+    font-size: max(var(--text-2), 1.4vw);
     line-height: 1.35;
   }
   form > :global(.text-field),
   .said {
     flex-basis: 100%;
   }
-  form .button {
+  .main-button {
     flex: 1 1 auto;
-    min-height: 3.25rem;
-    padding-inline: var(--s-3);
+    max-width: 20rem;
   }
   .band {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     align-items: start;
-    gap: var(--s-4) var(--s-3);
+    gap: var(--s-4) 3vw;
     padding: var(--s-2) 4vw var(--s-4);
   }
-  .band section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-2);
+  .classes {
+    display: inline-block;
+    margin-top: var(--s-2);
+    padding-block: var(--s-1);
+    color: inherit;
+    text-underline-offset: 3px;
+  }
+  .band :global(.button) {
+    padding-inline: var(--s-2);
   }
   .serverless {
     grid-column: span 2;
@@ -264,25 +249,21 @@
     padding: var(--s-5) 4vw var(--s-3);
     border-top: 1px solid var(--edge);
   }
-  .more {
-    margin-top: var(--s-3);
-  }
-  @media (max-width: 759.9px) {
+  @media not all and (min-width: 62rem) {
     .broad {
       grid-column: span 2;
     }
-    .broad h2,
-    .hero :global(text) {
+    .broad h2 {
       display: none;
     }
     .band h2 {
-      font-size: 1rem;
+      font-size: var(--text-3);
     }
-    .band :global(:is(.start p, .demo)) {
+    .band :global(.start span) {
       font-size: var(--text-1);
     }
   }
-  @media (min-width: 760px) {
+  @media (min-width: 62rem) {
     .hero {
       border-bottom: 1px solid var(--edge);
     }
@@ -305,20 +286,13 @@
       width: 34vw;
       padding-right: 0;
     }
-    .lead {
-      font-size: max(1rem, 1.4vw);
-    }
     .pitch .button {
-      padding-inline: var(--s-2);
-      font-size: max(1rem, 1.6vw);
+      font-size: max(var(--text-2), 1.4vw);
     }
     .band {
       grid-template-columns: minmax(21rem, 1.4fr) repeat(2, minmax(0, 1fr));
-      column-gap: 3vw;
       padding-block: var(--s-5);
     }
-  }
-  @media (min-width: 1100px) {
     .story > :global(ol) {
       grid-template-columns: repeat(3, minmax(0, 1fr));
       column-gap: var(--s-5);

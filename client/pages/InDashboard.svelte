@@ -292,7 +292,7 @@
     gap: var(--s-4);
     padding: var(--s-3) var(--s-5);
   }
-  @media (max-width: 44rem) {
+  @media (max-width: 36rem) {
     .padded {
       padding-inline: var(--s-2);
     }

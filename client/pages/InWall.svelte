@@ -168,7 +168,6 @@
   strong {
     color: var(--lantern);
     font: 700 3.6vh / 1.2 var(--font-display);
-    font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     white-space: nowrap;
   }

@@ -75,10 +75,10 @@
     {/if}
   </div>
 {:else if debrief.leading}
-  <p class="note stack-3 waiting-note" role="status">{m.replay_opening()}</p>
+  <p class="waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
-  <div class="note stack-3 waiting-note">
-    <h1>{m.replay_page({ name })}</h1>
+  <div class="stack-3 waiting-note">
+    <h1 class="heading-5">{m.replay_page({ name })}</h1>
     <p>{debrief.refusal === null ? m.debrief_not_leading() : refusalWords(debrief.refusal)}</p>
     <p>
       <button class="button primary" onclick={() => debrief.begin(startOf(session))}>{m.debrief_lead()}</button>
@@ -86,12 +86,3 @@
     </p>
   </div>
 {/if}
-
-<style>
-  .note {
-    justify-items: center;
-  }
-  h1 {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
-  }
-</style>

@@ -56,7 +56,7 @@
 
 <Page title={m.course_title()}>
   {#snippet bar()}<a class="button plain" href={withBase('/glossary')}>{m.glossary_title()}</a>{/snippet}
-  <div class="course page-body stack-5">
+  <div class="page-body readable stack-5">
     <header class="stack-3">
       <h1 class="heading-6">{m.course_title()}</h1>
       <TrackChoice chosen={track} onchoose={choose} />
@@ -123,9 +123,6 @@
 </Page>
 
 <style>
-  .course {
-    max-width: 42rem;
-  }
   .extras :global(h3) {
     flex: 1;
     font-size: var(--text-3);

@@ -101,7 +101,7 @@
 <svelte:window onfocus={() => void load()} ononline={() => void loadClasses()} />
 
 <Page title={m.library_title()}>
-  <div class="page page-body stack-5">
+  <div class="page-body medium stack-5">
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
@@ -112,10 +112,10 @@
       </p>
     </header>
     {#if trouble !== null}
-      <p class="notice" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
+      <p class="callout" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
     {/if}
     {#if ofClasses?.isPartial}
-      <p class="notice spread wrap-2" role="status">
+      <p class="callout spread wrap-2" role="status">
         {m.library_classes_away()}
         <button class="button" onclick={loadClasses}>{m.keep_again()}</button>
       </p>
@@ -187,19 +187,11 @@
 </Page>
 
 <style>
-  .page {
-    max-width: 58rem;
-  }
   label {
     position: relative;
   }
   label:focus-within {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
-  }
-  .notice {
-    padding: var(--s-3) var(--s-4);
-    background: var(--away-soft);
-    border-left: 4px solid var(--away);
   }
 </style>

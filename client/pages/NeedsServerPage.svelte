@@ -6,7 +6,7 @@
 </script>
 
 <Page title={m.serverless_title()}>
-  <section class="page-body stack-4">
+  <section class="page-body narrow stack-4">
     <h1 class="heading-6">{m.serverless_heading()}</h1>
     <p>{m.serverless_words()}</p>
     <NeedsServer />

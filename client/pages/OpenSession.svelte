@@ -95,13 +95,13 @@
       </a>
     {/if}
     <p class="name" class:quiet={name === ''}>
-      <b data-cuts>{title}</b>
+      <b class="one-line" data-cuts>{title}</b>
       {#if stampsOf(session).length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
     </p>
   {/snippet}
   <Soon>
     <h1 class="hidden">{m.replay_page({ name: title })}</h1>
-    {#if note !== undefined}<p class="note" role="note">{note}</p>{/if}
+    {#if note !== undefined}<p class="callout" role="note">{note}</p>{/if}
     <ByFort {session} {fort} {names} {actions} onselect={select}>
       {#snippet children(game)}<SessionDesk
           {id}
@@ -118,14 +118,10 @@
 </Page>
 
 <style>
-  .note {
-    padding: var(--s-2) var(--s-4);
-    background: var(--away-soft);
-  }
   .back {
     flex: none;
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     .back {
       width: var(--touch);
       padding: 0;
@@ -141,11 +137,5 @@
     gap: var(--s-1);
     min-width: 0;
     white-space: nowrap;
-  }
-  /* A long name is truncated. The heading has the full name. */
-  b {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
 </style>

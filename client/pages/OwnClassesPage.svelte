@@ -4,6 +4,7 @@
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { goToDesk } from '../platform/browser/navigation.ts';
   import DashboardNote from '../class/dashboard/DashboardNote.svelte';
+  import OpenClass from '../class/dashboard/OpenClass.svelte';
   import { ownClasses } from '../platform/net/instructor-credentials.ts';
   import LoadClassButton from '../class/material/LoadClassButton.svelte';
   import { recallClassNote } from '../platform/net/class-notes.ts';
@@ -21,13 +22,12 @@
   onrecovered={({ code }: Credential) => void goToDesk(code)}
 >
   {#if codes.length > 0}
-    <p>{tied.length > 0 ? m.desk_mine_tied() : m.desk_mine_words()}</p>
     <ul class="stack-2">
       {#each codes as code (code)}
         {@const note = recallClassNote(code)}
         {@const name = note?.name ?? tied.find((one) => one.code === code)?.name ?? ''}
         <li>
-          <a class="card spread breaks" href={withBase(`/desk/${code}`)}>
+          <a class="card spread pad-4 breaks" href={withBase(`/desk/${code}`)}>
             <bdi class="heading-4">{name || formatCode(code)}</bdi>
             {#if name}<span class="muted">{formatCode(code)}</span>{/if}
             {#if note !== null}
@@ -40,17 +40,14 @@
         </li>
       {/each}
     </ul>
-  {:else}
-    <p>{m.desk_mine_none()}</p>
   {/if}
-  <div class="wrap-2"><LoadClassButton /></div>
-  {#if codes.length > 0}<p>{m.desk_mine_other()}</p>{/if}
+  <div class="stack-2"><OpenClass /><LoadClassButton /></div>
+  <p>{m.desk_mine_other()}</p>
 </DashboardNote>
 
 <style>
   a {
     gap: var(--s-1) var(--s-3);
-    padding: var(--s-3) var(--s-4);
     color: inherit;
     text-decoration: none;
   }

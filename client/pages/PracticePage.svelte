@@ -58,7 +58,7 @@
   {#snippet bar()}<a class="button plain" href={withBase(`/lessons?track=${latest.outline.id}`)}>
       {m.course_title()}
     </a>{/snippet}
-  <div class="practice page-body stack-5">
+  <div class="page-body readable stack-5">
     {#if questions !== null}
       <PracticeSet {questions} onend={end} />
     {:else}
@@ -88,9 +88,9 @@
                   <span>
                     {conceptWords(concept)}
                     {#if level === 'weak' && wrong === 0 && mistakes > 0}
-                      <small class="muted">{m.practice_broke_rule()}</small>
+                      <small class="muted small">{m.practice_broke_rule()}</small>
                     {:else if level !== 'new'}
-                      <small class="muted">{m.practice_recent({ right, count: right + wrong })}</small>
+                      <small class="muted small">{m.practice_recent({ right, count: right + wrong })}</small>
                     {/if}
                   </span>
                   <span class="chip" class:soft-good={level === 'solid'} class:weak={level === 'weak'}>
@@ -115,9 +115,6 @@
 </Page>
 
 <style>
-  .practice {
-    max-width: 42rem;
-  }
   h3 {
     margin-top: var(--s-2);
   }
@@ -129,7 +126,6 @@
   }
   small {
     display: block;
-    font-size: var(--text-1);
     font-weight: 400;
   }
   .chip {

@@ -15,7 +15,7 @@
   const isLate = $derived(campaign !== null && view.class === null && wantsSeat(view.code));
 </script>
 
-<div class="spectator page-body">
+<div class="page-body stack-5">
   <div class="stack-3">
     <h1 class="heading-6">
       {campaign === null ? m.watch_spectator() : m.campaign_under_way({ number: campaign.night })}
@@ -32,15 +32,10 @@
 </div>
 
 <style>
-  .spectator {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr);
-    gap: var(--s-5) var(--s-6);
-    align-items: start;
-  }
-  @media (max-width: 1000px) {
-    .spectator {
-      grid-template-columns: minmax(0, 1fr);
+  @media (min-width: 62rem) {
+    .page-body {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr);
+      align-items: start;
     }
   }
 </style>

@@ -197,15 +197,15 @@
         <WaitingRoom {view} {onmarks}><HomeworkList {view} /></WaitingRoom>
       {:else if isPaused}
         {@render notices()}
-        <div class="wait stack-4">
+        <div class="waiting-note stack-4">
           <h1 class="heading-5">{stepName(view.activity.kind)}</h1>
           <p class="muted large">{m.class_waiting_brief()}</p>
         </div>
       {:else if room.trouble !== null}
         {@render notices()}
-        <div class="wait stack-4 muted" role="status">
+        <div class="waiting-note stack-4 muted" role="status">
           <p>{m.class_reseating()}</p>
-          <button class="button" onclick={() => model.again()}>{m.room_again()}</button>
+          <p><button class="button" onclick={() => model.again()}>{m.room_again()}</button></p>
         </div>
       {:else}
         {#key room}
@@ -217,10 +217,3 @@
     <Phone {model} {view} room={own} {notices} />
   {/snippet}
 </DebriefPages>
-
-<style>
-  .wait {
-    justify-items: center;
-    padding: var(--s-7) var(--s-4);
-  }
-</style>

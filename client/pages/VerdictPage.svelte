@@ -200,7 +200,6 @@
 <style>
   .page-body {
     --page-padding: var(--s-4);
-    max-width: 80rem;
     padding: var(--page-padding);
   }
   @media print {

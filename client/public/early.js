@@ -33,7 +33,9 @@
   }
 
   const theme = recall('theme');
-  if (theme === 'light' || theme === 'dark') page.dataset.theme = theme;
+  if (theme === 'light' || theme === 'dark') page.dataset.chosenTheme = theme;
+  page.dataset.theme =
+    page.dataset.chosenTheme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 
   // If this script came from the cache, the fonts are there too. Otherwise they wait: see client/ui/styles/fonts.css.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.transferSize !== 0) page.dataset.systemFonts = '';

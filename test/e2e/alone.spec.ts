@@ -101,10 +101,10 @@ test('a game that is played alone goes on at the server, from where it stands', 
   await page.getByRole('button', { name: 'Continue with others' }).click();
   await page.getByRole('button', { name: 'Yes, continue without the task' }).click();
   await page.waitForURL(/\/room\/[^0]/);
-  await expect(page.getByText(/It picks up from a moment of an earlier game/)).toBeVisible();
+  await expect(page.getByText(/continues from a moment of an earlier game/)).toBeVisible();
   await expect(page.getByText('The game is paused.').first()).toBeAttached();
   const code = await page
-    .getByText(/with this room code/)
+    .getByText(/with this code/)
     .locator('b')
     .innerText();
   const friend = await Person.arrive(browser, 'Bo', {});

@@ -98,7 +98,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @ci
 
 test('the homework form, and the page behind the link, look right', async ({ browser }) => {
   const { page } = await Person.arrive(browser, 'Ms Wu', NARROW);
-  await page.goto('/');
+  await page.goto('/desk');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\//);
   await page.getByRole('tab', { name: /^(Meetings|课次)$/ }).click();

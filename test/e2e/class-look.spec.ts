@@ -44,7 +44,7 @@ const pageFor = (student: LiveStudent, code: string, browser: Browser, options: 
   pageAt(`/class/${code}`, [`class/${code}`, student.token], browser, options);
 
 async function openClass(page: Page): Promise<string> {
-  await page.goto('/');
+  await page.goto('/desk');
   await press(page, /^(Start a class|创建课堂)$/);
   await page.waitForURL(/\/desk\//);
   return new URL(page.url()).pathname.slice('/desk/'.length);

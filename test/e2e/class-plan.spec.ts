@@ -143,7 +143,7 @@ test('a double click takes one step, and a clicker leads both ways @ci', async (
 for (const locale of variantsFor('longest plan', ['en-US', 'zh-CN'])) {
   test(`the longest plan prints on one page, without the dashboard: ${locale}`, async ({ browser, baseURL }) => {
     const page = await browser.newPage({ locale, baseURL: baseURL ?? '' });
-    await page.goto('/');
+    await page.goto('/desk');
     await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
     await page.getByRole('button', { name: /90 (min|分钟)/ }).click();
     await page.getByRole('button', { name: /^(Read the plan|查看教案)$/ }).click();

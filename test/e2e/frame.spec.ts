@@ -22,12 +22,12 @@ test('an unknown address says so, and links to the home page', async ({ page }) 
   await expect(page.locator('main')).toBeFocused();
 });
 
-test('a link to the judge opens without a reload, and Back returns', async ({ page }) => {
+test('a link to Past games opens without a reload, and Back returns', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => {
     document.body.dataset['marked'] = 'yes';
   });
-  await page.getByRole('link', { name: 'Open a record' }).click();
+  await page.getByRole('link', { name: 'Past games' }).click();
   await expect(page).toHaveTitle('Past games · Three Armies');
   await page.goBack();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Learn Paxos by playing it');
@@ -135,7 +135,7 @@ test('an invalid script is refused line by line, and a valid one is kept', async
   await expect(script).toHaveAccessibleDescription(/Entry 1, “match.from”: Expected a seat, such as/);
   await script.fill('[{"match":{"from":"P1"},"do":"capture"}]');
   await page.getByRole('button', { name: 'Apply script' }).click();
-  await expect(page.getByText('Script applied (1 entry)')).toBeVisible();
+  await expect(page.getByText('Applied 1 entry')).toBeVisible();
   await page.reload();
   await page.getByText('Settings', { exact: true }).click();
   await page.getByText('Advanced').click();

@@ -109,7 +109,7 @@ test('a language, a judge’s protocol and the socket’s library each outlast a
   );
   await expect(page.getByRole('link', { name: /^Replay/ }).first()).toBeVisible();
 
-  await throughCut(/\.zh\.json/, () => page.getByRole('button', { name: /中文/ }).click(), /^This will load/);
+  await throughCut(/\.zh\.json/, () => page.getByRole('button', { name: /中文/ }).click(), /^This loads/);
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
 
   await page.locator('header a[href="/"]').click();
@@ -125,7 +125,7 @@ test('a language, a judge’s protocol and the socket’s library each outlast a
 test('a part of a page says that it is waiting, and then appears', async ({ page, line }) => {
   void line.failAt(/WhoKnows/, 'cut');
   await page.goto(`${line.origin}/course/who-knows`);
-  await expect(page.getByText('This will load as soon as you’re back online.')).toBeVisible();
+  await expect(page.getByText('This loads once you’re back online.')).toBeVisible();
   line.restore();
   await expect(page.locator('main h1')).toBeAttached();
   await expect(page.locator('.waiting-note')).toBeHidden();

@@ -65,7 +65,7 @@ test('an own lesson, from a faulty file to the rooms of a class @picture', async
   await page.waitForURL(/\/room\//);
   await expect(page.getByRole('heading', { name: /^(officer|general) \d$/i, level: 1 })).toBeVisible();
 
-  await page.goto('/');
+  await page.goto('/desk');
   await page.getByRole('button', { name: 'Start a class', exact: true }).click();
   await page.waitForURL(/\/desk\//);
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
@@ -135,7 +135,7 @@ test.describe('looked at', () => {
     await page.getByRole('button', { name: /faulty\.json$/ }).click();
     await expect(page.getByRole('textbox').first()).toBeVisible();
     await lookAround(page, 'lesson-editor');
-    await page.goto('/');
+    await page.goto('/desk');
     await page
       .getByRole('button', { name: /^(Start a class|创建课堂)$/ })
       .first()

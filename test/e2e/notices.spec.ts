@@ -91,7 +91,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
       await expectHarmless('A bot is playing for player A3.');
       line.room = { hostGone: true, fork: { session: 'earlier', seq: 3 } };
       await pushRoom();
-      await expectHarmless('This is a what-if game');
+      await expectHarmless('This what-if game');
       await expectHarmless('the host, has left');
       await page.routeWebSocket(/socket\.io/, (socket) => socket.close());
       await page.context().setOffline(true);

@@ -20,9 +20,9 @@ test('the home page addresses three visitors, and the opening works by keyboard 
 
   await page.goto('/');
   await expect(picture).toBeInViewport();
-  for (const name of ['Create room', 'Play with bots', 'Join', 'Start a class'])
+  for (const name of ['Create room', 'Play with bots', 'Join', 'See a live dashboard'])
     await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
-  for (const name of ['Past games', 'Start the course'])
+  for (const name of ['Past games', 'Start the course', 'Start or open a class'])
     await expect(page.getByRole('link', { name })).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: 'Start the course' }).press('Enter');
 

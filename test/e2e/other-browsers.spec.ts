@@ -136,7 +136,7 @@ async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
 }
 
 async function dashboard(browser: DrivenBrowser, origin: string): Promise<void> {
-  await browser.open(`${origin}/`);
+  await browser.open(`${origin}/desk`);
   await browser.click('button', /^Start a class$/);
   await browser.see('[role=tab]', /^Teach/);
   const code = await browser.run(() => location.pathname.slice('/desk/'.length));

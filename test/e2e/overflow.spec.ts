@@ -94,7 +94,7 @@ test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, 
   await page.getByText(/^(Settings|设置)$/).click();
   await unfold(page);
   await fits(page, 'lobby');
-  await page.goto('/');
+  await page.goto('/desk');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\/[A-Z0-9]+$/);
   await page.getByRole('button', { name: /^(Start briefing|开始讲解)$/ }).click();

@@ -118,7 +118,7 @@ test('a link that is damaged or has expired says so, and what to do @ci', async 
   const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
   await page.goto('/replay/shared#eyJz.cut');
   await expect(page.getByRole('alert')).toContainText('This link is broken');
-  await expect(page.getByRole('alert')).toContainText('Make sure you’ve copied all of it');
+  await expect(page.getByRole('alert')).toContainText('Copy all of it');
   // Another one, in the same tab; the server's clock is not ours to move.
   await page.route('**/shared', (route) =>
     route.request().method() === 'POST'

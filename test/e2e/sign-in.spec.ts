@@ -94,10 +94,9 @@ async function device(browser: Browser, address: string): Promise<Page> {
 const look = (page: Page, state: string) => lookAround(page, state, LOOKS.toReversed());
 
 async function startClass(page: Page, home: string): Promise<string> {
-  await page.goto(`${home}/`);
-  await press(page, 'Start a class');
+  await page.goto(`${home}/desk`);
   await logIn(page, 'prof');
-  await expect(page.getByRole('link', { name: 'Signed in as prof@staff.example.edu' })).toBeVisible();
+  await expect(page.getByText('Signed in as prof@staff.example.edu')).toBeVisible();
   await press(page, 'Start a class');
   await expect(page).toHaveURL(/\/desk\/\w{6}/);
   return /\/desk\/(\w{6})/.exec(page.url())[1];
@@ -163,7 +162,7 @@ test('an instructor finds a class on another device, when the callback reaches a
   const code = await startClass(page, home);
 
   const laptop = await device(browser, `${home}/`);
-  await laptop.getByRole('link', { name: 'Sign in to find your classes' }).click();
+  await laptop.getByRole('link', { name: 'Start or open a class' }).click();
   await logIn(laptop, 'prof');
   await expect(laptop.getByText('Signed in as prof@staff.example.edu')).toBeVisible();
   await look(laptop, 'sign-in-my-classes');
@@ -205,7 +204,7 @@ test('on a shared computer, the last person isn’t let back in by a provider th
   await page.goto(`${home}/desk`);
   await logIn(page, 'prof');
   await press(page, 'Sign out');
-  const signOut = page.getByRole('link', { name: 'Sign out of the campus account' });
+  const signOut = page.getByRole('link', { name: 'Sign out of campus account' });
   await expect(signOut).toBeVisible();
   await look(page, 'sign-in-signed-out');
   campus.forged = { claims: { auth_time: Math.floor(Date.now() / 1000) - 600 } };
@@ -233,7 +232,7 @@ test('a sign-in that has expired is renewed before a class starts, so signing ou
   await page.evaluate((key) => {
     localStorage.setItem(key, JSON.stringify({ ...JSON.parse(localStorage.getItem(key)), proof: 'old' }));
   }, '/paxosaccount');
-  await page.goto(`${home}/`);
+  await page.goto(`${home}/desk`);
   await press(page, 'Start a class');
   await expect(page.getByText('Your sign-in is too old')).toBeVisible();
   await look(page, 'sign-in-too-old');

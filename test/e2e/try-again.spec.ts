@@ -25,7 +25,7 @@ test('bots go on from the moment, to another verdict', async ({ page }) => {
   const dialog = page.getByRole('dialog', { name: 'Play live from here' });
   await dialog.getByRole('button', { name: 'Watch the bots play on' }).click();
   await page.waitForURL(/\/room\/[A-Z0-9]+$/);
-  await expect(page.getByText('This is a what-if game. It picks up from a moment of an earlier game.')).toBeVisible();
+  await expect(page.getByText('This what-if game continues from a moment of an earlier game.')).toBeVisible();
   const happened = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
   await page.getByRole('button', { name: 'Start the clock' }).click();
   // A bot in the officer's seat carries on with the time that was reported.

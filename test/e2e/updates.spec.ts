@@ -164,8 +164,8 @@ test('a dashboard and its projector view reload after a server upgrade @ci', asy
   };
   build('v1');
   const old = await startServer(options);
-  await page.goto(old.origin);
-  await page.getByRole('button', { name: 'Start a class' }).click();
+  await page.goto(`${old.origin}/desk`);
+  await page.getByRole('button', { name: 'Start a class', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Just play' })).toBeVisible();
   const wall = await context.newPage();
   await wall.goto(`${page.url()}/wall`);

@@ -30,7 +30,7 @@ const STORY = {
 
 /** The product's name, the values of fields in files, the march's fights, and everyday senses. */
 const ALLOWED =
-  /Three Armies|three-armies|in general\b(?! \d)|letters?( or| and|,) digit|“(letters|raid)”|"(capture|raids)"|Two armies|attacks the fort|Attacking together won|(然后|合力)进攻|capture, delay|^(rain|raid):/g;
+  /Three Armies|three-armies|in general\b(?! \d)|letters?( or| and|,) digit|“(letters|raid)”|"(capture|raids)"|Two armies|attacks the fort|然后进攻|capture, delay|^(rain|raid):/g;
 
 const MANGLED = {
   en: /\ba (acceptor|adversary|action)|\ban (proposer|promise|value|node|message|ballot|quorum)|\b(an?|the) (an?|the)\b|\ba stable storage|storages/i,

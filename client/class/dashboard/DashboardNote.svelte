@@ -77,7 +77,7 @@
         maxlength={200}
         autocomplete="off"
       />
-      <button class="button primary" aria-disabled={recovering}>{m.desk_recover()}</button>
+      <button class="button" class:primary={code !== ''} aria-disabled={recovering}>{m.desk_recover()}</button>
       <p class="quiet small">{m.desk_recover_words()}</p>
       <p class="quiet small">{m.desk_recover_operator()}</p>
     </form>

@@ -10,21 +10,22 @@
   import SignInToTeach from '../material/SignInToTeach.svelte';
 
   interface Props {
-    /** The reader is watching a demo, so none is offered. */
+    /** Opens a demo with simulated students. */
+    demo?: boolean;
+    /** The reader is watching a demo. */
     inDemo?: boolean;
     /** Runs once the class exists, before its dashboard opens. */
     onopened?: () => Promise<unknown>;
   }
-  let { inDemo = false, onopened }: Props = $props();
+  let { demo = false, inDemo = false, onopened }: Props = $props();
 
-  /** What was last asked for. Enter in the password field asks for it again. */
-  let wanted: typeof openDemo = openClass;
   let password = $state('');
   /** This server wants a password. */
   let asked = $state(false);
   let opening = $state(false);
   let refusal = $state.raw<Exclude<Reply<'openClass'>, { ok: true }> | null>(null);
 
+  const label = $derived(demo ? m.rehearsal_demo() : inDemo ? m.rehearsal_real() : m.desk_open_button());
   const wrong = $derived(refusal?.code === 'wrong-password' ? refusalWords(refusal) : null);
 
   async function open(event: SubmitEvent): Promise<void> {
@@ -32,7 +33,7 @@
     if (opening) return;
     opening = true;
     refusal = null;
-    const reply = await wanted(password);
+    const reply = await (demo ? openDemo : openClass)(password);
     if (reply.ok) await onopened?.();
     opening = false;
     if (reply.ok) return void goToDesk(reply.code);
@@ -43,7 +44,7 @@
   }
 </script>
 
-<form class="wrap-0-3" novalidate aria-label={m.desk_open()} onsubmit={(event) => void open(event)}>
+<form class="wrap-0-3" novalidate aria-label={label} onsubmit={(event) => void open(event)}>
   {#if asked}
     <TextField
       id="class-password"
@@ -54,17 +55,8 @@
       maxlength={200}
       autocomplete="off"
     />
-    <!-- Enter presses a form's first button. -->
-    <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
   {/if}
-  <button class="button" data-early="class" aria-disabled={opening} onclick={() => (wanted = openClass)}>
-    {inDemo ? m.rehearsal_real() : m.desk_open_button()}
-  </button>
-  {#if !inDemo}
-    <button class="bare-button demo" data-early="demo" aria-disabled={opening} onclick={() => (wanted = openDemo)}>
-      {m.rehearsal_demo()}
-    </button>
-  {/if}
+  <button class="button" class:primary={!demo && !inDemo} data-early="class" aria-disabled={opening}>{label}</button>
   <p class="no-gap" role="status">
     {#if opening}{m.desk_opening()}{/if}
     {#if refusal !== null && wrong === null}<span class="fault-text">
@@ -86,15 +78,5 @@
   .button {
     flex-basis: 100%;
     min-height: 3rem;
-  }
-  .demo {
-    min-height: 2rem;
-    margin-top: var(--s-2);
-    padding: 0;
-    font-size: var(--text-2);
-    font-weight: 600;
-    text-align: left;
-    text-decoration: underline;
-    text-underline-offset: 3px;
   }
 </style>

@@ -25,7 +25,7 @@
 <Stamp
   title={m.march_ambush({ fort: fortName(march, fort) })}
   detail={seconds > 0
-    ? m.march_seconds({ seconds })
+    ? m.room_seconds({ seconds })
     : m.march_ambush_tally({ seen: count('spotted'), caught: count('caught') })}
   aria-disabled={isBarred}
   onpress={() => isBarred || lay({ type: 'ambush', fort })}

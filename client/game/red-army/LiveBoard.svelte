@@ -148,7 +148,7 @@
         {@render stamp(
           m.watch_delay(),
           () => order({ type: 'delay', by: DELAY_MS }),
-          m.watch_delay_by({ seconds: DELAY_MS / 1000 }),
+          m.room_seconds({ seconds: DELAY_MS / 1000 }),
         )}
         {@render stamp(m.watch_copy_it(), () => order({ type: 'copy' }))}
       </div>
@@ -204,7 +204,7 @@
     position: absolute;
     inset: 0;
   }
-  @media (max-height: 500px) and (min-width: 560px) {
+  @media (max-height: 500px) and (orientation: landscape) {
     .screen {
       grid-template: minmax(0, 1fr) / minmax(0, 1fr) min(23rem, 50%);
     }

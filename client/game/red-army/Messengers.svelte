@@ -68,7 +68,7 @@
       onclick={(event) => onpick(messenger, event)}
     >
       <span class="hidden">{label(messenger)}</span>
-      {#if face === undefined}<b class="sender" aria-hidden="true" data-cuts>
+      {#if face === undefined}<b class="one-line" aria-hidden="true" data-cuts>
           {cast.player(from) ?? cast.role(from)}
         </b>{/if}
       <span class="way" aria-hidden="true"><Badge seat={from} />›<Badge seat={to} /></span>
@@ -95,7 +95,7 @@
     border-radius: var(--r-paper);
     background: var(--slip);
     box-shadow: 0 0 10px rgb(244 207 124 / 0.35);
-    font-size: 13px;
+    font-size: var(--text-1);
     white-space: nowrap;
     cursor: pointer;
     transition:
@@ -111,12 +111,6 @@
   }
   .down {
     border-radius: 2px 2px 16px 16px;
-  }
-  .sender {
-    overflow: hidden;
-    font-size: 12px;
-    line-height: 1.3;
-    text-overflow: ellipsis;
   }
   .way {
     display: flex;

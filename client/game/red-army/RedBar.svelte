@@ -54,7 +54,7 @@
 </script>
 
 <section class="line-1-2" aria-label={m.red_bar()}>
-  <div class="goal">
+  <div class="goal spread wrap-0-3">
     <p class="bold">{delay === null ? usualGoal : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
     {#if budget !== null}
       <p class={['small', spent > budget && 'bold fault-text']} role="status">
@@ -84,12 +84,7 @@
 
 <style>
   .goal {
-    display: flex;
     flex: 100 1 100%;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    column-gap: var(--s-2);
   }
   .clock {
     flex: 1;

@@ -107,7 +107,7 @@
       </RedBar>
     {:else}
       <section class="stack-1" aria-label={m.red_night_bar()}>
-        <p class="goal">{cast.redGoal()}</p>
+        <p class="heading-3-tight">{cast.redGoal()}</p>
         <div class="row-2">
           <p class="bold" role="status">{m.red_budget({ left, budget })}</p>
           {#each { length: budget }, i (i)}<i class:spent={i >= left}></i>{/each}
@@ -119,9 +119,6 @@
 </LiveBoard>
 
 <style>
-  .goal {
-    font: 700 1rem / 1.2 var(--font-display);
-  }
   .bold {
     margin-right: auto;
     white-space: nowrap;

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -11,14 +10,14 @@
   import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
   import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
-  import { settledRoom, SettingsEditor } from './settings/settings-editor.svelte.ts';
+  import { roomEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
 
   /** What follows a battle or a scene among friends. They say when they are ready, and their host starts the next one. */
   let { model, view, played }: { model: RoomModel; view: RoomView; played: PlayerHeader } = $props();
 
   const protocols = playableProtocols();
-  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const editor = roomEditor(protocols, () => model);
 
   const { outline } = $derived(protocolIn(protocols, played));
   const nextScene = $derived(sceneAfter(outline, played));
@@ -64,14 +63,14 @@
       </button>
     {/if}
   {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
-  <div class="status row-2">
+  <div class="status line-1-2">
     {#if view.set?.next}<SetScore set={view.set} />{/if}
     {#if !view.you.host}
-      <p class="muted" data-cuts>
+      <p class="muted one-line" data-cuts>
         {view.hostGone ? m.lobby_waiting_host() : m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}
       </p>
     {:else if guests.length > 0}
-      <p class="muted" role="status" data-cuts>
+      <p class="muted one-line" role="status" data-cuts>
         {readers.length === 0 ? m.after_all_ready() : m.after_not_ready({ names: readers.join(m.list_comma()) })}
       </p>
     {/if}
@@ -80,19 +79,6 @@
 
 <style>
   .status {
-    flex-wrap: wrap;
     justify-content: center;
-    row-gap: 0;
-    font-size: var(--text-2);
-  }
-  p {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  @media (max-width: 36rem) {
-    .main-button {
-      font-size: var(--text-3);
-    }
   }
 </style>

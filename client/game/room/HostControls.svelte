@@ -53,9 +53,9 @@
   <p class="small quiet" id="{uid}-end">{m.host_end_hint()}</p>
   {#if isAlone(view.code) && HAS_SERVER}<InviteOthers {model} {view} />{/if}
   {#if seats.length > 0}
-    <ul class="stack-2">
+    <ul>
       {#each seats as { seat, name, bot, here } (seat)}
-        <li class="spread">
+        <li class="spread wrap-2 ruled">
           <p class="line-1-2">
             <Icon name={bot ? 'bot' : here ? 'person' : 'away'} /><b>{cast.seat(seat)}</b>
             {#if name !== null}<PersonName {name} />{/if}
@@ -68,14 +68,3 @@
     </ul>
   {/if}
 </div>
-
-<style>
-  li {
-    gap: var(--s-1) var(--s-3);
-    padding-top: var(--s-2);
-    border-top: 1px solid var(--edge);
-  }
-  li p {
-    min-width: 0;
-  }
-</style>

@@ -38,8 +38,11 @@
         <b role="img" aria-label={m.fort_progress(night.progress)}>{night.progress.taken}/{night.progress.of}</b>
       {/if}
       {#if night?.open}
-        <span class="replay" aria-hidden="true"><Icon name="play" /></span>
-        <button class="bare-button" aria-label={m.campaign_replay({ number })} onclick={() => void replay(night)}
+        <span class="replay chip" aria-hidden="true"><Icon name="play" /></span>
+        <button
+          class="bare-button cover-button"
+          aria-label={m.campaign_replay({ number })}
+          onclick={() => void replay(night)}
         ></button>
       {/if}
     </li>
@@ -102,24 +105,7 @@
     text-wrap: balance;
   }
   .replay {
-    display: flex;
     justify-self: center;
-    padding: 0.2rem 0.75rem;
-    border: 1px solid var(--line);
-    border-radius: var(--r-round);
-  }
-  .replay :global(.icon) {
-    width: 0.8rem;
-    height: 0.8rem;
-  }
-  li button {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    border-radius: var(--r-control);
-  }
-  li button:hover {
-    background: var(--shade);
   }
   [aria-current] {
     color: var(--ink);

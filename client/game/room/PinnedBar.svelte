@@ -12,14 +12,14 @@
   });
 </script>
 
-<div class="pinned-bar" bind:offsetHeight={height}>{@render children()}</div>
+<div class="pinned-bar screen-only" bind:offsetHeight={height}>{@render children()}</div>
 
 <style>
   .pinned-bar {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
-  @media screen and (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     .pinned-bar {
       position: fixed;
       z-index: 5;

@@ -91,7 +91,7 @@
   {#if seconds !== null}<b class="small" role="timer">{m.campaign_replay_next({ seconds })}</b>{/if}
 {/snippet}
 {#if hasBar}
-  <div class="way row-2 screen-only">
+  <div class="way row-2 sticky-top screen-only">
     {@render back()}
     {@render countdown()}
   </div>
@@ -120,23 +120,13 @@
 
 <style>
   .way {
-    position: sticky;
-    z-index: 1;
-    top: var(--pinned, 0);
-    justify-content: space-between;
-    padding: 0 var(--s-3) 0 var(--s-1);
+    padding: var(--s-1) var(--s-3);
     border-bottom: 1px solid var(--edge);
     background: var(--paper);
-  }
-  .way .button {
-    border: 0;
-    background: none;
-    padding: 0 var(--s-2);
   }
   b {
     margin-left: auto;
     line-height: 1.2;
     text-align: right;
-    font-variant-numeric: lining-nums tabular-nums;
   }
 </style>

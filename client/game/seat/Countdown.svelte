@@ -10,7 +10,7 @@
   const seconds = $derived(Math.max(0, Math.ceil((ends - clock.now) / 1000)));
 </script>
 
-<span role="timer">{m.order_left({ seconds })}</span>
+<span role="timer">{m.room_seconds({ seconds })}</span>
 
 <style>
   span {

@@ -80,7 +80,7 @@
     outline-color: currentColor;
     outline-offset: -5px;
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     .several {
       font-size: var(--text-2);
     }

@@ -174,7 +174,7 @@
   }
   form :global(.text-field input.code) {
     padding: 0 var(--s-1);
-    font-size: 1.35rem;
+    font-size: var(--text-4);
     letter-spacing: 0.02em;
   }
   button {

@@ -72,7 +72,7 @@
     grid-template-columns: 6.75rem minmax(0, 1fr);
     align-items: center;
     gap: var(--s-3);
-    font: 600 1rem / 1.3 var(--font-display);
+    font: 600 var(--text-3) / 1.3 var(--font-display);
   }
   svg {
     display: block;

@@ -149,7 +149,7 @@
   }
   .valley-name {
     fill: var(--on-valley-2);
-    font-size: 22px;
+    font-size: var(--text-5);
     letter-spacing: 7px;
     text-anchor: middle;
   }
@@ -163,12 +163,13 @@
     fill: var(--on-valley-2);
   }
   .scale text {
-    font-size: 13.5px;
+    font-size: var(--text-1);
     text-anchor: middle;
   }
-  @media (max-width: 900px) {
+  /* On a small map, the words would be too small to read. */
+  @media not all and (min-width: 62rem) {
     .scale,
-    .valley-name {
+    .map :global(:is(text, .plate)) {
       display: none;
     }
   }

@@ -71,7 +71,7 @@
   }
   text {
     fill: var(--on-valley);
-    font: 600 13px var(--font-body);
+    font: 600 var(--text-1) var(--font-body);
     text-anchor: middle;
   }
   .captured rect {
@@ -79,10 +79,5 @@
   }
   .captured text {
     fill: var(--red-on-valley);
-  }
-  @media (max-width: 900px) {
-    .plate {
-      display: none;
-    }
   }
 </style>

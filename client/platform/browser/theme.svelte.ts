@@ -1,25 +1,23 @@
 /**
  * The light or dark theme. It follows the system until the player chooses.
- * The choice is an attribute of <html>, which early.js sets first.
+ * The choice and the theme in use are attributes of <html>, which early.js sets first.
  */
 import { remember } from './storage.ts';
 
 type Name = 'light' | 'dark';
 
 class Theme {
-  #system = $state<Name>('light');
-  #chosen = $state<Name | null>(null);
+  name = $state<Name>('light');
 
   constructor() {
-    const query = matchMedia('(prefers-color-scheme: dark)');
-    this.#system = query.matches ? 'dark' : 'light';
-    query.addEventListener('change', ({ matches }) => (this.#system = matches ? 'dark' : 'light'));
-    const chosen = document.documentElement.dataset['theme'];
-    if (chosen === 'light' || chosen === 'dark') this.#chosen = chosen;
-  }
-
-  get name(): Name {
-    return this.#chosen ?? this.#system;
+    const system = matchMedia('(prefers-color-scheme: dark)');
+    const follow = (): void => {
+      const { dataset } = document.documentElement;
+      const wanted = dataset['chosenTheme'] ?? (system.matches ? 'dark' : 'light');
+      this.#show(wanted === 'dark' ? 'dark' : 'light');
+    };
+    system.addEventListener('change', follow);
+    follow();
   }
 
   get other(): Name {
@@ -27,9 +25,14 @@ class Theme {
   }
 
   switch(): void {
-    this.#chosen = this.other;
-    document.documentElement.dataset['theme'] = this.#chosen;
-    remember('theme', this.#chosen);
+    this.#show(this.other);
+    document.documentElement.dataset['chosenTheme'] = this.name;
+    remember('theme', this.name);
+  }
+
+  #show(name: Name): void {
+    this.name = name;
+    document.documentElement.dataset['theme'] = name;
   }
 }
 

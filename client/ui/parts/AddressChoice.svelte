@@ -11,6 +11,7 @@
 {#if hosts.length > 1}
   <label class="small" for={uid}>{m.desk_host()}</label>
   <select
+    class="select"
     id={uid}
     value={host}
     onchange={({ currentTarget }) => {
@@ -28,11 +29,5 @@
   }
   select {
     max-width: 100%;
-    min-height: var(--touch);
-    padding: 0 var(--s-2);
-    border: 1px solid var(--on-valley-2);
-    border-radius: var(--r-control);
-    background: var(--valley-deep);
-    color: var(--on-valley);
   }
 </style>

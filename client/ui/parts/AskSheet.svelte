@@ -45,9 +45,14 @@
 >
   {#if eyebrow !== undefined}<p class="about" id="{uid}-about">{eyebrow}</p>{/if}
   <h2>
-    <button aria-expanded={!folded} aria-controls="{uid}-body" onclick={() => (folded = !folded)}>
+    <button
+      class="bare-button row-2"
+      aria-expanded={!folded}
+      aria-controls="{uid}-body"
+      onclick={() => (folded = !folded)}
+    >
       <span class="heading-3-tight" id="{uid}-heading">{heading}</span>
-      <span class="fold">
+      <span class="fold row-2">
         {folded ? m.class_ask_unfold() : m.class_ask_fold()}<Icon name={folded ? 'up' : 'down'} />
       </span>
     </button>
@@ -87,25 +92,15 @@
   }
   /* The whole heading folds and unfolds the sheet. */
   h2 button {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
     width: 100%;
     min-height: var(--touch);
     padding: var(--s-1) var(--s-3);
-    border: 0;
-    background: none;
-    color: inherit;
     text-align: start;
-    cursor: pointer;
   }
   h2 button:hover {
     background: var(--sunk);
   }
   .fold {
-    display: flex;
-    align-items: center;
-    gap: var(--s-1);
     margin-inline-start: auto;
     font: 600 var(--text-2) / 1.2 var(--font-body);
     white-space: nowrap;

@@ -18,7 +18,7 @@
 
 <fieldset class:inline aria-describedby={hint === null ? null : `${uid}-hint`}>
   <legend class="legend" class:hidden={inline}>{legend}</legend>
-  <div class="options">
+  <div class="options line-1">
     {#each options as [option, label] (label)}
       <label>
         <input
@@ -37,11 +37,6 @@
 </fieldset>
 
 <style>
-  .options {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-1);
-  }
   label {
     position: relative;
     display: inline-flex;

@@ -41,7 +41,7 @@
   onkeydown={stayOpenWhileComposing}
 >
   <header class="row-2">
-    <h2 id="{uid}-title">{title}</h2>
+    <h2 class="heading-5" id="{uid}-title">{title}</h2>
     <button class="button plain square" aria-label={m.dialog_close()} onclick={() => mayClose() && dialog?.close()}>
       <Icon name="close" />
     </button>
@@ -101,7 +101,6 @@
   }
   h2 {
     min-width: 0;
-    font: 600 var(--text-5) / 1.2 var(--font-display);
     text-wrap: balance;
   }
 </style>

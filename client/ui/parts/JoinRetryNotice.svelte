@@ -10,23 +10,10 @@
   const seconds = $derived(Math.max(0, Math.ceil((again.at - clock.now) / 1000)));
 </script>
 
-<div class="note stack-1 full-row">
+<div class="callout stack-1 full-row">
   <div role="status">
     <p><b>{again.isOffline ? m.coming_offline() : m.coming_many()}</b></p>
     <p>{m.coming_itself()}</p>
   </div>
   <p class="muted small" role="timer">{seconds > 0 ? m.coming_again({ seconds }) : m.coming_now()}</p>
 </div>
-
-<style>
-  .note {
-    padding: var(--s-3);
-    border-radius: 3px;
-    background: var(--away-soft);
-    color: var(--ink);
-    line-height: 1.4;
-  }
-  [role='timer'] {
-    font-variant-numeric: tabular-nums;
-  }
-</style>

@@ -12,8 +12,8 @@
   let { heading, words, children }: Props = $props();
 </script>
 
-<section class="stack-4" role="status">
-  <h1 class="heading-6">{heading}</h1>
+<section class="page-body narrow stack-4" role="status">
+  <h1 class="heading-6 breaks">{heading}</h1>
   <p class="muted large">{words}</p>
   <div class="wrap-2">
     {@render children?.()}
@@ -23,12 +23,9 @@
 
 <style>
   section {
-    max-width: 34rem;
-    margin: 0 auto;
-    padding: var(--s-7) var(--s-4);
+    padding-block: var(--s-7);
   }
   h1 {
     text-wrap: balance;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -23,7 +23,7 @@
     aria-describedby={error === null ? note : `${id}-error`}
     {...rest}
   />
-  {#if error !== null}<p id="{id}-error" class="error" role="alert">{error}</p>{/if}
+  {#if error !== null}<p id="{id}-error" class="fault-text small" role="alert">{error}</p>{/if}
 </div>
 
 <style>
@@ -64,10 +64,5 @@
   input::placeholder {
     color: var(--ink-3);
     opacity: 0.75;
-  }
-  .error {
-    color: var(--violation);
-    font-size: var(--text-1);
-    line-height: 1.35;
   }
 </style>

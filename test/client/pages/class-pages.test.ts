@@ -137,7 +137,7 @@ describe('waiting and being seated', () => {
     await sit(inRoom({ session: null, phase: 'lobby' }));
     expect(screen.queryByRole('heading', { name: 'You’re in' })).toBeNull();
     expect(screen.getByText('You’re playing officer 1 in room 1.')).toBeTruthy();
-    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
+    expect(screen.getByText(/your instructor to start the game/)).toBeTruthy();
   });
 
   test('in a class nobody seats themselves, nor leaves the room', async () => {
@@ -156,7 +156,7 @@ describe('waiting and being seated', () => {
       .answer({ ok: true, class: seatedView(ROOM) });
     await flush();
     await sit(inRoom({ session: null, phase: 'lobby' }));
-    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
+    expect(screen.getByText(/your instructor to start the game/)).toBeTruthy();
   });
 
   test('a seat without a person is called a bot, as on the wall', async () => {
@@ -234,7 +234,7 @@ describe('waiting and being seated', () => {
     expect(screen.getByText(/Your instructor will start the next game/)).toBeTruthy();
     await show(seatedView(ROOM, { more: false }));
     expect(screen.queryByText(/next game/)).toBeNull();
-    expect(screen.getByText(/This game is over/)).toBeTruthy();
+    expect(screen.getByText(/will say what comes next/)).toBeTruthy();
   });
 
   test.each([false, true])(

@@ -115,7 +115,7 @@ test('where many join at once it waits, and joins by itself', async () => {
     const joining = await nextLine();
     joining.take('join').answer(many ? refused('too-many', { seconds: 5 }) : { ok: true, code: CODE, token: TOKEN });
     await letDown(joining);
-    if (many) expect(screen.getByText(/you’ll be let in automatically/)).toBeTruthy();
+    if (many) expect(screen.getByText(/to be let in/)).toBeTruthy();
     await vi.advanceTimersByTimeAsync(10_000);
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);

@@ -9,9 +9,9 @@ const LONG_WALK_MS = 600_000;
 export class Instructor extends Person {
   code = '';
 
-  /** Opens a class from the home page. */
+  /** Opens a class from My classes. */
   async openClass(): Promise<string> {
-    await this.page.goto('/');
+    await this.page.goto('/desk');
     await this.button(/^Start a class$/).click();
     await this.page.waitForURL(/\/desk\/[A-Z0-9]+$/);
     this.code = new URL(this.page.url()).pathname.slice('/desk/'.length);

@@ -28,7 +28,7 @@
       {@const reaction = campaign.reactions[member]}
       <li class:away={!here}>
         <PlaceBadge place={campaign.lineup?.[member] ?? place} />
-        <span class="name small" data-cuts><PersonName {name} /></span>
+        <span class="small bold one-line" data-cuts><PersonName {name} /></span>
         {#if campaign.ready.includes(member)}
           <span class="tick" role="img" aria-label={m.campaign_ready()}><Icon name="check" /></span>
         {:else if !here}<span class="small muted">{m.lobby_away()}</span>{/if}
@@ -43,7 +43,7 @@
   <div class="reactions" role="group" aria-label={m.reaction_group()}>
     {#each REACTIONS as reaction (reaction)}
       <button
-        class="button square"
+        class="button plain square"
         aria-label={FACES[reaction][1]()}
         aria-pressed={campaign.reactions[view.you.member] === reaction}
         onclick={() => void model.arrange({ type: 'react', with: reaction })}
@@ -78,14 +78,6 @@
   .away > :global(.place) {
     opacity: 0.4;
   }
-  .name {
-    max-width: 100%;
-    padding: 0 2px;
-    overflow: hidden;
-    font-weight: 600;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .tick,
   .reaction {
     position: absolute;
@@ -111,7 +103,7 @@
     z-index: 1;
     border-radius: var(--r-round);
     background: var(--raised);
-    font-size: 1.5rem;
+    font-size: var(--text-5);
     line-height: 1;
   }
   @keyframes pop {
@@ -123,12 +115,9 @@
     }
   }
   .button {
-    border-color: var(--edge);
-    border-radius: var(--r-round);
-    font-size: var(--text-4);
+    font-size: var(--text-5);
   }
   .button[aria-pressed='true'] {
-    border: 2px solid var(--action);
-    background: var(--sunk);
+    border-color: var(--action);
   }
 </style>

@@ -9,7 +9,7 @@
   import PinnedBar from '../PinnedBar.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { formatGameTime } from '../../../ui/words/events.ts';
-  import { SettingsEditor, settledRoom } from '../settings/settings-editor.svelte.ts';
+  import { roomEditor } from '../settings/settings-editor.svelte.ts';
   import BestMarch from '../BestMarch.svelte';
   import ShareRoad from './ShareRoad.svelte';
   import ComingNight from './ComingNight.svelte';
@@ -40,7 +40,7 @@
   const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
   const march = $derived(marchSoFar(campaign.nights));
   const isBest = $derived(campaign.nights.some(({ session }) => session === campaign.best?.session));
-  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const editor = roomEditor(protocols, () => model);
 
   /** Null while the records are read. They are read again if a class releases them. */
   let records = $state.raw<readonly (NightConduct | null)[] | null>(null);
@@ -65,34 +65,34 @@
       </g>
       <path d="M-200 0V-22Q-160 -44 -110 -16T0 -6T110 -18T200 -26V0Z" />
     </svg>
-    <h2 id={uid}>{march === null ? m.campaign_over() : m.march_over()}</h2>
+    <h2 class="heading-3" id={uid}>{march === null ? m.campaign_over() : m.march_over()}</h2>
     {#if isJudged}
       <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
-      <p class="rank">{rank.title}</p>
+      <p class="rank heading-5">{rank.title}</p>
       {#if march !== null}<p class="heading-4">
           {m.march_total({ ...march, time: formatGameTime(march.length) })}
         </p>{/if}
-      {#if isBest && campaign.best?.improved}<p class="best">{m.march_best_new()}</p>{/if}
+      {#if isBest && campaign.best?.improved}<p class="best heading-4">{m.march_best_new()}</p>{/if}
     {:else}<p role="status">{m.judging_short()}</p>{/if}
   </header>
-  <div class="body stack-3">
+  <div class="stack-3 pad-4">
     <NightTrack {model} {view} {campaign} />
     {#if !isBest}<BestMarch best={campaign.best} />{/if}
     {#if isJudged}
       <ul aria-label={m.campaign_honours()} aria-busy={records === null}>
         {#each honoursOf(campaign.nights, records ?? []) as { member, name, place, title, reason }, i (member)}
-          <li class="ruled" style:--turn={i + 2}>
+          <li class="ruled row-2" style:--turn={i + 2}>
             <PlaceBadge {place} />
             <div>
               <p class="heading-3">
-                <PersonName {name} />{#if records !== null}&nbsp;· <span class="honour">{title}</span>{/if}
+                <PersonName {name} />{#if records !== null}&nbsp;· <span>{title}</span>{/if}
               </p>
               <p class="muted small">{records === null ? m.judging_short() : reason}</p>
             </div>
           </li>
         {/each}
       </ul>
-      <p class="again item-title">
+      <p class="heading-3">
         {rank.next === null ? m.campaign_again_perfect() : m.campaign_again({ count: rank.next - stars })}
       </p>
     {/if}
@@ -156,20 +156,15 @@
       transform: rotate(-40deg) scale(0.1);
     }
   }
-  h2 {
-    font: var(--text-3) / 1.3 var(--font-body);
-  }
   .total {
     color: var(--lantern);
-    font: 700 3.75rem / 1.1 var(--font-display);
-    font-variant-numeric: lining-nums;
+    font: 600 calc(2 * var(--text-6)) / 1.1 var(--font-display);
     animation: stamp var(--t-mark) var(--ease);
   }
   small {
     font-size: var(--text-5);
   }
   .rank {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
     animation: stamp var(--t-mark) var(--ease) var(--t-mark) backwards;
   }
   .best {
@@ -177,7 +172,6 @@
     padding: 0 var(--s-3);
     border: 3px double;
     color: var(--lantern);
-    font: 700 var(--text-4) / 1.4 var(--font-display);
     transform: rotate(-4deg);
     animation: stamp var(--t-mark) var(--ease) calc(2 * var(--t-mark)) backwards;
   }
@@ -187,25 +181,12 @@
       transform: scale(1.8);
     }
   }
-  .body {
-    padding: var(--s-2) var(--s-3) var(--s-3);
-  }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--s-3);
     animation: appear var(--t-seal) var(--ease) calc(var(--turn) * var(--t-seal)) backwards;
-  }
-  li div {
-    min-width: 0;
   }
   @keyframes appear {
     from {
       opacity: 0;
     }
-  }
-  .again {
-    text-align: center;
-    text-wrap: balance;
   }
 </style>

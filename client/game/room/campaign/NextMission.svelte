@@ -1,6 +1,10 @@
 <script lang="ts">
   import type { MissionView, RoomView } from '../../../../shared/wire/room-view.ts';
-  import BetweenNights from './BetweenNights.svelte';
+  import BestMarch from '../BestMarch.svelte';
+  import NightTrack from '../NightTrack.svelte';
+  import ComingNight from './ComingNight.svelte';
+  import Company from './Company.svelte';
+  import { STARS_A_NIGHT, totalStars } from './score.ts';
   import Finale from './Finale.svelte';
   import PinnedBar from '../PinnedBar.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -39,5 +43,15 @@
 {:else if campaign.night === campaign.length}
   <Finale {model} {view} {campaign} {seconds} />
 {:else}
-  <BetweenNights {model} {view} {campaign} {seconds} />
+  <section class="card stack-2 pad-4" aria-label={m.campaign_between()}>
+    <ComingNight {model} {view} {campaign} {seconds} />
+    <Company {model} {view} {campaign} />
+    <div class="stack-2 ruled">
+      <h3 class="heading-3">
+        {m.campaign_so_far({ stars: totalStars(campaign.nights), most: STARS_A_NIGHT * campaign.nights.length })}
+      </h3>
+      <NightTrack {model} {view} {campaign} />
+      <BestMarch best={campaign.best} />
+    </div>
+  </section>
 {/if}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
   import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -9,7 +8,7 @@
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
-  import { SettingsEditor, settledRoom } from '../settings/settings-editor.svelte.ts';
+  import { roomEditor } from '../settings/settings-editor.svelte.ts';
   import TableFields from '../settings/TableFields.svelte';
   import { mayTakeSeat } from '../lobby/free-seats.ts';
   import { listed } from '../../../ui/words/text.ts';
@@ -28,7 +27,7 @@
   let { model, view, campaign, seconds, unseen }: Props = $props();
 
   const cast = castHere();
-  const editor = new SettingsEditor(playableProtocols(), settledRoom(untrack(() => model)));
+  const editor = roomEditor(playableProtocols(), () => model);
 
   const people = $derived(peopleIn(view));
   const isSolo = $derived(isAlone(view.code) || people.length === 1);
@@ -66,7 +65,6 @@
     {#if leads}
       <button
         class="button"
-        class:ready={isRepeat}
         aria-pressed={isSolo ? null : isRepeat}
         onclick={(event) => send(event, { type: 'ready', on: !isRepeat, again: true })}
       >
@@ -79,16 +77,10 @@
       <button
         class="button main-button"
         class:primary={!isReady}
-        class:ready={isReady}
         aria-pressed={isSolo || preview ? null : isReady}
         onclick={(event) => (preview ? preview.show() : send(event, { type: 'ready', on: !isReady }))}
       >
         <Icon name={isReady ? 'check' : preview ? 'down' : 'play'} />{label}
-        {#if !isSolo && !preview}
-          <span class="pips" aria-hidden="true">
-            {#each players as { member }, i (member)}<i class:lit={i < players.length - awaited.length}></i>{/each}
-          </span>
-        {/if}
       </button>
     {:else if mayTakeSeat(cast.outline, view)}
       <button class="button primary main-button" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
@@ -109,8 +101,8 @@
     {/if}
   </div>
   {#if !isSolo || seconds !== null}
-    <div class="waiting muted" class:many={people.length > 3}>
-      <p class="breaks" role="status">
+    <div class="waiting row-2" class:many={people.length > 3}>
+      <p class="muted breaks" role="status">
         {#if campaign.ready.length === 0 && seconds === null}{m.campaign_when_ready()}
         {:else if others.length > 0}
           {m.campaign_waiting({ names: listed(names) })}
@@ -122,17 +114,15 @@
 </div>
 
 <style>
-  .acts,
-  .waiting {
+  .acts {
     display: flex;
-    justify-content: space-between;
     gap: var(--s-2);
   }
   .watching {
     flex-wrap: wrap;
   }
   .waiting {
-    align-items: center;
+    justify-content: space-between;
     min-height: 1.75rem;
   }
   /* Two lines, so that the button stays in place as the list of names shrinks. */
@@ -143,32 +133,10 @@
   .many p {
     line-height: inherit;
   }
-  .pips {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px;
-  }
-  .pips i {
-    width: 0.6rem;
-    height: 0.6rem;
-    border: 1px solid;
-    border-radius: var(--r-round);
-  }
-  .pips .lit {
-    background: currentcolor;
-  }
   .main-button {
     flex: 1;
   }
-  .ready,
-  .ready:hover {
-    border-color: var(--army-3);
-    background: var(--army-3-soft);
-    color: var(--army-3);
-  }
   b {
     flex: none;
-    color: var(--ink);
-    font-variant-numeric: lining-nums tabular-nums;
   }
 </style>

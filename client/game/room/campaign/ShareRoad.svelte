@@ -14,29 +14,20 @@
 </script>
 
 <div class="stack-1 ruled">
-  <div class="wrap-2">
+  <div class="spread wrap-2">
     <b class="heading-4">{m.march_road_code({ road })}</b>
     <button class="button" onclick={() => void copying.share(address, () => field)}>
       <Icon name={canShare() ? 'share' : 'copy'} />{m.march_road_share()}
     </button>
   </div>
-  {#if copying.done !== null}<input bind:this={field} readonly value={address} aria-label={m.march_road_link()} />{/if}
+  {#if copying.done !== null}<input
+      class="link-text"
+      bind:this={field}
+      readonly
+      value={address}
+      aria-label={m.march_road_link()}
+    />{/if}
   <p class="small no-gap" role="status">
     {#if copying.done === 'yes'}{m.march_road_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
   </p>
 </div>
-
-<style>
-  .wrap-2 {
-    align-items: center;
-    justify-content: space-between;
-  }
-  input {
-    width: 100%;
-    min-height: 2.75rem;
-    padding: 0 var(--s-2);
-    border: 1px solid var(--line);
-    background: var(--sunk);
-    color: inherit;
-  }
-</style>

@@ -28,7 +28,7 @@
 </script>
 
 <div class="plate" class:share>
-  <p class="label">{m.room_code()}</p>
+  <p>{m.room_code()}</p>
   <!-- Read out letter by letter, not as a word. -->
   <svelte:element
     this={`h${level}`}
@@ -41,7 +41,7 @@
   {#if share}
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
     <div class="link">
-      <input bind:this={link} readonly value={address} aria-label={m.room_link()} />
+      <input class="link-text" bind:this={link} readonly value={address} aria-label={m.room_link()} />
       <button
         class="button square"
         aria-label={action}
@@ -53,7 +53,7 @@
     </div>
     {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}
     {#if lan !== null && isOwnMachine(host)}<p class="small below">{m.room_only_here()}</p>{/if}
-    <p class="said small below no-gap" role="status">
+    <p class="small below no-gap" role="status">
       {#if copying.done === 'yes'}{m.room_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
     </p>
   {/if}
@@ -61,6 +61,7 @@
 
 <style>
   .plate {
+    --focus: var(--lantern);
     container-type: inline-size;
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
@@ -68,26 +69,19 @@
     border-radius: var(--r-paper);
     background: var(--valley);
     color: var(--on-valley);
-    box-shadow: var(--lift-1);
   }
   .plate > * {
     grid-column: 1;
   }
-  .label {
-    font: var(--text-3) / 1.2 var(--font-body);
-    color: var(--on-valley-2);
-  }
   .room-code {
-    font: 700 2.5rem / 1.1 var(--font-display);
+    font: 600 var(--text-6) / 1.1 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
-    font-size: min(4.5rem, 15cqi);
-    font-variant-numeric: lining-nums;
+    font-size: 15cqi;
     letter-spacing: 0.04em;
     color: var(--lantern);
     white-space: nowrap;
   }
   .share .room-code {
-    font-size: 1.75rem;
     font-size: 10cqi;
   }
   .plate > .qr {
@@ -111,30 +105,15 @@
   input {
     flex: 1;
     width: 0;
-    min-width: 0;
-    min-height: var(--touch);
-    padding: 0 var(--s-3);
-    border: 1px solid var(--valley-line);
-    border-radius: var(--r-control);
     background: var(--valley-deep);
-    color: var(--on-valley);
     text-overflow: ellipsis;
   }
-  .said {
-    color: var(--on-valley-2);
-  }
-  .plate :focus-visible {
-    outline-color: var(--lantern);
-  }
-  @media (max-width: 1000px) {
+  @media not all and (min-width: 62rem) {
     .share {
       padding: var(--s-2) var(--s-2) var(--s-2) var(--s-3);
     }
-    .share .label {
-      font-size: var(--text-2);
-    }
     .share .room-code {
-      font-size: min(2.75rem, 10cqi);
+      font-size: min(3em, 10cqi);
     }
     .plate > .qr {
       width: 6.25rem;

@@ -137,26 +137,26 @@
     {#if backoff.again === null}
       <p class="muted waiting-note" role="status">{words.looking(shown)}</p>
     {:else}
-      <section><JoinRetryNotice again={backoff.again} /></section>
+      <section class="page-body narrow"><JoinRetryNotice again={backoff.again} /></section>
     {/if}
   {:else if card?.rehearsal === 'ended'}
     <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if looked.ok}
-    <section class="stack-4">
+    <section class="page-body narrow stack-4">
       {#if 'room' in looked}
         <CodePlate {code} />
-        <p class="state">{roomWords(looked.room)}</p>
+        <p class="heading-4">{roomWords(looked.room)}</p>
       {:else}
         {@const { locked, rehearsal } = looked.class}
         <!-- Read out letter by letter, not as a word. -->
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
         {#if card?.homework && !card.expectsStudents}{@render homework?.(card.homework)}{/if}
-        {#if rehearsal !== undefined}<p class="state">{m.rehearsal_join()}</p>{/if}
-        {#if locked || rehearsal === undefined}<p class="state">{locked ? lockedWords() : m.class_open()}</p>{/if}
+        {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
+        {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}
         {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
       {/if}
-      <form class="slip stack-3" novalidate aria-label={words.form()} onsubmit={submit}>
+      <form class="slip stack-3 pad-4" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
           id="name"
           label={m.join_name()}
@@ -203,21 +203,3 @@
     </RoomNote>
   {/if}
 </Page>
-
-<style>
-  section {
-    max-width: 30rem;
-    margin: 0 auto;
-    padding: var(--s-5) var(--s-4);
-  }
-  form {
-    padding: 1rem 1.1rem 1.15rem;
-  }
-  .button,
-  section > :global(.button) {
-    min-height: 3rem;
-  }
-  .state {
-    font: 600 var(--text-4) / 1.35 var(--font-display);
-  }
-</style>

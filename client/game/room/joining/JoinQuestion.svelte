@@ -25,7 +25,7 @@
 
 {#if question !== null}
   {@const { code, names, only } = question}
-  <div class="question stack-2 full-row">
+  <div class="callout stack-2 full-row">
     <div id="way-back" role="status">
       {#if status !== undefined}
         {@render status()}
@@ -62,16 +62,3 @@
     {/if}
   </div>
 {/if}
-
-<style>
-  .question {
-    padding: var(--s-3);
-    border-radius: 3px;
-    background: var(--away-soft);
-    color: var(--ink);
-    line-height: 1.4;
-  }
-  button {
-    white-space: normal;
-  }
-</style>

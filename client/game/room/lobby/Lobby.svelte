@@ -37,14 +37,14 @@
   const isGuest = $derived(view.class === null && !view.you.host);
 </script>
 
-<div class="lobby page-body">
-  <div class="plate">
+<div class="lobby page-body stack-2">
+  <div>
     {#if seated}<SeatedHere {view} {number} />
     {:else if isGuest}<YourSeat {view} />
     {:else if isAlone(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
     {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
   </div>
-  <div class="desk stack-3">
+  <div class="stack-3">
     {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
     {#if view.you.host}<HostDesk {model} {view} main={false} />{:else if isGuest}<WaitingFor {model} {view} />{/if}
     {#if view.campaign !== null}
@@ -65,7 +65,7 @@
     {/if}
     <WatcherList {model} {view} />
   </section>
-  <div class="more stack-2">
+  <div class="stack-2 full-row">
     {#if view.lesson === null}
       <Fold heading={m.lobby_rules()} beside={cast.title()} level={2}>
         <div class="stack-2">
@@ -89,33 +89,21 @@
 
 <style>
   .lobby {
-    display: grid;
-    grid-template: 'plate seats' auto 'desk seats' 1fr 'more more' auto / minmax(0, 28rem) minmax(0, 1fr);
-    gap: var(--s-5) var(--s-6);
-    align-items: start;
-    max-width: 76rem;
+    grid-template-columns: minmax(0, 1fr);
   }
-  .plate {
-    grid-area: plate;
-  }
-  section {
-    grid-area: seats;
-  }
-  .desk {
-    grid-area: desk;
-  }
-  .more {
-    grid-area: more;
-  }
-  @media (max-width: 1000px) {
+  @media (min-width: 62rem) {
     .lobby {
-      grid-template: 'plate' auto 'desk' auto 'seats' auto 'more' auto / minmax(0, 1fr);
-      gap: var(--s-2);
-      max-width: 40rem;
-      padding-top: var(--s-2);
+      grid-template: auto 1fr auto / minmax(0, 28rem) minmax(0, 1fr);
+      gap: var(--s-5) var(--s-6);
+      align-items: start;
     }
-    .more {
-      margin-top: var(--s-3);
+    section {
+      grid-area: 1 / 2 / span 2;
+    }
+  }
+  @media (max-width: 36rem) {
+    .lobby {
+      padding-top: var(--s-2);
     }
   }
 </style>

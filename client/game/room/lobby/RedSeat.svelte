@@ -24,8 +24,8 @@
       <b class="title">{m.lobby_red()}</b>
       {#if red === null}<span class="invite" aria-hidden="true">{m.lobby_sit()}</span>
       {:else}
-        <b class="name" data-cuts><PersonName name={red.name} /></b>
-        {#if yours}<b class="chip you">{m.lobby_you()}</b>{/if}
+        <b class="one-line" data-cuts><PersonName name={red.name} /></b>
+        {#if yours}<b class="chip">{m.lobby_you()}</b>{/if}
         {#if !red.here}<span class="chip soft-away">{m.lobby_away()}</span>{/if}
       {/if}
     </p>
@@ -35,7 +35,7 @@
   </div>
   {#if red === null}
     <button
-      class="bare-button sit"
+      class="bare-button cover-button"
       aria-label={m.lobby_sit_on({ who: m.lobby_red_seat() })}
       aria-describedby={uid}
       onclick={() => void model.arrange({ type: 'command' })}
@@ -66,37 +66,24 @@
   .title {
     color: var(--red-on-valley);
   }
-  .name {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .invite {
     text-decoration: underline dotted;
     text-underline-offset: 3px;
   }
   .chip {
-    min-height: 1.2rem;
-    padding: 0 0.35rem;
+    color: var(--ink);
     font-family: var(--font-body);
     text-shadow: none;
-  }
-  .you {
-    background: var(--on-valley);
-    color: var(--valley);
   }
   .goal {
     color: var(--on-valley-2);
     line-height: 1.25;
   }
   /* It covers the red camp too. */
-  .sit {
-    position: absolute;
+  .cover-button {
+    --shade: rgb(255 255 255 / 0.08);
     inset: -0.25rem 0 -0.25rem -4.5rem;
     width: calc(100% + 4.5rem);
-    border-radius: var(--r-control);
-  }
-  .sit:hover {
-    background: rgb(255 255 255 / 0.08);
   }
   .red :global(.plain) {
     flex: none;

@@ -51,7 +51,7 @@
     </div>
     {@render row(layout.near)}
   </div>
-  <div class="sum">
+  <div class="sum row-2">
     <p class="muted small" role="status">
       {#if playing || (view.class !== null && bots > 0)}{m.lobby_bots_play({ bots, seats: view.seats.length })}
       {:else if bots > 0}{m.lobby_bots_fill()}
@@ -63,7 +63,7 @@
       </button>
     {:else if yourPlace !== null && view.class === null}
       <button
-        class="button plain stand small"
+        class="button plain"
         aria-label={m.lobby_stand_from({ who: yourPlace })}
         onclick={() => void model.arrange({ type: 'stand' })}
       >
@@ -105,26 +105,18 @@
     forced-color-adjust: none;
   }
   .sum {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--s-2);
     min-height: var(--touch);
   }
   .sum .button {
     flex: none;
   }
-  .stand {
-    padding: 0 var(--s-2);
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
-  @media (max-width: 500px) {
+  @media (max-width: 36rem) {
     .camps {
       --face: 2.125rem;
     }
   }
-  @media (min-width: 1001px) {
+  @media (min-width: 62rem) {
     .camps:not(.crowded) {
       --face: 4.5rem;
       --name: var(--text-5);

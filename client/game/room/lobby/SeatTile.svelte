@@ -56,7 +56,7 @@
   {/each}
   {#if maySit}
     <button
-      class="bare-button sit"
+      class="bare-button cover-button"
       aria-label={m.lobby_sit_on({ who })}
       onclick={() => void model.arrange({ type: 'sit', seat })}
     ></button>
@@ -135,15 +135,6 @@
   .partner {
     max-width: 100%;
   }
-  .sit {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    border-radius: var(--r-control);
-  }
-  .sit:hover {
-    background: var(--shade);
-  }
   .remove {
     position: absolute;
     top: 0;
@@ -165,7 +156,7 @@
     white-space: nowrap;
     transform: translateX(-50%);
   }
-  @media (max-width: 700px) {
+  @media (max-width: 36rem) {
     .term {
       display: none;
     }

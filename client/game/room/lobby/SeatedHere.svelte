@@ -17,8 +17,10 @@
 </script>
 
 <div class="card stack-2 pad-4">
-  {#if number === null}<p class="eyebrow">{m.class_your_place()}</p>{:else}<h1>{m.desk_room({ number })}</h1>{/if}
-  <p class="place line-2">
+  {#if number === null}<p class="eyebrow">{m.class_your_place()}</p>{:else}<h1 class="heading-6">
+      {m.desk_room({ number })}
+    </h1>{/if}
+  <p class="heading-6 line-2">
     {#if seat !== null}
       <SeatName who={seat} />
       {#if role === 'partner'}<span class="chip">{m.class_place_partner()}</span>{/if}
@@ -30,12 +32,3 @@
       {#if view.phase !== 'over'}{m.class_next_first()}{:else if more}{m.class_next_round()}{:else}{m.class_next_none()}{/if}
     </p>{/if}
 </div>
-
-<style>
-  h1 {
-    font: 700 3rem / 1.1 var(--font-display);
-  }
-  .place {
-    font: 700 var(--text-6) / 1.3 var(--font-display);
-  }
-</style>

@@ -8,21 +8,15 @@
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 </script>
 
-<div class="waiting">
-  <p class="item-title breaks">
+<div class="spread wrap-2">
+  <p class="heading-3 breaks">
     {view.hostGone ? m.lobby_waiting_host() : m.lobby_waiting({ name: hostName(view) ?? m.room_nameless() })}
   </p>
   <LeaveButton {model} code={view.code} />
 </div>
 
 <style>
-  .waiting {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--s-3);
-  }
-  .waiting :global(.button) {
-    flex: none;
+  p {
+    flex: 1;
   }
 </style>

@@ -12,9 +12,9 @@
 {#if view.watchers.length > 0}
   <section class="wrap-0-3" aria-labelledby="watchers-heading">
     <h3 class="eyebrow tap-line" id="watchers-heading">{m.lobby_watchers()}</h3>
-    <ul>
+    <ul class="wrap-0-3">
       {#each view.watchers as { member, name, here } (member)}
-        <li class="line-1-2">
+        <li class="option">
           <Icon name={here ? 'eye' : 'away'} /><PersonName {name} />
           {#if member === view.you.member}<b class="chip">{m.lobby_you()}</b>{/if}
           {#if member === view.host}<span class="chip"><Icon name="host" />{m.lobby_is_host()}</span>{/if}
@@ -29,16 +29,3 @@
     </ul>
   </section>
 {/if}
-
-<style>
-  ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--s-4);
-    min-width: 0;
-  }
-  li {
-    min-width: 0;
-    min-height: var(--touch);
-  }
-</style>

@@ -49,7 +49,7 @@
   .dawn {
     background: var(--chosen-soft);
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     p {
       padding: var(--s-1) var(--notice-inset, var(--s-4));
     }

@@ -1,17 +1,16 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import Notice from './Notice.svelte';
-  import { settledRoom, SettingsEditor } from '../settings/settings-editor.svelte.ts';
+  import { roomEditor } from '../settings/settings-editor.svelte.ts';
 
   /** Tells the host that a program couldn't play the room's game, and offers the game that every program knows. */
   let { model, playing }: { model: RoomModel; playing: boolean } = $props();
 
   const protocols = playableProtocols();
-  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const editor = roomEditor(protocols, () => model);
 
   let isDismissed = $state(false);
 </script>

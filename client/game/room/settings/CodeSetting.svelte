@@ -25,7 +25,7 @@
   }
 </script>
 
-<div class="stack-1">
+<div class="stack-1 readable">
   <TextField
     {id}
     label={labelWords(label) ?? label}
@@ -39,9 +39,3 @@
   />
   <p class="small quiet" id="{id}-hint">{labelWords(label, 'hint')}</p>
 </div>
-
-<style>
-  div {
-    max-width: 28rem;
-  }
-</style>

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { campaignOutline, subjectOf } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { RoomView } from '../../../../shared/wire/room-view.ts';
@@ -9,14 +8,14 @@
   import { playableProtocols } from '../../../protocol.ts';
   import { scenePremise, sceneTitle } from '../../../ui/words/story.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
-  import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
+  import { roomEditor } from './settings-editor.svelte.ts';
 
   /** What the room plays next. The host chooses, and everyone else sees the choice. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   const uid = $props.id();
   const protocols = playableProtocols();
-  const editor = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const editor = roomEditor(protocols, () => model);
 
   const { outline, cast } = $derived(subjectOf(protocols, view));
   const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));
@@ -67,15 +66,13 @@
     </fieldset>
   {/if}
   {#if view.story !== null && view.you.host}
-    <div class="scenes">
-      <Choice
-        inline
-        legend={m.lobby_scene()}
-        options={outline.story?.scenes.map((scene) => [scene, sceneTitle(scene)] as const) ?? []}
-        value={view.story}
-        onchange={(scene: string) => editor.chooseScene(scene)}
-      />
-    </div>
+    <Choice
+      inline
+      legend={m.lobby_scene()}
+      options={outline.story?.scenes.map((scene) => [scene, sceneTitle(scene)] as const) ?? []}
+      value={view.story}
+      onchange={(scene: string) => editor.chooseScene(scene)}
+    />
   {/if}
   <p class="about muted" aria-live="polite">
     {#if !view.you.host && chosen !== null}
@@ -92,7 +89,7 @@
 
 <style>
   .games,
-  .scenes :global(.options) {
+  div > :global(.inline .options) {
     display: grid;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
@@ -100,7 +97,7 @@
   .games {
     gap: var(--s-2);
   }
-  .scenes :global(.tap-line) {
+  div > :global(.inline .tap-line) {
     flex: 1;
     justify-content: center;
     padding: var(--s-1);
@@ -139,7 +136,7 @@
   .about {
     line-height: 1.35;
   }
-  @media (max-width: 1000px) {
+  @media (max-width: 36rem) {
     b {
       font-size: var(--text-2);
     }

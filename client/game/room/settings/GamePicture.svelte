@@ -55,7 +55,7 @@
   .red {
     fill: var(--red-on-valley);
   }
-  @media (max-width: 500px) {
+  @media (max-width: 36rem) {
     svg {
       height: 2.25rem;
     }

@@ -51,7 +51,7 @@
   }
 </script>
 
-<div class="stack-1">
+<div class="stack-2 full-row">
   <label class="bold" for="{uid}-script">{m.lobby_script()}</label>
   <p class="small quiet">{m.lobby_script_hint()}</p>
   <textarea
@@ -72,7 +72,7 @@
       {#each faults as fault, i (i)}<li>{words(fault)}</li>{/each}
     </ul>
   {/if}
-  <p class="apply line-3">
+  <p class="line-3">
     <button class="button" type="button" onclick={apply}>{m.lobby_script_apply()}</button>
     <span role="status">{applied ? m.lobby_script_applied({ count }) : ''}</span>
   </p>
@@ -85,8 +85,5 @@
   }
   [aria-invalid='true'] {
     border-color: var(--violation);
-  }
-  .apply {
-    margin-top: var(--s-1);
   }
 </style>

@@ -2,6 +2,7 @@
   import { COMMON_SETTINGS } from '../../../../shared/engine/room/settings.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
+  import Fold from '../../../ui/parts/Fold.svelte';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
   import type { PageProtocol } from '../../../protocol.ts';
   import ScriptField from './ScriptField.svelte';
@@ -32,7 +33,7 @@
 
 <WithProtocol of={draft.settings} full>
   {#snippet children(protocol: PageProtocol)}{@const { outline, settingsFields: OwnFields } = protocol}
-    <div class="settings">
+    <div class="settings tiles">
       <TableFields
         {outline}
         settings={draft.settings}
@@ -73,44 +74,21 @@
       {@render chance(m.lobby_delayed(), 'delay')}
       {@render chance(m.lobby_copied(), 'copy')}
       {#if OwnFields !== undefined}<OwnFields {draft} />{/if}
-      <details class="full-row">
-        <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
-        <div class="settings">
-          <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => row.advanced === true} />
-          <ScriptField {protocol} {draft} />
-        </div>
-      </details>
+      <div class="full-row">
+        <Fold heading={m.lobby_advanced()} kept>
+          <div class="settings tiles">
+            <TableFields {outline} settings={draft.settings} {onchange} shows={(row) => row.advanced === true} />
+            <ScriptField {protocol} {draft} />
+          </div>
+        </Fold>
+      </div>
     </div>{/snippet}
 </WithProtocol>
 
 <style>
   .settings {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
+    --tile: 18rem;
     gap: var(--s-4) var(--s-5);
     align-items: start;
-    min-width: 0;
-  }
-  .settings .settings > :global(:last-child) {
-    grid-column: 1 / -1;
-  }
-  summary {
-    display: flex;
-    align-items: baseline;
-    gap: var(--s-3);
-    min-height: var(--touch);
-    padding-top: var(--s-2);
-    cursor: pointer;
-  }
-  summary::before {
-    content: '';
-    width: 0.5rem;
-    height: 0.5rem;
-    border: solid currentColor;
-    border-width: 0 2px 2px 0;
-    transform: translateY(-0.15rem) rotate(-45deg);
-  }
-  [open] > summary::before {
-    transform: translateY(-0.15rem) rotate(45deg);
   }
 </style>

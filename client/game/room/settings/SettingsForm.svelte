@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { subjectsAmong } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -9,7 +8,7 @@
   import { awaitsFirstNight } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import { messageFor } from '../../../ui/words/by-id.ts';
-  import { settledRoom, SettingsEditor } from './settings-editor.svelte.ts';
+  import { roomEditor } from './settings-editor.svelte.ts';
   import NightChoice from './NightChoice.svelte';
   import SettingsFields from './SettingsFields.svelte';
   import TableFields from './TableFields.svelte';
@@ -18,8 +17,7 @@
 
   const protocols = playableProtocols();
 
-  // The model of a room stays the same.
-  const draft = new SettingsEditor(protocols, settledRoom(untrack(() => model)));
+  const draft = roomEditor(protocols, () => model);
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);

@@ -46,9 +46,8 @@
         onchange={change}
       />
     {:else if compact}
-      <label class="small muted">
-        <span>{labelWords(row.label)}</span>
-        <select class="select" bind:value={() => value, change}>
+      <label class="row-2 small muted">
+        {labelWords(row.label)}<select class="select" bind:value={() => value, change}>
           {#each optionsOf(row) as [option, words, hint] (words)}<option value={option} title={hint}>
               {words}
             </option>{/each}
@@ -59,23 +58,3 @@
     {/if}
   {/if}
 {/each}
-
-<style>
-  label {
-    position: relative;
-    display: grid;
-  }
-  span {
-    position: absolute;
-    top: 3px;
-    left: var(--s-3);
-    line-height: 1.2;
-    pointer-events: none;
-  }
-  .select {
-    height: 100%;
-    padding-block: 1rem 0;
-    padding-left: calc(var(--s-3) - 1px);
-    color: var(--ink);
-  }
-</style>

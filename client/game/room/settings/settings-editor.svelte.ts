@@ -17,7 +17,7 @@ export interface EditableSettings<Settings = RoomSettings> {
 }
 
 /** The owner of the settings. */
-export interface Settled {
+interface Settled {
   /** The current settings. Null if they are unknown. */
   readonly settings: () => RoomSettings | null;
   /** True while a request is unanswered. */
@@ -25,12 +25,13 @@ export interface Settled {
   readonly settle: (settings: RoomSettings) => void;
 }
 
-export function settledRoom(model: RoomModel): Settled {
-  return {
-    settings: () => model.view?.settings ?? null,
-    waits: () => model.pending.length > 0,
-    settle: (settings) => void model.arrange({ type: 'settle', settings }),
-  };
+/** The editor of a room's own settings. Call it while a component is being created. */
+export function roomEditor(protocols: Outlined, model: () => RoomModel): SettingsEditor {
+  return new SettingsEditor(protocols, {
+    settings: () => model().view?.settings ?? null,
+    waits: () => model().pending.length > 0,
+    settle: (settings) => void model().arrange({ type: 'settle', settings }),
+  });
 }
 
 export class SettingsEditor implements EditableSettings {

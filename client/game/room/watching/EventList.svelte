@@ -30,15 +30,15 @@
   <h2 class="heading-5" id="events-heading">{m.watch_events()}</h2>
   <ol reversed>
     {#each worded.toReversed() as { seq, at, words, broken, chosen } (seq)}
-      <li class="stack-2" class:chosen>
-        <span class="at small quiet">{formatGameTime(at)}</span>
-        <p class="capital">
+      <li class="item-line ruled" class:chosen>
+        <span class="quiet">{formatGameTime(at)}</span>
+        <p class="line-1-2 breaks">
           {words}
           {#if chosen}
-            <b class="mark"><svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen()}</b>
+            <b class="row-2"><svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen()}</b>
           {/if}
           {#each broken as rule (rule)}
-            <span class="mark">
+            <span class="mark row-2 bold">
               <RuleMark {rule} severity={severityOf(rule)} />{m.rule_broken({
                 name: ruleWords(rule),
               })}
@@ -47,7 +47,7 @@
         </p>
       </li>
     {:else}
-      <li class="quiet stack-2">{m.watch_events_none()}</li>
+      <li class="quiet">{m.watch_events_none()}</li>
     {/each}
   </ol>
   {#if more}
@@ -59,32 +59,8 @@
   section {
     align-content: start;
   }
-  li {
-    grid-template-columns: 3rem minmax(0, 1fr);
-    align-items: baseline;
-    padding: var(--s-2) var(--s-2);
-    border-top: 1px solid var(--edge);
-  }
-  li.quiet {
-    display: block;
-  }
   li.chosen {
     background: var(--chosen-soft);
-  }
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-1) var(--s-3);
-    overflow-wrap: anywhere;
-  }
-  .at {
-    font-variant-numeric: tabular-nums;
-  }
-  .mark {
-    display: inline-flex;
-    align-items: center;
-    gap: var(--s-1);
-    font-weight: 600;
   }
   .mark :global(svg[role='img']) {
     width: 2.1rem;

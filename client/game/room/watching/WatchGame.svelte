@@ -146,7 +146,7 @@
 
 {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
 {#if goal === null}
-  <div class="watch" class:within>
+  <div class="watch page-body" class:within>
     <div class="boards stack-4">
       {#if statePart?.Table}<statePart.Table {watch} {pinned} />{/if}
       {@render board()}
@@ -170,14 +170,13 @@
     grid-template: auto 1fr / minmax(0, 2.4fr) minmax(0, 1fr);
     gap: var(--s-4) var(--s-5);
     align-items: start;
-    max-width: 100rem;
-    margin: 0 auto;
     padding: var(--s-2) var(--s-5) var(--s-4);
   }
   .boards {
     grid-template-columns: minmax(0, 1fr);
   }
   .within {
+    max-width: none;
     padding-inline: 0;
   }
   .watch > .panels {

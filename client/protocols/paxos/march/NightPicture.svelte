@@ -175,6 +175,7 @@
     display: block;
     width: 100%;
     background: var(--valley);
+    font-size: var(--text-1);
     forced-color-adjust: none;
   }
   .fort {
@@ -182,8 +183,7 @@
   }
   text {
     fill: var(--on-valley);
-    font: 700 12.5px var(--font-display);
-    font-variant-numeric: lining-nums;
+    font: 600 0.96em var(--font-display);
     text-anchor: middle;
   }
   .ink {
@@ -191,7 +191,7 @@
   }
   .doubt {
     fill: var(--red-on-valley);
-    font-size: 24px;
+    font-size: 1.85em;
   }
   .rim {
     fill: var(--paper);

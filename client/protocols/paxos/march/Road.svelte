@@ -21,8 +21,10 @@
     terse?: boolean;
     /** It fills its container's height, with fewer forts in a row. */
     large?: boolean;
+    /** The keys A to L select the forts. */
+    keyed?: boolean;
   }
-  let { label, tiles, run, selected = null, onselect, opens = false, terse = false, large = false }: Props = $props();
+  let { label, tiles, run, selected = null, onselect, opens, terse, large, keyed }: Props = $props();
 
   /** The skyline behind each fort, in turn. They all meet at one height. */
   const HILLS = ['Q10 1 24 5T60 6', 'Q14 2 30 6T60 6', 'Q20 -2 38 4T60 6', 'Q8 3 16 4Q30 -1 42 5T60 6'];
@@ -30,6 +32,7 @@
   /** The length of a row, once the forts are spread evenly over rows of at most this many. */
   const rowOf = (most: number): number => Math.ceil(tiles.length / Math.ceil(tiles.length / most));
 
+  /** Changes only when the army moves, so that another update doesn't cut its walk short. */
   const passed = $derived(run);
   let passedBefore: number | undefined;
   /** How many forts the army has just walked past. */
@@ -78,7 +81,9 @@
     {#if tile.speech}<span class="speech">{tile.speech}</span>{/if}
   </span>
   <b>{tile.name}</b>
-  {#if !terse}<small>{tile.note}</small>{/if}
+  {#if !terse}<small class="one-line" data-cuts>
+      {tile.icon === 'slip' ? m.march_tile_letters({ count: Number(tile.note) }) : tile.note}
+    </small>{/if}
 {/snippet}
 
 <div
@@ -91,11 +96,12 @@
       {@const classes = ['fort', tile.look, { passed: i < run }]}
       {#if onselect}
         <button
-          class={classes}
+          class={[classes, 'bare-button']}
           type="button"
           data-fort={i + 1}
           aria-label={spoken(tile, i)}
           aria-pressed={opens ? undefined : selected === i + 1}
+          aria-keyshortcuts={keyed ? String.fromCodePoint(65 + i) : undefined}
           tabindex={(selected ?? 1) === i + 1 ? 0 : -1}
           bind:this={buttons[i]}
           onclick={() => onselect(i + 1)}
@@ -120,6 +126,7 @@
     overflow: clip;
     background: var(--sunk);
     color: var(--ink-2);
+    font-size: var(--text-2);
   }
   .terse {
     --note: 0rem;
@@ -138,14 +145,14 @@
     --row: 2.75rem;
     --track: 2px;
     --name: 0.9375rem;
-    font-size: 0.75rem;
+    font-size: 0.8em;
   }
   :where(.many:not(.terse)) .forts {
     --row: 3.375rem;
   }
   @container (max-width: 18rem) {
     .forts {
-      font-size: 0.7rem;
+      font-size: 0.75em;
     }
   }
   @container (min-width: 42rem) {
@@ -153,7 +160,7 @@
       --columns: var(--wide);
     }
   }
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     @container (min-width: 42rem) {
       .road .forts {
         --row: 4rem;
@@ -182,17 +189,12 @@
     align-items: stretch;
     min-width: 0;
     padding: calc(var(--track) - 2px) 0 0;
-    border: 0;
-    background: none;
-    color: inherit;
-    font-size: inherit;
     text-align: center;
     white-space: nowrap;
   }
   button {
     border-radius: var(--r-control);
     outline-offset: -3px;
-    cursor: pointer;
   }
   @media (hover: hover) {
     button:hover {

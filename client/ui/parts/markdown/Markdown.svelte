@@ -14,8 +14,10 @@
     rich?: boolean | undefined;
     /** A phrase, in which "> 3" or "1. Prepare" begins no block. */
     inline?: boolean;
+    /** A file whose lines were wrapped for an editor, so that a line break is only a space. */
+    reflows?: boolean;
   }
-  let { text, rich = false, inline = false }: Props = $props();
+  let { text, rich = false, inline = false, reflows = false }: Props = $props();
 </script>
 
 {#snippet show(nodes: readonly MarkdownNode[])}
@@ -31,7 +33,9 @@
     {:else if node.tag === 'table' || node.tag === 'pre'}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
       <div class="wide" tabindex="0" role="group" aria-label={node.tag === 'pre' ? m.slides_code() : m.slides_table()}>
-        <svelte:element this={node.tag}>{@render show(node.children)}</svelte:element>
+        <svelte:element this={node.tag} translate={node.tag === 'pre' ? 'no' : undefined}>
+          {@render show(node.children)}
+        </svelte:element>
       </div>
     {:else}
       <svelte:element this={node.tag} {...node.attributes}>{@render show(node.children)}</svelte:element>
@@ -40,7 +44,7 @@
 {/snippet}
 
 <svelte:element this={inline ? 'span' : 'div'} class="markdown">
-  {@render show(readMarkdown(text, { rich, inline }))}
+  {@render show(readMarkdown(text, { rich, inline, reflows }))}
 </svelte:element>
 
 <style>

@@ -101,9 +101,9 @@ function nodesOf(tokens: readonly Token[], titleDepth: number, rich: boolean): M
 }
 
 /** The text's highest headings become `h2`, and all others `h3`, so that they fit into the page's outline. */
-export function readMarkdown(text: string, { rich = false, inline = false } = {}): MarkdownNode[] {
+export function readMarkdown(text: string, { rich = false, inline = false, reflows = false } = {}): MarkdownNode[] {
   try {
-    const tokens = tokensOf(text, inline);
+    const tokens = tokensOf(text, inline, !reflows);
     const depths = (tokens as readonly MarkedToken[]).flatMap((token) => (token.type === 'heading' ? token.depth : []));
     return nodesOf(tokens, Math.min(...depths), rich);
   } catch {

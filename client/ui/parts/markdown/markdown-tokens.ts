@@ -152,7 +152,7 @@ const extensions = {
   childTokens: {},
 };
 
-export function tokensOf(text: string, inline: boolean): readonly Token[] {
-  const lexer = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer(), extensions });
+export function tokensOf(text: string, inline: boolean, breaks: boolean): readonly Token[] {
+  const lexer = new Lexer({ gfm: true, breaks, tokenizer: new SubsetTokenizer(), extensions });
   return inline ? lexer.inlineTokens(text) : lexer.lex(text);
 }

@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
-const signOutLink = () => screen.queryByRole('link', { name: 'Sign out of the campus account' })?.getAttribute('href');
+const signOutLink = () => screen.queryByRole('link', { name: 'Sign out of campus account' })?.getAttribute('href');
 
 /** Answers the request on the newest connection, and returns it. */
 async function answer(name, reply) {

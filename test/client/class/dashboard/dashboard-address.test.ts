@@ -73,8 +73,8 @@ test('a server that cannot write, and no connection, are said', async () => {
 test('rooms that cannot be read are said, by their numbers', async () => {
   await enter();
   for (const [unreadable, words] of [
-    [['R00M02'], /^Room 2 can’t be loaded/],
-    [['R00M01', 'R00M02'], /^Rooms 1 and 2 can’t be loaded/],
+    [['R00M02'], /^The record of room 2 is damaged/],
+    [['R00M01', 'R00M02'], /^The records of rooms 1 and 2 are damaged/],
   ] as const) {
     line.send('class', { ...EMPTY, rooms: ['R00M01', 'R00M02'], unreadable });
     await line.flush();

@@ -156,7 +156,7 @@ test('a browser leads back to the classes that it opened, the latest first, and 
 
 test('the page of all desks lists them, and gets one back that this browser does not lead', async () => {
   render(DesksPage);
-  expect(screen.getByText(/You haven’t run any classes from this browser yet/)).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'Start a class' })).toBeTruthy();
   cleanup();
   rememberOwnClass({ code: CODE, token: TOKEN });
   render(DesksPage);

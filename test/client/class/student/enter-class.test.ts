@@ -117,7 +117,7 @@ test('where many come at once it says so calmly, and lets one in by itself, with
     .take('look')
     .answer(refused('too-many', { seconds: 2 }));
   await flush();
-  expect(screen.getByText(/Lots of people are joining/)).toBeTruthy();
+  expect(screen.getByText(/Many people are joining/)).toBeTruthy();
   await vi.advanceTimersByTimeAsync(10_000);
   line().open();
   await settled();
@@ -131,7 +131,7 @@ test('where many come at once it says so calmly, and lets one in by itself, with
     say(answer ?? { ok: true, code: CODE, token: request.token });
     await flush();
     if (answer === null) break;
-    expect(screen.getByText(/you’ll be let in automatically/)).toBeTruthy();
+    expect(screen.getByText(/to be let in/)).toBeTruthy();
     expect(screen.getByRole('timer').textContent).toMatch(/3\d s/);
     expect(screen.queryByText(/Too many/)).toBeNull();
     expect(screen.queryByRole('alert')).toBeNull();
@@ -160,7 +160,7 @@ test('whoever has lost their place asks for it with one press, and comes in by i
   const first = await claim(false);
   first.answer({ ok: true, in: false });
   await flush();
-  expect(screen.getByText(/It will update as soon as you’re let in/)).toBeTruthy();
+  expect(screen.getByText(/Keep this page open/)).toBeTruthy();
   // Nothing else is to be done, and nothing was wrong.
   expect(screen.queryByRole('alert')).toBeNull();
   expect(screen.queryByRole('button', { name: 'Join class' })).toBeNull();

@@ -162,7 +162,7 @@ describe('the red table', () => {
 
   test('a messenger that has been tapped can be captured, held, slowed down and copied, and nothing else', async () => {
     open();
-    expect(screen.getByText(/can’t alter or forge a letter/)).toBeTruthy();
+    expect(screen.getByText(/can’t read, alter or forge letters/)).toBeTruthy();
     await take(departed('L1', 'P1', 'A2'));
     const stamps = [...document.querySelectorAll('.stamp')];
     expect(stamps.map((stamp) => stamp.textContent.trim())).toEqual(['Capture', 'Hold', 'Delay 10 s', 'Copy']);
@@ -308,7 +308,7 @@ describe('the red table', () => {
       await take(caught('L3'));
       await press(way);
       expect(ordered).toEqual([]);
-      expect(screen.getByText(/no captures left/)).toBeTruthy();
+      expect(screen.getByText(/No captures left/)).toBeTruthy();
     });
 
     test('a tap that comes too late is explained at the near edge', async () => {

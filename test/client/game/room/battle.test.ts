@@ -5,10 +5,8 @@ import OtherGames from '../../../../client/game/room/OtherGames.svelte';
 import { settled } from '../../support/desk.ts';
 import { paxos, prepare } from '../../support/seated-game.ts';
 import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
-import { outline as march } from '../../../../shared/protocols/paxos/march/outline.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
-import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import { friendsView } from '../../support/friends.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 
@@ -94,18 +92,6 @@ test.each([
   expect(model.arrange.mock.calls.flat().slice(1)).toEqual(commands);
 });
 
-test('the story starts only once the host has chosen a scene', async () => {
-  const { model, played } = afterBattle('Ada');
-  render(OtherGames, { model, played });
-  await press('Play the story');
-  expect(model.arrange).not.toHaveBeenCalled();
-  await press('Crossing proposals');
-  expect(model.arrange.mock.calls.flat()).toEqual([
-    { type: 'settle', settings: storySettings(outline, 'crossing') },
-    { type: 'start', notice: true },
-  ]);
-});
-
 test('the host can bring the coach back with one press', async () => {
   const settings = battleSettings(outline);
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
@@ -116,14 +102,6 @@ test('the host can bring the coach back with one press', async () => {
     { type: 'settle', settings: { ...settings, keepLevel: true } },
     { type: 'start', swap: true },
   ]);
-});
-
-test('the march is set up but not started, so that everyone sees its first picture', async () => {
-  const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: EXAM });
-  const model = { view, pending: [], arrange: vi.fn() };
-  render(OtherGames, { model, played: EXAM });
-  await press('Try the march, a five-night campaign');
-  expect(model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'settle', settings: campaignSettings(march) });
 });
 
 test('the host is offered the end after a silence, and again some time after dismissing it', async () => {

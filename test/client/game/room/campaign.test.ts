@@ -86,7 +86,7 @@ describe('between nights', () => {
 
   test('says that the first Ready starts a countdown, until one is running', () => {
     afterNight(2, 'Bo');
-    expect(screen.getByRole('status').textContent).toBe('A countdown starts once somebody is ready.');
+    expect(screen.getByRole('status').textContent).toBe('The first Ready starts a countdown.');
     cleanup();
     afterNight(2, 'Bo', {}, counting(2));
     expect(screen.getByRole('status').textContent).toBe('Waiting for you, Ada and Cy');
@@ -248,8 +248,8 @@ describe('honours', () => {
       record({ P1: seat({ deeds: ['gave-up'] }), A1: seat({ deeds: ['accepted'] }), P2: seat({ slip: 'other' }) }),
     ];
     expect(lines(nights, records)).toEqual([
-      'Master planner: Proposed the time that was chosen on one night',
-      'Team player: Gave up their own time for the winning one on one night',
+      'Master planner: Proposed the chosen time on one night',
+      'Team player: Gave up their time for the winning one on one night',
       'Worthy foe: Captured 4 messengers as the red army',
     ]);
   });

@@ -70,6 +70,24 @@ async function enter(view: RoomView) {
 const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 describe('the home page', () => {
+  test('offers the three uses, joining and the course, and leads to the pages that have the rest', () => {
+    render(HomePage);
+    const main = screen.getByRole('main');
+    expect([...main.querySelectorAll('button')].map(({ textContent }) => textContent.trim())).toEqual([
+      'Create room',
+      'Play with bots',
+      'Join',
+      'See a live dashboard',
+    ]);
+    const links = [screen.getByRole('link', { name: 'Past games' }), ...main.querySelectorAll('a')];
+    expect(links.map((link) => link.getAttribute('href'))).toEqual([
+      '/replay',
+      '/course/replicas',
+      '/lessons',
+      '/desk',
+    ]);
+  });
+
   test('Create room asks for a missing name on the spot, and Enter then opens a battle', async () => {
     vi.spyOn(navigation, 'readyRoom').mockReturnValue();
     render(HomePage);

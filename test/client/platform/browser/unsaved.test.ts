@@ -46,7 +46,7 @@ afterEach(() => {
 
 async function download(name: string): Promise<string> {
   render(PageNotices);
-  expect(screen.getByRole('alert').textContent).toContain('couldn’t save your latest changes');
+  expect(screen.getByRole('alert').textContent).toContain('latest changes may be lost');
   await fireEvent.click(screen.getByRole('button', { name }));
   return (await files.at(-1)?.text()) ?? '';
 }

@@ -57,7 +57,7 @@ describe('the switch', () => {
     const fetched = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response('', { status: 404 }));
     render(HeaderBar);
     await tap(toggle());
-    expect((await screen.findByRole('alert')).textContent).toContain('couldn’t be loaded');
+    expect((await screen.findByRole('alert')).textContent).toContain('Couldn’t load');
     expect(m.lobby_officer()).toBe('officer');
 
     fetched.mockResolvedValue(Response.json(saved));

@@ -313,7 +313,7 @@ describe('the page that a link leads to', () => {
   });
 
   test.each([
-    ['bad-link', 'This link is broken', 'Make sure you’ve copied all of it', false],
+    ['bad-link', 'This link is broken', 'Copy all of it', false],
     ['link-expired', 'This link has expired.', 'Ask the sender for a new one.', false],
     ['session-gone', 'This game is no longer stored on the server.', 'downloaded its record', false],
     ['game-on', 'You can’t do that during a game.', 'will work once the game is over', true],

@@ -73,7 +73,7 @@
       <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
       <ul class="mistakes stack-1 small">
         {#each mistakes as { words, isOwn, seqs }, i (i)}
-          <li class="breaks" class:own={isOwn}>
+          <li class="breaks" class:bold={isOwn}>
             {words}{sentenceGap()}{seqs.length > 1 ? m.verdict_repeated({ count: seqs.length }) : ''}
           </li>
         {/each}
@@ -100,8 +100,5 @@
   .mistakes {
     padding-left: var(--s-3);
     border-left: 4px solid var(--violation);
-  }
-  .own {
-    font-weight: 700;
   }
 </style>

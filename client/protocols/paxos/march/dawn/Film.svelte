@@ -61,14 +61,14 @@
         <div class={['suspects', scene]}>
           {#each proposersOf(story.armies) as seat, i (seat)}
             <p class:guilty={scene === 'reveal' && seat === treason.seat} style:--turn={i}>
-              <Badge {seat} /><span data-cuts>{cast.sentence(cast.label(seat))}</span>
+              <Badge {seat} /><span class="one-line" data-cuts>{cast.sentence(cast.label(seat))}</span>
             </p>
           {/each}
         </div>
         {#if scene === 'reveal'}<p class="result heading-4">{treason.result}</p>{/if}
       {:else}
         <i class="sun" style:--risen={run / tiles.length}></i>
-        <p class="score">
+        <p class="score heading-5">
           {#key run}<b>{run}</b>{/key}/{tiles.length}
         </p>
       {/if}
@@ -122,8 +122,6 @@
   }
   .score {
     position: relative;
-    font: 700 var(--text-5) / 1 var(--font-display);
-    font-variant-numeric: lining-nums;
   }
   .score b {
     display: inline-block;
@@ -146,12 +144,6 @@
     border-radius: var(--r-control);
     font-weight: 700;
     transition: all 0.3s var(--ease);
-  }
-  .suspects span {
-    max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .suspects :global(.badge) {
     width: 3.5rem;

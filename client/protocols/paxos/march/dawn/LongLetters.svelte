@@ -14,8 +14,8 @@
 
 {#snippet pile(label: string, count: number, isLong: boolean)}
   <dt>{label}</dt>
-  <dd>
-    <b>{count}</b>
+  <dd class="row-2">
+    <b class="heading-5">{count}</b>
     <span class={['pile', { long: isLong }]} aria-hidden="true">
       {#each { length: Math.min(count, MOST_DRAWN) }, i (i)}
         <svg viewBox="0 0 14 10"><path d="M.5 .5h13v9H.5z" /><path d="M.5 .5l6.5 5l6.5 -5" /></svg>
@@ -54,7 +54,7 @@
         </div>
         {#if story.leaders}<p class="small breaks" aria-hidden="true">{story.leaders}</p>{/if}
       {/if}
-      {#if story.duel}<p class="duel small breaks"><Icon name="duel" />{story.duel}</p>{/if}
+      {#if story.duel}<p class="row-2 small breaks"><Icon name="duel" />{story.duel}</p>{/if}
     </div>
   {/if}
 </section>
@@ -64,7 +64,6 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
     overflow: hidden;
-    border: 1px solid var(--edge);
     line-height: 1.3;
   }
   section > div {
@@ -81,17 +80,9 @@
     gap: var(--s-2);
     align-items: center;
   }
-  dd,
-  .duel {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
-  }
   dd b {
     flex: none;
     min-width: 2ch;
-    font: 700 var(--text-5) / 1 var(--font-display);
-    font-variant-numeric: lining-nums;
     text-align: right;
   }
   .pile {
@@ -126,9 +117,7 @@
     border-right: 1px solid var(--line);
     font: 700 var(--text-1) / 1.2 var(--font-display);
   }
-  .entry :global(svg),
-  .duel :global(svg) {
-    flex: none;
+  .entry :global(svg) {
     width: 1.125rem;
     height: 1.125rem;
   }

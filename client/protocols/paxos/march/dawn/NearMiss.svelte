@@ -13,7 +13,7 @@
   <p class="small breaks"><b>{story.mistake}</b>{sentenceGap()}{m.march_near_suppose()}</p>
   <ol class="small">
     {#each story.steps as { words, generals, chosen }, i (i)}
-      <li>
+      <li class="row-2 ruled">
         <span class="generals">
           {#each story.generals as seat (seat)}<span class:absent={!generals.includes(seat)}>
               <Badge {seat} />
@@ -36,13 +36,6 @@
     border: 2px dashed var(--line);
     border-radius: var(--r-control);
     line-height: 1.3;
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
-    padding: var(--s-1) 0;
-    border-top: 1px solid var(--edge);
   }
   .generals {
     display: flex;

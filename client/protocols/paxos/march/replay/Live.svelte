@@ -25,7 +25,7 @@
 <p class="small">
   <b>{m.fort_watched({ fort: fortName(header.march, selected) })}</b>
   <span>· {tiles[selected - 1]?.note}</span>
-  <span class="more muted" data-cuts>
+  <span class="more muted one-line" data-cuts>
     {awaitsOrder ? m.fort_unordered() : m.fort_progress({ taken: run, of: tiles.length })}
   </span>
 </p>
@@ -41,10 +41,8 @@
   }
   .more {
     margin-left: auto;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
-  @media (max-width: 44rem) {
+  @media (max-width: 36rem) {
     .more {
       display: none;
     }

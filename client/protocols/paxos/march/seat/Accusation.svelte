@@ -28,7 +28,7 @@
 <div class="suspects">
   {#each proposersOf(play.header.armies).filter((seat) => seat !== play.seat) as seat (seat)}
     {@const count = votesFor(seat)}
-    <div>
+    <div class="stack-1">
       <button
         aria-pressed={play.view.votes.get(play.seat)?.seat === seat}
         class="button breaks"
@@ -40,7 +40,7 @@
         <span class="votes small" aria-hidden="true">{count > 0 ? m.march_votes({ count }) : ''}</span>
       </button>
       {#if isAcceptor(play.seat)}
-        <p class="seen small muted">{m.march_seen(requestsFrom(play.view, seat))}</p>
+        <p class="small muted">{m.march_seen(requestsFrom(play.view, seat))}</p>
       {/if}
     </div>
   {/each}
@@ -56,14 +56,6 @@
   button[aria-pressed='true'] {
     background: var(--action);
     color: var(--on-action);
-  }
-  button {
-    width: 100%;
-  }
-  .seen {
-    padding-top: var(--s-1);
-    line-height: 1.2;
-    text-align: center;
   }
   .votes {
     flex: none;

@@ -9,7 +9,7 @@
 
 <Stamp
   title=""
-  detail={rest > 0 ? m.march_seconds({ seconds: rest }) : m.march_horse()}
+  detail={rest > 0 ? m.room_seconds({ seconds: rest }) : m.march_horse()}
   label={m.march_horse_label()}
   class="horse"
   pressed={isSaddled}

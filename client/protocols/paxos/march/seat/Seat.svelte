@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { isFirstEdition } from '../../../../../shared/compat/march/protocol.ts';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
   import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
@@ -38,7 +39,6 @@
   import Horse from './Horse.svelte';
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
-  import Overview from './Overview.svelte';
   import {
     hasTakenPart,
     isNewKind,
@@ -50,7 +50,6 @@
     tilesOf,
     walkersOf,
   } from './reading.ts';
-  import RefereeBadge from './RefereeBadge.svelte';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
@@ -64,6 +63,7 @@
   const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
 
   const cast = castHere();
+  const laptop = new MediaQuery('min-width: 62rem');
   // Another night makes another seat.
   const { play } = untrack(() => desk);
   const { march, armies, mission = 1, level } = play.header;
@@ -272,7 +272,7 @@
       {flooded === play.seat
         ? m.march_news_flooded()
         : cast.sentence(m.march_news_flood({ who: cast.label(flooded) }))}{sentenceGap()}<b aria-hidden="true">
-        {m.march_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
+        {m.room_seconds({ seconds: secondsTo(play.view.flood?.until ?? 0) })}
       </b>
     {:else}{sentences([hasRefereeLeft && m.march_guide_alone(), guide && cast.sentence(guide)])}{/if}
   </span>
@@ -282,7 +282,15 @@
   <div class="hidden" role="log" aria-label={m.march_news()}>
     {#each new Set(fresh.map(({ words }) => words)) as words (words)}<p>{words}</p>{/each}
   </div>
-  <Road label={m.march_road()} {tiles} run={runIn(play.view)} selected={at.fort} onselect={select} terse />{/snippet}
+  <Road
+    label={m.march_road()}
+    {tiles}
+    run={runIn(play.view)}
+    selected={at.fort}
+    onselect={select}
+    terse={!laptop.current}
+    keyed
+  />{/snippet}
 
 {#if isInCouncil}
   <Council {at} news={cast.sentence(headline?.words ?? '')} road={top} />
@@ -315,7 +323,7 @@
           {@const seconds = march.night === 'raids' ? secondsTo((play.view.raidedAt ?? 0) + RAID_MS) : 0}
           <span>
             {m.march_raided()}{sentenceGap()}{#if seconds > 0}<b aria-hidden="true">
-                {m.march_seconds({ seconds })}
+                {m.room_seconds({ seconds })}
               </b>{/if}
           </span>
         {:else}
@@ -326,12 +334,10 @@
       </span>
     {/snippet}
     {#snippet beside()}
-      {#if isWatched && !isFirstNight && !isClosed}<RefereeBadge />{/if}
+      {#if isWatched && !isFirstNight && !isClosed}<p class="watched small bold">{m.march_watched()}</p>{/if}
     {/snippet}
     {#snippet aside()}
-      {#if hasMoved || !isFirstNight}
-        <Overview {tiles} selected={at.fort} onselect={select} />
-      {/if}
+      <p>{cast.job?.(play.seat)}</p>
       <h2 class="heading-4">{m.march_news()}</h2>
       {@render newsList()}
     {/snippet}
@@ -400,6 +406,17 @@
   }
   .remark {
     font: 400 var(--text-2) / 1.2 var(--font-body);
+  }
+  .watched {
+    align-self: center;
+    width: min-content;
+    min-width: 3.25em;
+    padding: 2px var(--s-1);
+    border-radius: var(--r-control);
+    background: var(--action);
+    color: var(--on-action);
+    line-height: 1.1;
+    text-align: center;
   }
   .idle {
     display: grid;

@@ -40,7 +40,7 @@
     margin-bottom: calc(-1 * var(--s-1));
     counter-reset: step;
   }
-  li > * {
+  button {
     display: flex;
     align-items: center;
     justify-content: center;
@@ -51,8 +51,6 @@
     color: var(--ink-2);
     white-space: nowrap;
     counter-increment: step;
-  }
-  button {
     min-height: var(--touch);
     outline-offset: -3px;
   }
@@ -67,7 +65,7 @@
   i::before {
     content: counter(step);
   }
-  li > [aria-current] {
+  [aria-current] {
     border-color: var(--action);
     color: var(--ink);
   }
@@ -76,7 +74,7 @@
     background: var(--action);
     color: var(--on-action);
   }
-  .due > * {
+  .due button {
     text-decoration: underline 2px;
     color: var(--ink);
   }

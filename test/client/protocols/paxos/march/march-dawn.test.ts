@@ -44,7 +44,7 @@ describe('an order on reports under different numbers', () => {
 
   test('is one mistake in the first edition too, where the armies obeyed it and won by luck', () => {
     const page = pageOf(hastyOrder(nightAt(1, 'first', FIRST_EDITION)));
-    expect(page).toMatch(/0 of 4 forts.*attacked together at 05:00.*won that fight, but by luck.*1 mistake\./);
+    expect(page).toMatch(/0 of 4 forts.*attacked together at 05:00.*won by luck.*1 mistake\./);
     expect(page).not.toMatch(/routed|too late|stayed in camp/i);
   });
 });
@@ -61,8 +61,8 @@ describe('a split fort', () => {
   }
 
   test('is named as the reason for an early dawn', () => {
-    expect(split(nightAt(1), 1)).toMatch(/Ash split.*The road was blocked, so the night ended early/);
-    expect(split(nightAt(4), 2)).toMatch(/Citadel split.*two conflicting orders, so the night ended early/);
+    expect(split(nightAt(1), 1)).toMatch(/Ash split.*A blocked road ended the night early/);
+    expect(split(nightAt(4), 2)).toMatch(/Citadel split.*Two conflicting orders ended the night early/);
   });
 
   test.each([0, 1])('with %i orders is told once and briefly, with its cause and no victory', (orders) => {
@@ -84,7 +84,7 @@ describe('a split fort', () => {
   test('is still told if the night ran on', () => {
     for (const page of [split(nightAt(4), 1), split(nightAt(4, 'first', FIRST_EDITION), 2)]) {
       expect(page).toContain('Further on, Citadel split');
-      expect(page).not.toContain('ended early');
+      expect(page).not.toContain('early');
     }
   });
 

@@ -69,9 +69,9 @@ test('loyal orders give the goal exactly, and the rules say what a raid is', asy
   const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } }), 'P1');
   await wait(2000);
   await tap('Break the seal');
-  expect(page()).toContain('take 8 forts in a row');
+  expect(page()).toContain('Take 8 forts in a row');
   await tap('Put it away', 'Rules');
-  expect(page()).toMatch(/A raid stops an officer for 8 seconds/);
+  expect(page()).toMatch(/a raid stops each officer for 8 seconds/);
 });
 
 test('the desk says when the referee comes, and when the referee goes', async () => {

@@ -1,5 +1,5 @@
 /** The seats of the march, over a night that runs in the engine. */
-import { cleanup, march, screen } from '../../../support/render.ts';
+import { cleanup, fireEvent, march, screen } from '../../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
 import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
@@ -112,7 +112,7 @@ test('the first edition’s turncoat lays ambushes and bluffs, and gets the desk
   ]);
   night.act('A1', { type: 'accuse', seat: 'P2' });
   await wait(0);
-  expect(screen.getByRole('log').textContent).toContain('You have been unmasked');
+  expect(screen.getByRole('log').textContent).toContain('You are unmasked');
   await tap(/^Only Birch/);
   expect(night.views.P2.pages[1].ballot).not.toBeNull();
 });
@@ -291,9 +291,15 @@ test('apart from the sealed order, the turncoat’s screen is a loyal officer’
   expect(pages[1]).toBe(pages[3]);
 });
 
+test('a fort’s letter on the keyboard opens it', async () => {
+  sit(new Night('road'), 'P1');
+  await fireEvent.keyDown(window, { key: 'c' });
+  expect(prompt()).toMatch(/^Crow/);
+});
+
 test.each([
-  [true, 'Officer 2 has outbid you'],
-  [false, 'perhaps to the vanguard'],
+  [true, 'Officer 2 outbid you'],
+  [false, 'A higher number was promised'],
 ])('a refusal names a rival only if the general had promised first (%s)', async (hadPromised, words) => {
   const night = new Night('road');
   const { wait } = sit(night, 'P1');
@@ -393,7 +399,7 @@ test('a turncoat’s night without a clock says how to end it, once it has dragg
   const night = new Night('turncoat', { header: { march: { ...march, clock: 'none' }, night: undefined } });
   const { wait } = sit(night, 'A1');
   await wait(170_000);
-  expect(page()).not.toContain('calls last orders');
+  expect(page()).not.toContain('call last orders');
   await wait(11_000);
-  expect(prompt()).toContain('the host calls last orders');
+  expect(prompt()).toContain('host can call last orders');
 });
