@@ -24,7 +24,7 @@ for (const [address, part, shared] of [
 test('the last link tapped before the script arrives opens, and Back returns to the home page', async ({ page }) => {
   const held = new Promise((resolve) => void page.route('**/index-*.js', resolve));
   await page.goto('/', { waitUntil: 'commit' });
-  await page.locator('#first > [lang=zh-CN] a.past').click();
+  await page.locator('#first > [lang=zh-CN] header .bar a').click();
   await page.locator('#first > [lang=zh-CN] .start a.button').click();
   await expect(page).toHaveURL('/');
   await (await held).continue();

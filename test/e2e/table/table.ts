@@ -119,7 +119,7 @@ export async function useScript(host: Person, script: readonly ScriptLine[]): Pr
   await page.getByText('Advanced', { exact: true }).click();
   await page.getByLabel('Valley script (JSON)').fill(JSON.stringify(script));
   await host.button('Apply script').click();
-  await expect(page.getByText(`Script applied (${script.length} entr`)).toBeVisible();
+  await expect(page.getByText(`Applied ${script.length} entr`)).toBeVisible();
 }
 
 export async function endGame(table: Table): Promise<void> {
