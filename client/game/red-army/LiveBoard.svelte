@@ -167,7 +167,7 @@
   .screen {
     --camp-width: 2rem;
     --valley-height: 6rem;
-    max-width: 70rem;
+    max-width: 84rem;
     /* Whatever is above the board takes its height from the board's, so that the page never scrolls. */
     height: calc(100dvh - var(--top, 0px));
     min-height: 14rem;
