@@ -53,5 +53,5 @@ export const COMPAT_USERS = [
     .concat(['lessons/edit/LessonEditor.svelte', 'lessons/edit/lesson-intake.svelte.ts'])
     .map((file) => `client/protocols/paxos/${file}`),
   // They export the single grade and the progress sheets.
-  ...['gradebook/column-details.ts', 'term/MarksTab.svelte'].map((file) => `client/class/dashboard/${file}`),
+  ...['client/class/dashboard/gradebook/column-details.ts', 'client/pages/InDashboard.svelte'],
 ];

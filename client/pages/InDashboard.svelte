@@ -18,7 +18,8 @@
   import RoomFull from '../class/rooms/RoomFull.svelte';
   import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
-  import MarksTab from '../class/dashboard/term/MarksTab.svelte';
+  import Gradebook from '../class/dashboard/gradebook/Gradebook.svelte';
+  import StoredSheets from '../compat/dashboard/StoredSheets.svelte';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
@@ -259,7 +260,9 @@
           <StudentsTab {model} {view} bind:filter>
             {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
           </StudentsTab>
-        {:else if tab === 'marks'}<MarksTab {model} {view} bind:column={address.column} />
+        {:else if tab === 'marks'}
+          <Gradebook {model} {view} bind:openedId={address.column} />
+          {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>
       {#if !view.otherSection}

@@ -22,7 +22,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @ci
   const until = page.getByLabel('Deadline (optional)');
   await until.fill('2001-01-01T08:00');
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
-  await expect(page.getByText('That time has already passed. Choose a later one or leave it blank.')).toBeVisible();
+  await expect(page.getByText('That time has already passed. Choose a later one.')).toBeVisible();
   await until.fill('2099-01-01T08:00');
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
   const card = page.getByRole('dialog', { name: 'Week 3' });
@@ -41,7 +41,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @ci
   await expect(phone.getByText(/^请在 2099年1月1日.*之前开始。$/)).toBeVisible();
   await look(phone, 'assignment-start', 'phone-dark-zh');
   await phone.getByRole('button', { name: '开始作业' }).tap();
-  await expect(phone.getByText('请填写姓名，以便老师知道这是谁的成绩。')).toBeVisible();
+  await expect(phone.getByText('请填写姓名。')).toBeVisible();
   await phone.getByLabel('你的姓名或学号').fill(NAME);
   await phone.getByRole('button', { name: '开始作业' }).tap();
   await phone.waitForURL(/\/room\//);

@@ -50,7 +50,7 @@ test('idle and offline students are told apart, and one press excuses a night @c
   await expect(dialog).toContainText('Disconnected for');
   await dialog.getByRole('button', { name: 'Excuse: Game 1' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Count again: Game 1' })).toBeFocused();
-  await expect(dialog).toContainText('everything is excused');
+  await expect(dialog).toContainText('all excused');
   await lookAround(page, 'excused-activity');
   instructor.close();
   await late.page.context().close();

@@ -52,7 +52,7 @@ test('a term is planned, taught from its rows and copied @picture', async ({ pag
       }
       await desk.rule({ type: 'go', from: 1, to: 2 });
     });
-    await expect(page.getByText(/haven’t had this meeting yet: Lab Thu/)).toBeVisible();
+    await expect(page.getByText(/yet to meet: Lab Thu/)).toBeVisible();
     await look(page, 'meetings-wrap-up', 'laptop');
     await instructor.button(/^Assign homework/).click();
     await expect(page.getByText('Assigned', { exact: true })).toBeVisible();

@@ -41,7 +41,7 @@ test('a meeting is held for one section, with a guest from the other @picture', 
   await page.getByRole('heading', { name: /^Sections/ }).click();
   await page.getByRole('checkbox', { name: 'Al · 5002' }).check();
   await instructor.button('Move students').click();
-  await instructor.button('Thursday (2)').click();
+  await page.getByText('Thursday (2)', { exact: true }).click();
   await look(page, 'sections-edit', 'laptop');
 
   await instructor.tab('Teach');

@@ -25,7 +25,7 @@ test('neither a stale dialog nor a merge discards what a colleague entered', asy
   await adjust('r1', { understanding: 85, note: 'Regraded' });
   await expect(page.getByLabel(/^Note \(/)).toHaveValue('Regraded');
   await override.press('Enter');
-  await expect(page.getByText('Understanding overridden to 85')).toBeInViewport();
+  await expect(page.getByText('Understanding set to 85', { exact: true })).toBeInViewport();
   await look(page, 'cell-conflict', 'phone');
   await override.press('Enter');
   await expect(page.getByRole('gridcell', { name: /^70 .*note/ })).toBeVisible();

@@ -33,21 +33,22 @@
   <a class="home tap-line" href={withBase('/')} aria-label={m.title()}>
     <Emblem army={1} /><Emblem army={2} /><Emblem army={3} />
   </a>
-  <p class="name heading-3" class:unnamed={view?.name === undefined} title={view?.name} data-cuts>
-    {#if view?.name !== undefined}<bdi>{view.name}</bdi>
-    {:else if view !== null && view.rehearsal === undefined && model.may('co-instructor')}
-      <button class="bare-button muted" onclick={() => (address.tab = 'settings')}>{m.desk_name_class()}</button>
-    {:else}{m.title()}{/if}
-  </p>
+  {#if view?.name === undefined && view !== null && view.rehearsal === undefined && model.may('co-instructor')}
+    <p class="name muted">
+      <button class="bare-button text-button" onclick={() => (address.tab = 'settings')}>{m.desk_name_class()}</button>
+    </p>
+  {:else}
+    <p class="name heading-3 one-line" title={view?.name} data-cuts><bdi>{view?.name ?? m.title()}</bdi></p>
+  {/if}
   {#if view !== null}
     <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} /></div>
     {@const { here, all } = attendanceOf(view)}
     {#if address.tab !== 'teach' && isLive(view)}
-      <button class="live bare-button" onclick={() => address.showStep()}>
+      <button class="live bare-button text-button tap-line" onclick={() => address.showStep()}>
         <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>
       </button>
     {:else if !view.recess}
-      <p class="online muted" data-cuts>
+      <p class="online muted one-line" data-cuts>
         {#if view.meeting > 1 || view.sittings}<span>{currentSittingWords(view)}</span> ·{/if}
         <span>{here === all ? m.desk_online_all({ here }) : m.desk_online({ here, all })}</span>
       </p>
@@ -96,37 +97,18 @@
     width: 1.05rem;
     height: 1.05rem;
   }
-  [data-cuts] {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .name {
+    flex: 100 1 0;
+    max-width: max-content;
     white-space: nowrap;
   }
-  .name {
-    max-width: 18rem;
-  }
-  .name.unnamed {
-    min-width: max-content;
-  }
-  .name button {
-    min-height: var(--touch);
-    padding: 0;
-    outline-offset: -3px;
-    font: 400 var(--text-2) var(--font-body);
-    text-decoration: underline dotted;
-    text-underline-offset: 0.25em;
+  .name.one-line {
+    min-width: 4rem;
   }
   .tabs {
     display: flex;
     flex: 1 0 auto;
     align-self: stretch;
-  }
-  .live {
-    min-height: var(--touch);
-    padding: 0;
-  }
-  .live:hover {
-    text-decoration: underline;
   }
   .code {
     margin-left: auto;
@@ -140,12 +122,11 @@
       min-height: 2.25rem;
     }
   }
-  @media (max-width: 70rem) {
+  @media not all and (min-width: 62rem) {
     .frame > :global(header.seated.row-2) {
       flex-wrap: wrap;
     }
     .name {
-      flex: 1 1 0;
       max-width: none;
     }
     .tabs {
@@ -154,7 +135,7 @@
       min-width: 0;
     }
   }
-  @media (max-width: 44rem) {
+  @media (max-width: 36rem) {
     .frame > :global(header.seated.row-2) {
       gap: 0 var(--s-2);
       padding: 0 var(--s-1) 0 var(--s-3);

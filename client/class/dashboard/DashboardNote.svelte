@@ -53,11 +53,11 @@
 </script>
 
 <Page {title}>
-  <section class="stack-4">
+  <section class="page-body narrow stack-4">
     <h1 class="heading-6">{heading}</h1>
     {#if HAS_SIGN_IN}<SignedIn {code} />{/if}
     {@render children()}
-    <form class="slip stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
+    <form class="card pad-4 stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
       <TextField
         id="code"
         class="code"
@@ -84,24 +84,3 @@
     <p><a class="button" href={withBase('/')}>{m.lost_home()}</a></p>
   </section>
 </Page>
-
-<style>
-  section {
-    max-width: 34rem;
-    margin: 0 auto;
-    padding: var(--s-6) var(--s-4);
-  }
-  h1 {
-    text-wrap: balance;
-  }
-  section > :global(p) {
-    color: var(--ink-2);
-    font-size: var(--text-3);
-  }
-  form {
-    padding: 1rem 1.1rem 1.15rem;
-  }
-  form .button {
-    min-height: 3rem;
-  }
-</style>

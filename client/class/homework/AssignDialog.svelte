@@ -39,6 +39,7 @@
   import LessonOptions from '../lessons/LessonOptions.svelte';
   import ConceptChoice from './ConceptChoice.svelte';
   import { StoredDraft as BrowserDraft } from '../../platform/browser/stored-draft.svelte.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
   interface Props {
@@ -222,7 +223,7 @@
   >
     <DeadlineField bind:this={deadline} bind:typed={due} stored={offeredDeadline} onedit={keep} />
     {#if !practice}
-      <div class="kinds" role="radiogroup" aria-label={m.assign_kind()}>
+      <div class="tiles" style:--tile="13rem" style:gap="0" role="radiogroup" aria-label={m.assign_kind()}>
         {#each kinds as [value, words] (value)}
           <label class="option">
             <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
@@ -302,7 +303,7 @@
       autocomplete="off"
     />
     <MeetingSelect {view} value={meeting} onchange={(key: MeetingKey | null) => (meeting = key)} />
-    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <Fault of={error} />
     <p class="send wrap-2">
       <!-- Enter presses the first button, and must not publish a draft that is only being edited. -->
       {#each isForSome ? [true] : [leadsWithAssign, !leadsWithAssign] as assigns, i (assigns)}
@@ -324,13 +325,8 @@
 </Dialog>
 
 <style>
-  .kinds {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
-    gap: 0 var(--s-4);
-  }
   /* A long list of students must not hide the button. */
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     .send {
       position: sticky;
       bottom: calc(-1 * var(--s-4));

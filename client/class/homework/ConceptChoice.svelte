@@ -52,9 +52,5 @@
   .tick-columns {
     grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
     column-gap: var(--s-4);
-    margin-bottom: var(--s-2);
-  }
-  .option {
-    padding-block: var(--s-1);
   }
 </style>

@@ -85,7 +85,7 @@
 {#snippet offer(title: string, about: string, draft: DraftView | null)}
   {@const until = deadlineOf(draft?.until ?? null)}
   <div class="spread wrap-2">
-    <div class="what">
+    <div class="stretched">
       <p class="bold"><bdi>{title}</bdi></p>
       <p class="small muted">{about}</p>
       <p>
@@ -134,9 +134,3 @@
   </section>
 {/if}
 <HomeworkForms bind:this={forms} {model} {view} />
-
-<style>
-  .what {
-    flex: 1 1 16rem;
-  }
-</style>

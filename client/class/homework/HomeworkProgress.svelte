@@ -24,7 +24,10 @@
 {#each assigned as one (one.assignment)}
   {@const progress = book && progressOf(book, one)}
   <p class="line-1-2 breaks">
-    <a class="bold" href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumn(one.assignment)}`)}>
+    <a
+      class="text-button bold"
+      href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumn(one.assignment)}`)}
+    >
       <bdi>{homeworkTitle(one)}</bdi>
     </a>
     <span class="chip soft-good">{progress?.begun ? m.homework_progress(progress) : m.homework_assigned()}</span>
@@ -32,9 +35,3 @@
     {:else if one.until !== null}<span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>{/if}
   </p>
 {/each}
-
-<style>
-  a {
-    color: inherit;
-  }
-</style>

@@ -8,9 +8,10 @@
   import { writeJson } from '../../learning/lessons/json-text.ts';
   import { exportLesson, jsonIn, ownLessons } from '../../learning/lessons/own-lessons.svelte.ts';
   import { localized } from '../../ui/words/lesson-texts.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { goToOwnLesson } from '../../platform/browser/navigation.ts';
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** The class's own lessons, and those in this browser that can be saved to it. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -22,11 +23,11 @@
   const drafts = $derived(ownLessons.all.flatMap(({ text }) => lessonIn(text) ?? []));
 
   let said = $state.raw<() => string>(() => '');
-  let failed = $state.raw<(() => string) | null>(null);
+  let refusal = $state.raw<Refusal | null>(null);
 
   async function withWhole(id: string, use: (text: string) => void): Promise<void> {
     const reply = await model.request('lesson', { lesson: id });
-    failed = reply.ok ? null : () => refusalWords(reply);
+    refusal = reply.ok ? null : reply;
     if (reply.ok) use(writeJson(reply.lesson));
   }
 
@@ -67,7 +68,7 @@
       {@const title = localized(lesson.title)}
       {@const label = m.own_lesson_about({ what: m.keep_delete(), name: title })}
       <li class="line-2 ruled">
-        <b class="breaks" style:flex="1 1 12rem">{title}</b>
+        <b class="stretched breaks">{title}</b>
         {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
         {@render action(m.own_lesson_export(), title, () => withWhole(lesson.id, exportLesson))}
         <SureButton sure={m.keep_delete_sure()} {label} onsure={() => void drop(lesson)}>
@@ -78,12 +79,12 @@
     {#each drafts as lesson, i (i)}
       {@const title = localized(lesson.title)}
       <li class="line-2 ruled">
-        <b class="breaks" style:flex="1 1 12rem">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
+        <b class="stretched breaks">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
         {@render action(m.desk_lesson_save(), title, () => save(lesson))}
       </li>
     {/each}
   </ul>
   <p class="no-gap" role="status">{said()}</p>
-  {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
+  <Fault of={refusal} />
   <p><a class="button" href={withBase('/lessons/edit')}>{m.desk_lesson_write()}</a></p>
 </div>

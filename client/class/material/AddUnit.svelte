@@ -56,6 +56,7 @@
     <button class="button" aria-disabled={stage === 'sending'} onclick={() => void add()}>{m.unit_add()}</button>
     <select
       class="select"
+      style:max-width="100%"
       aria-label={m.unit_begin()}
       value={week}
       onchange={({ currentTarget }) => (chosen = Number(currentTarget.value))}
@@ -64,7 +65,7 @@
         <option value={i + 1}>{m.unit_from({ week: i + 1, topic: topic ?? '' })}</option>
       {/each}
     </select>
-    <p class="small muted" style:flex="1 1 16rem">
+    <p class="small muted stretched">
       {sentences([m.unit_words(), ...(days === null ? [] : [m.unit_keeps({ days })])])}
     </p>
   </div>
@@ -72,9 +73,3 @@
 <p class="no-gap" role="status">
   {#if stage === 'added'}{m.unit_added()}{/if}
 </p>
-
-<style>
-  select {
-    max-width: 100%;
-  }
-</style>

@@ -189,7 +189,7 @@
     {#if isDay(day) && calendar.length > 0}
       <ul class="small" aria-label={m.material_dates()}>
         {#each calendar as entry, i (i)}
-          <li class="spread breaks">
+          <li class="spread wrap-0-3 ruled breaks">
             <bdi>{entry.title}</bdi><span class="muted">{entry.when}</span>
           </li>
         {/each}
@@ -199,11 +199,6 @@
 </Dialog>
 
 <style>
-  li {
-    gap: 0 var(--s-3);
-    padding: var(--s-1) 0;
-    border-top: 1px dashed var(--edge);
-  }
   progress {
     flex: 1;
     accent-color: var(--ink);

@@ -4,10 +4,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { currentSittingWords } from '../../ui/words/gradebook.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentences } from '../../ui/words/text.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { endCommand } from './term.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Ends the current sitting at whichever step it is, and stores its marks. */
   interface Props {
@@ -44,6 +44,6 @@
       {m.sitting_end()}
     </SureButton>
     <span class="small" id={uid}>{warning}</span>
-    {#if refusal !== null}<span class="fault-text" role="alert">{refusalWords(refusal)}</span>{/if}
+    <Fault of={refusal} />
   </p>
 {/if}

@@ -3,7 +3,7 @@ import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/mee
 import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-import { traitsAt } from '../../../shared/class/steps/traits.ts';
+import { traitsAt, traitsOf } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -47,7 +47,7 @@ export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier)
 
 /** The lecture as it is given in this meeting. One with the briefing introduces the protocol, whatever else it does. */
 export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meeting, settings }: DeskView): Lecture {
-  if (steps.some(({ kind }) => kind === 'brief')) return lecture;
+  if (steps.some((step) => traitsOf(step).introduces)) return lecture;
   const earlier = meetings.slice(0, meeting - 1).filter(({ protocol }) => protocol === protocolIdOf(settings.room));
   const theme = lecture.themeOf?.(steps, earlier.length);
   if (theme !== undefined) return { ...lecture, ...theme, notes: { ...lecture.notes, ...theme.notes } };

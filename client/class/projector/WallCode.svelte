@@ -19,7 +19,7 @@
 </script>
 
 <div class="wall">
-  <section class="way">
+  <section class="way on-valley">
     <p class="label">{m.wall_join({ address: host })}</p>
     <h1 translate="no" aria-label={m.desk_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
     <div class="qr">
@@ -58,8 +58,6 @@
     gap: 2.5vh;
     min-height: 0;
     padding: 2vh 1.5vw;
-    background: var(--valley);
-    color: var(--on-valley);
     text-align: center;
   }
   .label {

@@ -56,7 +56,7 @@
     '★'.repeat(stars === null ? 0 : countStars(stars)).padEnd(STARS_A_NIGHT, '☆');
 </script>
 
-<div class="wall">
+<div class="wall on-valley">
   <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
     {#each tiles as { room, number, rank } (room)}
       {@const own = progress.find((one) => one.room === number)}
@@ -102,8 +102,6 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     min-height: 0;
     padding: 1vh 1.5vw;
-    background: var(--valley);
-    color: var(--on-valley);
   }
   ul {
     display: flex;

@@ -57,7 +57,7 @@
           {showsAnswers ? m.answers_hide() : m.answers_show()}
         </button>{/if}
     </div>
-    <div class="question stack-3 breaks">
+    <div class="stack-3 one-column breaks">
       <h3 class="heading-3">{questionWords(protocols, question)}</h3>
       <PositionView {question} />
       <OptionStamps {question} {key} {alsoRight} lettered>
@@ -74,9 +74,3 @@
     </div>
   {/if}
 </Dialog>
-
-<style>
-  .question {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>

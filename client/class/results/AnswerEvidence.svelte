@@ -20,14 +20,12 @@
 </script>
 
 {#snippet line(label: string, id: string)}
-  <span class="answer">
-    <span class="muted">{label}</span>
-    <b><AnswerText of={question} text={optionSummary(protocols, question, id)} /></b>
-  </span>
+  <br /><span class="muted">{label}</span>
+  <b><AnswerText of={question} text={optionSummary(protocols, question, id)} /></b>
 {/snippet}
 
 <details>
-  <summary class="breaks">
+  <summary class="unfolds breaks">
     {isVote ? m.marks_vote() : ''}
     <AnswerText of={question} text={questionSummary(protocols, question)} />
     {@render line(m.marks_answered(), option)}
@@ -36,13 +34,3 @@
   <QuestionCard {question} answer={option} onanswer={() => undefined} />
   {@render children()}
 </details>
-
-<style>
-  summary {
-    min-height: var(--touch);
-    cursor: pointer;
-  }
-  .answer {
-    display: block;
-  }
-</style>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Student } from '../../../shared/wire/class-view.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { byNeed, cellsIn, scoreOf, type Cell, type Row } from './answer-rows.ts';
   import Meter from './Meter.svelte';
+  import { gridKeys } from './grid-keys.ts';
 
-  /** Students by questions. It is one tab stop, and the arrow keys move within it. */
+  /** Students by questions.  */
   interface Props {
     label: string;
     headings: readonly string[];
@@ -28,50 +28,15 @@
     working: m.answers_working,
     blank: m.answers_blank,
   };
-  /** Rows that Page Up and Page Down skip. */
-  const PAGE = 10;
 
-  let table = $state<HTMLTableElement>();
   let isByNeed = $state(false);
-  /** The cell that Tab leads to. Row 0 has the headings, and column 0 the names. */
-  let cursor = $state.raw({ row: 0, column: 0 });
 
   const ordered = $derived(isByNeed ? rows.toSorted(byNeed) : rows);
-  const stopRow = $derived(Math.min(cursor.row, rows.length));
-  const stopColumn = $derived(Math.min(cursor.column, headings.length + 1));
-  const tabindex = (row: number, column: number): number => (row === stopRow && column === stopColumn ? 0 : -1);
-
-  function follow({ target }: FocusEvent): void {
-    const cell = (target as HTMLElement).closest<HTMLTableCellElement>('td, th');
-    if (cell) cursor = { row: (cell.parentElement as HTMLTableRowElement).rowIndex, column: cell.cellIndex };
-  }
-
-  function move(event: KeyboardEvent): void {
-    const [row, column, last] = [stopRow, stopColumn, headings.length + 1];
-    const targets: Readonly<Record<string, readonly [number, number]>> = {
-      ArrowUp: [row - 1, column],
-      ArrowDown: [row + 1, column],
-      ArrowLeft: [row, column - 1],
-      ArrowRight: [row, column + 1],
-      PageUp: [row - PAGE, column],
-      PageDown: [row + PAGE, column],
-      Home: [event.ctrlKey ? 0 : row, 0],
-      End: [event.ctrlKey ? rows.length : row, last],
-    };
-    const target = targets[keyOf(event)];
-    if (target === undefined || event.altKey || event.metaKey) return;
-    // A clicker sends the same keys, and they must not move the class on from here.
-    event.preventDefault();
-    event.stopPropagation();
-    const within = (value: number, most: number): number => Math.max(0, Math.min(value, most));
-    const cell = table?.rows[within(target[0], rows.length)]?.cells[within(target[1], last)];
-    (cell?.querySelector('button') ?? cell)?.focus();
-  }
 </script>
 
-{#snippet sorter(name: string, column: number, needFirst: boolean)}
+{#snippet sorter(name: string, needFirst: boolean)}
   <th scope="col" class={needFirst ? 'total' : 'name'} aria-sort={isByNeed === needFirst ? 'ascending' : undefined}>
-    <button class="bare-button" tabindex={tabindex(0, column)} onclick={() => (isByNeed = needFirst)}>
+    <button class="bare-button" tabindex="-1" onclick={() => (isByNeed = needFirst)}>
       <span class="title">{name}</span><Icon name="down" />
     </button>
   </th>
@@ -94,20 +59,18 @@
     aria-label={label}
     class:many={headings.length > 3}
     style:--columns={headings.length}
-    bind:this={table}
-    onfocusin={follow}
-    onkeydown={move}
+    {@attach gridKeys}
   >
     <thead>
       <tr>
-        {@render sorter(m.answers_student(), 0, false)}
+        {@render sorter(m.answers_student(), false)}
         {#each headings as heading, i (i)}
-          <th scope="col" tabindex={oncolumn ? undefined : tabindex(0, i + 1)}>
+          <th scope="col" tabindex={oncolumn ? undefined : -1}>
             {#if oncolumn}
               <button
                 class="bare-button question"
                 aria-pressed={i === selected}
-                tabindex={tabindex(0, i + 1)}
+                tabindex="-1"
                 onclick={() => oncolumn(i)}
               >
                 {@render summary(heading, i)}
@@ -117,16 +80,16 @@
             {/if}
           </th>
         {/each}
-        {@render sorter(showsAnswers ? m.answers_total_right() : m.answers_total_done(), headings.length + 1, true)}
+        {@render sorter(showsAnswers ? m.answers_total_right() : m.answers_total_done(), true)}
       </tr>
     </thead>
     <tbody>
-      {#each ordered as { student, name, isOffline, cells }, r (student)}
+      {#each ordered as { student, name, isOffline, cells } (student)}
         {@const { answered, right } = scoreOf(cells)}
         <tr class:offline={isOffline}>
-          <th scope="row" class="name" tabindex={tabindex(r + 1, 0)}>
+          <th scope="row" class="name" tabindex="-1">
             <span class="row-2">
-              <bdi data-cuts title={name}>{name}</bdi>
+              <bdi class="one-line" data-cuts title={name}>{name}</bdi>
               {#if isOffline}
                 <span class="away" title={m.answers_offline()}>
                   <Icon name="offline" /><span class="hidden">{m.answers_offline()}</span>
@@ -135,7 +98,7 @@
             </span>
           </th>
           {#each cells as { state, letter = '' }, c (c)}
-            <td tabindex={state === 'blank' ? tabindex(r + 1, c + 1) : undefined}>
+            <td tabindex={state === 'blank' ? -1 : undefined}>
               {#if state === 'blank'}
                 <span class="cell blank"><span class="hidden">{STATES.blank()}</span></span>
               {:else}
@@ -143,7 +106,7 @@
                   class="cell {state}"
                   aria-label="{letter} {STATES[state]()}"
                   aria-haspopup="dialog"
-                  tabindex={tabindex(r + 1, c + 1)}
+                  tabindex="-1"
                   onclick={() => oncell(student, c)}
                 >
                   {#if state === 'right' || state === 'wrong'}
@@ -155,7 +118,7 @@
               {/if}
             </td>
           {/each}
-          <td class="total" tabindex={tabindex(r + 1, headings.length + 1)}>
+          <td class="total" tabindex="-1">
             {#if answered === 0}–{:else if showsAnswers}{right}/{answered}{:else}{answered}/{cells.length}{/if}
           </td>
         </tr>
@@ -232,11 +195,6 @@
   tbody tr:hover .name {
     font-weight: 600;
   }
-  bdi {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .away {
     display: flex;
     color: var(--away);
@@ -276,7 +234,6 @@
   .question .title {
     display: -webkit-box;
     overflow: hidden;
-    font-size: 0.75rem;
     line-height: 1.2;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 3;
@@ -346,7 +303,7 @@
   .wrong:focus-visible {
     outline-offset: 0;
   }
-  @media (max-width: 40rem) {
+  @media (max-width: 36rem) {
     .frame {
       --name: 5.25rem;
       --total: 2.75rem;
@@ -378,12 +335,13 @@
       justify-self: center;
       max-width: 100%;
       max-height: 5.25rem;
+      font-size: 0.92em;
       line-height: 1;
       text-align: end;
       writing-mode: vertical-rl;
     }
     .many .question b {
-      font-size: 0.625rem;
+      font-size: 0.77em;
     }
   }
   @media (max-height: 500px) {

@@ -53,7 +53,7 @@
 </script>
 
 {#if model.may('co-instructor')}<details>
-    <summary>{m.own_question_wrong_key()}</summary>
+    <summary class="unfolds bold">{m.own_question_wrong_key()}</summary>
     <div class="stack-2" role="radiogroup" aria-label={m.own_question_options()}>
       {#each question.options as { id, text } (id)}
         <label class="option breaks">
@@ -81,12 +81,3 @@
       </button>
     </p>
   </details>{/if}
-
-<style>
-  summary {
-    min-height: var(--touch);
-    padding: var(--s-2) 0;
-    font-weight: 700;
-    cursor: pointer;
-  }
-</style>

@@ -5,10 +5,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '../../protocol.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
   let { model, view, scope }: { model: ClassModel; view: DeskView; scope: Scope } = $props();
@@ -27,7 +27,7 @@
 
 <section class="card stack-2 pad-4" aria-labelledby={uid}>
   <h2 class="heading-4" id={uid}>{m.diagnosis_heading({ title })}</h2>
-  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  <Fault of={fetched.refusal} />
   {#if diagnosis === undefined}
     {#if fetched.refusal === null}<p class="muted">{m.keep_coming()}</p>{/if}
   {:else if diagnosis.length === 0}

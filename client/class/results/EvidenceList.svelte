@@ -33,9 +33,9 @@
 </script>
 
 {#snippet list(some: readonly EvidenceView[])}
-  <ol class="stack-3">
+  <ol class="one-column stack-1">
     {#each some as { concept, outcome, misconception, source }, i (i)}
-      <li class="stack-1">
+      <li class="stack-1 one-column ruled">
         <p>
           <span class="chip" class:soft-good={outcome === 'right'}>
             <Icon name={ICONS[outcome]} />{outcomeWords(outcome)}
@@ -65,7 +65,7 @@
   </ol>
 {/snippet}
 
-<div class="stack-3">
+<div class="stack-3 one-column">
   {#if graded.length > 0}
     <p class="bold">{m.marks_graded()}</p>
     {@render list(graded)}
@@ -75,15 +75,3 @@
     {@render list(others)}
   {/if}
 </div>
-
-<style>
-  div,
-  ol,
-  li {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  li {
-    padding-top: var(--s-3);
-    border-top: 1px solid var(--edge);
-  }
-</style>

@@ -52,7 +52,7 @@
 
 <section class="stack-3" aria-labelledby={uid}>
   <h2 class="heading-5" id={uid}>{column && selected !== worst ? m.answers_selected() : m.answers_most_missed()}</h2>
-  <div class="card stack-3 pad-4 breaks">
+  <div class="card stack-3 one-column pad-4 breaks">
     {#if column === undefined}
       <p class="muted">{choices.showsAnswers ? m.answers_none_wrong() : m.answers_hidden_hint()}</p>
     {:else}
@@ -65,7 +65,7 @@
           {m.own_question_score({ right, answered })}{own ? '' : ` · ${m.answers_differ()}`}
         </p>
       </div>
-      <ul class="stack-2">
+      <ul class="stack-2 one-column">
         {#each bars as { text, count, good }, i (i)}
           <li>
             <span>
@@ -91,10 +91,6 @@
 </section>
 
 <style>
-  .card,
-  ul {
-    grid-template-columns: minmax(0, 1fr);
-  }
   li {
     --picture-height: 6em;
     display: grid;

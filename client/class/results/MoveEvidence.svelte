@@ -11,6 +11,7 @@
   import { replaysHere } from '../model/replays.ts';
   import { namedRules, ruleWords } from '../../ui/words/by-id.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** A move as it happened: what the player held, what they did, and what the referee made of it. */
   let { source, concept }: { source: MoveSource; concept: Concept } = $props();
@@ -45,4 +46,4 @@
     </button>
   </p>
 {/if}
-{#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+<Fault of={error} />

@@ -22,15 +22,17 @@
 </script>
 
 {#if ticket.own.length > 0}
-  <section class="card stack-1 pad-4">
+  <section class="card stack-1 one-column pad-4">
     <h3 class="heading-4">{m.own_question_results()}</h3>
     {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
     {#each ticket.own as { question, tally }, i (i)}
       {@const answered = pickedAmong(tally, Object.keys(tally))}
       <details>
-        <summary class="breaks">
+        <summary class="unfolds breaks">
           <AnswerText of={question} text={questionSummary(protocols, question)} />
-          <b>{m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}</b>
+          <b style:white-space="nowrap">
+            {m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}
+          </b>
         </summary>
         <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>
           {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
@@ -40,17 +42,3 @@
     {/each}
   </section>
 {/if}
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  summary {
-    min-height: var(--touch);
-    padding: var(--s-2) 0 var(--s-3);
-    cursor: pointer;
-  }
-  b {
-    white-space: nowrap;
-  }
-</style>

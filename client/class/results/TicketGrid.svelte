@@ -8,6 +8,7 @@
   import AnswerDialog from './AnswerDialog.svelte';
   import AnswerGrid from './AnswerGrid.svelte';
   import type { TicketResults } from './ticket-results.svelte.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** The exit ticket's grid. A cell's question is fetched when the cell is pressed. */
   interface Props {
@@ -31,7 +32,7 @@
   }
 </script>
 
-{#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+<Fault of={fetched.refusal} />
 {#if fetched.answer === null}
   {#if fetched.refusal === null}<p class="muted">{m.keep_coming()}</p>{/if}
 {:else}

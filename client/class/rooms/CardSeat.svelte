@@ -55,7 +55,7 @@
     {#if hasErred}<Icon name="warn" />{/if}
   </span>
   {#if !isCompact}
-    {#each holding?.lines ?? [] as line, i (i)}<span class="line" data-cuts>{line}</span>{/each}
+    {#each holding?.lines ?? [] as line, i (i)}<span class="line one-line" data-cuts>{line}</span>{/each}
     <span class="gate">
       {#if need !== null}<NeedChip {need} trouble={person?.trouble} />
       {:else if isAway}<NeedChip need="offline" />
@@ -122,9 +122,6 @@
   }
   .line {
     letter-spacing: -0.02em;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   /* It lies on the slope between the camp and the valley. */
   .gate {

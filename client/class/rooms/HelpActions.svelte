@@ -99,6 +99,7 @@
   <label class="stack-1">
     <b>{m.people_ask()}</b>
     <textarea
+      class="framed"
       rows="3"
       maxlength={HINT_NOTE_LENGTH}
       bind:value={() => note, (words: string) => ([typed, done] = [words, null])}></textarea>
@@ -131,9 +132,6 @@
     width: 100%;
     min-height: 0;
     padding: var(--s-1) var(--s-2);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--raised);
     line-height: 1.25;
     resize: none;
     field-sizing: content;

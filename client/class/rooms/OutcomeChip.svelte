@@ -14,7 +14,7 @@
   {:else if kind === 'won'}<Icon name="check" />
   {:else if kind === 'broken'}<Icon name="warn" />
   {:else if kind === 'stuck'}<Icon name="duel" />{/if}
-  <span data-cuts>{capitalised(card.briefWords)}</span>
+  <span class="one-line" data-cuts>{capitalised(card.briefWords)}</span>
 </span>
 
 <style>
@@ -28,13 +28,6 @@
   .chip :global(.icon) {
     width: 1.1em;
     height: 1.1em;
-  }
-  .chip span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .won {
-    background: var(--army-3-soft);
   }
   .chosen {
     background: var(--chosen-soft);

@@ -133,12 +133,14 @@
   {@render camps(near, 'near')}
   {#if !isCompact && !hidden.outcomes}
     <footer class="small muted">
-      <p title={failure ?? line} data-cuts role={failure === null ? undefined : 'alert'}>{failure ?? line}</p>
+      <p class="one-line" title={failure ?? line} data-cuts role={failure === null ? undefined : 'alert'}>
+        {failure ?? line}
+      </p>
       {#if held > 0}<span class="fault-text">{m.board_held({ count: held })}</span>{/if}
       <GoalMark isMet={card.isGoalMet} />
       {#if replay !== null}
         <button
-          class="replay bare-button bold"
+          class="replay bare-button text-button bold"
           aria-label={m.board_replay_room({ number })}
           onclick={async () => (failure = await replay(card.isWon ? 0 : (review?.from.seq ?? 0)))}
         >
@@ -268,15 +270,11 @@
   }
   footer p {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .replay {
     z-index: 2;
     align-self: stretch;
-    padding: 0 var(--s-1);
     color: var(--ink);
-    text-decoration: underline;
   }
   .compact :global(.outcome) {
     min-height: 0;

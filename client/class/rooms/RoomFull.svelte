@@ -9,7 +9,6 @@
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import RecordButtons from '../../game/room/RecordButtons.svelte';
   import WatchRoom from '../../game/room/watching/WatchRoom.svelte';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import { peopleOf, withoutOutcomes } from './people.ts';
   import PeopleList from './PeopleList.svelte';
@@ -18,6 +17,7 @@
   import RoomStatus from './RoomStatus.svelte';
   import RunControls from './RunControls.svelte';
   import VisitDialog from './VisitDialog.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** One room in full, with its own controls. */
   interface Props {
@@ -78,7 +78,12 @@
 {#if card !== undefined}
   {@const room = card.model}
   {@const slips = card.summary?.slips ?? []}
-  <section class="stack-1" aria-label={m.board_room({ number: card.number })} {@attach measureTop} {@attach fillScreen}>
+  <section
+    class="stack-1 one-column"
+    aria-label={m.board_room({ number: card.number })}
+    {@attach measureTop}
+    {@attach fillScreen}
+  >
     <header class="line-2">
       <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeIdleFocus>
         {m.board_back()}
@@ -93,7 +98,7 @@
         {#key card}<RunControls cards={[card]} />{/key}
       </div>
     </header>
-    {#if room.refusal !== null}<p class="fault-text" role="alert">{refusalWords(room.refusal)}</p>{/if}
+    <Fault of={room.refusal} />
     {#if card.view !== null}
       {@const { view } = card}
       {#if room.watch === null || view.phase === 'lobby'}<div class="readable">{@render list()}</div>{/if}
@@ -121,7 +126,6 @@
 <style>
   section {
     --origin: var(--top);
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
     min-height: 100vh;
     margin-top: calc(-1 * var(--s-2));

@@ -26,9 +26,3 @@
       {card.protocol.dashboard.rooms.lineWords(summary, view.armies, card.now)}
     </span>{/if}
 </p>
-
-<style>
-  b > :global(svg) {
-    flex: none;
-  }
-</style>

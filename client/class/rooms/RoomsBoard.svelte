@@ -104,7 +104,7 @@
     {#each TALLIES as [kind, words] (kind)}
       {@const count = standings.filter((one) => one === kind).length}
       {#if count > 0}
-        <span class={['chip', kind]}>
+        <span class={['chip', kind === 'won' ? 'soft-good' : kind]}>
           {#if kind === 'won'}<Icon name="check" />{:else if kind === 'broken'}<Icon name="warn" />{/if}{words({
             count,
           })}
@@ -179,10 +179,6 @@
   .compact-cards {
     --tile: 7.5rem;
     gap: var(--s-1);
-  }
-  .won {
-    background: var(--army-3-soft);
-    color: var(--army-3);
   }
   .broken {
     background: var(--violation-soft);

@@ -47,7 +47,7 @@
 </script>
 
 <Dialog title={name} {onclose} roomy={hasScreen}>
-  <div class="visit" class:hasScreen>
+  <div class="stack-4 one-column" class:hasScreen>
     <div class="stack-3">
       {#if card !== undefined}
         {@const { number, protocol } = card}
@@ -77,15 +77,10 @@
 </Dialog>
 
 <style>
-  .visit {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-items: start;
-    gap: var(--s-4);
-  }
   @media (min-width: 62rem) {
     .hasScreen {
       grid-template-columns: minmax(0, 1fr) 18rem;
+      align-items: start;
     }
     .screen {
       order: -1;

@@ -51,11 +51,3 @@
     {/each}
   </div>
 {/if}
-
-<style>
-  @media (pointer: fine) {
-    label {
-      min-height: 2rem;
-    }
-  }
-</style>

@@ -39,12 +39,11 @@
     gap: 0.75em 1.375em;
     height: 100%;
     padding: 1em 1.5em;
-    font-size: 32px;
     line-height: 1.3;
   }
   .title {
     grid-column: 1 / -1;
-    font: 700 54px / 1.2 var(--font-display);
+    font: 700 1.6875em / 1.2 var(--font-display);
   }
   ul {
     display: grid;
@@ -78,7 +77,7 @@
     --stage-width: 100%;
     --stage-height: 21rem;
     padding: 0;
-    font-size: 1.125rem;
+    font-size: var(--text-3);
   }
   .phone,
   .phone dl {

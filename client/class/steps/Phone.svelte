@@ -81,7 +81,7 @@
 {:else if (screen === 'ticket' || screen === 'wrap-up') && view.quiz?.purpose === 'ticket'}
   {@const { quiz } = view}
   {@render notices()}
-  <div class="ticket page-body stack-3">
+  <div class="page-body narrow question-page one-column stack-3">
     <h1 class="eyebrow">{m.plan_ticket()}</h1>
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
     <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
@@ -103,15 +103,3 @@
 {:else}
   {@render room()}
 {/if}
-
-<style>
-  .ticket {
-    grid-template-columns: minmax(0, 1fr);
-    max-width: 36rem;
-  }
-  @media (max-height: 500px) {
-    .ticket {
-      max-width: 56rem;
-    }
-  }
-</style>

@@ -21,7 +21,7 @@
   });
 </script>
 
-<div class="slides page-body large">
+<div class="slides page-body readable large">
   <h1 class="hidden">{m.slides_heading()}</h1>
   <!-- Screen readers say only what is added to a region, so the first slide comes later, and each one is drawn anew. -->
   <div aria-live="polite">
@@ -47,7 +47,6 @@
 
 <style>
   .slides {
-    max-width: 42rem;
     /* Any more, and the board would drop its generals' labels at 360 px. */
     padding-inline: var(--s-3);
   }

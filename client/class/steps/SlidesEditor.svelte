@@ -40,7 +40,7 @@
 <ol class="stack-4" bind:this={list}>
   {#each slides as text, at (at)}
     {@const number = at + 1}
-    <li>
+    <li class="side-by-side" style:--side="18rem">
       <RichFields {rich} {onrich}>
         <LimitedField
           code
@@ -89,12 +89,3 @@
 {:else}
   <p class="small muted">{m.slides_full({ most: SLIDE_LIMITS.slides })}</p>
 {/if}
-
-<style>
-  li {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
-    align-items: start;
-    gap: var(--s-2) var(--s-4);
-  }
-</style>

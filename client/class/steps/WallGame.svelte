@@ -60,7 +60,7 @@
   );
 </script>
 
-<div class="game">
+<div class="game on-valley">
   <header>
     <p class="spread aside">
       <span>{lesson === undefined ? '' : titleIn([protocol], lesson)}</span>
@@ -91,8 +91,6 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     min-height: 0;
-    background: var(--valley);
-    color: var(--on-valley);
   }
   header {
     padding: 1.5vh 2.2vw 0;
@@ -113,7 +111,6 @@
     font-size: 2.6vh;
   }
   figure {
-    margin: 0;
     text-align: center;
   }
   h1 {

@@ -12,7 +12,7 @@
 </script>
 
 <div class="wall">
-  <div class="over">
+  <div class="over on-valley">
     <h1>{m.class_over()}</h1>
     {#if homework.length > 0}
       <p class="breaks">{m.wall_join({ address: chosenHost(hostsFor(location, view.lan)) })}</p>
@@ -34,8 +34,6 @@
     padding: 2vh 1.5vw;
   }
   .over {
-    background: var(--valley);
-    color: var(--on-valley);
     font-size: min(4vh, 2.2vw);
     text-align: center;
   }

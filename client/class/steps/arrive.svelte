@@ -8,8 +8,6 @@
 
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
-    summary: () => '',
-    material: () => [],
     blank: () => ({ kind: 'arrive', minutes: 3 }),
     notes({ opening }, { meeting }) {
       const greeting = meeting === 1 ? m.notes_arrive_say : m.notes_arrive_again;

@@ -3,20 +3,17 @@
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import JoinPanel from './arrive/JoinPanel.svelte';
   import FlagBox from './FlagBox.svelte';
-  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import { gameWarnings } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import WallBattles from './WallBattles.svelte';
 
   export const info: StepInfo<'battles'> = {
     about: m.plan_about_battles,
     summary: ({ story }) => (story ? m.plan_battles_story() : m.plan_battles_words()),
-    material: () => [],
     blank: () => ({ kind: 'battles', minutes: 15, sets: true }),
     name: ({ story }) => story && m.plan_story(),
     start: m.plan_next_battles,
-    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
-    backWarning,
-    returnWarning: m.plan_back_ended,
+    ...gameWarnings,
   };
 
   export { editor, projector };

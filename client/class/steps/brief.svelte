@@ -5,15 +5,25 @@
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import SlideButtons from './SlideButtons.svelte';
+  import { withText } from './step-notes.ts';
   import BriefSlide from './BriefSlide.svelte';
   import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
 
   export const info: StepInfo<'brief'> = {
     about: m.plan_about_brief,
     summary: () => m.plan_brief_words(),
-    material: () => [],
     blank: () => ({ kind: 'brief', minutes: 7 }),
-    notes: ({ slides }, { agenda }) => slides[SLIDES[agenda.slide] ?? 'problem'].notes,
+    slideNotes: ({ slideNotes = {}, ...step }, { slides }) =>
+      SLIDES.map((name, slide) => ({
+        slide,
+        heading: m.plan_slide({ number: slide + 1, title: slides[name].title() }),
+        builtIn: slides[name].notes,
+        own: slideNotes[name],
+        with(text) {
+          const changed = withText(slideNotes, name, text, slides[name].notes);
+          return Object.keys(changed).length === 0 ? step : { ...step, slideNotes: changed };
+        },
+      })),
     start: m.plan_next_brief,
     next: (at) => slidePress(at, 1),
     back: (at) => slidePress(at, -1),

@@ -39,7 +39,6 @@
   export const info: StepInfo<'discuss'> = {
     about: m.plan_about_discuss,
     summary: () => m.plan_discuss_words(),
-    material: () => [],
     blank: () => ({ kind: 'discuss', minutes: 5 }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
     start: m.plan_next_discuss,

@@ -16,7 +16,6 @@
   export const info: StepInfo<'end'> = {
     about: m.plan_about_end,
     summary: () => m.plan_end_words(),
-    material: () => [],
     blank: () => ({ kind: 'end', minutes: 3 }),
     start: m.plan_next_end,
     next({ view }) {
@@ -26,7 +25,8 @@
     },
     back: ({ view }) =>
       view.agenda.slide === 0 ? null : { name: m.end_more_time(), command: { type: 'slide', slide: 0 } },
-    backWarning: ({ view: { agenda } }) => (agenda.steps[agenda.at - 1]?.kind === 'ticket' ? m.end_back() : ''),
+    backWarning: ({ view: { agenda } }) =>
+      traitsOf(agenda.steps[agenda.at - 1]).ticket === 'open' ? m.end_back() : '',
   };
 
   export { projector };

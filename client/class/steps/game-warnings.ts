@@ -10,4 +10,8 @@ export function gamesUnderWay({ model, view }: AtGames): number {
   return view.rooms.filter((code) => model.rooms.get(code)?.view?.phase === 'playing').length;
 }
 
-export const backWarning = (at: AtGames): string => (gamesUnderWay(at) > 0 ? m.plan_back_pauses() : '');
+export const gameWarnings = {
+  nextWarning: (at: AtGames): string => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
+  backWarning: (at: AtGames): string => (gamesUnderWay(at) > 0 ? m.plan_back_pauses() : ''),
+  returnWarning: m.plan_back_ended,
+};

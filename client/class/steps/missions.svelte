@@ -4,7 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
-  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import { gameWarnings, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import MissionsEditor from './MissionsEditor.svelte';
   import WallGame from './WallGame.svelte';
@@ -13,12 +13,10 @@
     about: m.plan_about_missions,
     summary: ({ firstNight }) =>
       firstNight === undefined ? m.plan_missions_words() : m.plan_missions_from({ number: firstNight }),
-    material: () => [],
     blank: () => ({ kind: 'missions', minutes: 10 }),
     start: m.plan_next_missions,
+    ...gameWarnings,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
-    backWarning,
-    returnWarning: m.plan_back_ended,
   };
 
   export { editor, projector };
@@ -54,11 +52,6 @@
   {/if}
 </RoomsBoard>
 
-{#snippet projector({ model, view, protocol, left }: ProjectorProps<'missions'>)}<WallGame
-    {model}
-    {view}
-    {protocol}
-    {left}
-  />{/snippet}
+{#snippet projector(props: ProjectorProps<'missions'>)}<WallGame {...props} />{/snippet}
 
 {#snippet editor(props: EditorProps<'missions'>)}<MissionsEditor {...props} />{/snippet}

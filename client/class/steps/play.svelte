@@ -2,7 +2,7 @@
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { titleWith } from '../lessons/lesson-choices.ts';
-  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import { gameWarnings } from './game-warnings.ts';
   import PlayEditor from './PlayEditor.svelte';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import WallGame from './WallGame.svelte';
@@ -14,12 +14,9 @@
       if (lesson === undefined) return m.plan_play_free();
       return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
     },
-    material: () => [],
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     start: m.plan_next_play,
-    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
-    backWarning,
-    returnWarning: m.plan_back_ended,
+    ...gameWarnings,
   };
 
   export { projector, editor };
@@ -44,11 +41,6 @@
   {/if}
 </RoomsBoard>
 
-{#snippet projector({ model, view, protocol, left }: ProjectorProps<'play'>)}<WallGame
-    {model}
-    {view}
-    {protocol}
-    {left}
-  />{/snippet}
+{#snippet projector(props: ProjectorProps<'play'>)}<WallGame {...props} />{/snippet}
 
 {#snippet editor(props: EditorProps<'play'>)}<PlayEditor {...props} />{/snippet}

@@ -22,7 +22,6 @@
     outline: (step) => step.slides.map((text, i) => m.plan_slide({ number: i + 1, title: firstLine(text) })),
     material: ({ slides, rich = false }) => slides.map((text) => ({ text, rich })),
     blank: () => ({ kind: 'slides', minutes: 3, slides: [''], rich: true }),
-    notes: () => null,
     start: m.slides_start,
     next: (at) => turn(at, 1),
     back: (at) => turn(at, -1),

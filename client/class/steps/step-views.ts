@@ -7,6 +7,7 @@ import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
+import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface AtStep<Kind extends StepKind> {
@@ -54,15 +55,17 @@ export interface StepInfo<Kind extends StepKind> {
   /** What this kind of step is for, where the editor offers it. */
   readonly about: () => string;
   /** A line about this step, shown below its name. */
-  readonly summary: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
+  readonly summary?: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
   /** The instructor's own slides and questions. */
-  readonly material: (step: StepOf<Kind>) => readonly Material[];
+  readonly material?: (step: StepOf<Kind>) => readonly Material[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
   /** The step as the editor adds it. */
   readonly blank: () => StepOf<Kind>;
   /** Unless the protocol has its own. */
   readonly notes?: (lecture: Lecture, view: DeskView) => Notes | null;
+  /** For a step that has notes for each of its slides instead. */
+  readonly slideNotes?: (step: StepOf<Kind>, lecture: Lecture) => readonly StepNotes[];
   /** The step's name, if it has a better one than its kind's. */
   readonly name?: (step: StepOf<Kind>) => string | undefined;
   /** What Next says when it leads to this step. */

@@ -13,6 +13,10 @@ import type { StepModule } from './step-views.ts';
 import * as ticket from './ticket.svelte';
 import * as vote from './vote.svelte';
 import * as warmUp from './warm-up.svelte';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { lectureFor } from '../meetings/meeting-list.ts';
+import type { Lecture, Notes } from '../model/protocol-parts.ts';
+import { withText, type StepNotes } from './step-notes.ts';
 
 const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   slides,
@@ -33,10 +37,31 @@ export const OFFERED_KINDS = Object.keys(MODULES) as readonly StepKind[];
 
 export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {
   const { info, default: Dashboard, projector, editor, contents }: StepModule<Kind> = MODULES[kind];
-  return { ...info, Dashboard, projector, editor, contents };
+  const { summary = () => '', material = () => [] } = info;
+  return { ...info, summary, material, Dashboard, projector, editor, contents };
 }
 
 /** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: Step): string {
   return step.title?.trim() || (viewsOf(step).name?.(step) ?? stepName(step.kind));
+}
+
+export function notesOf(step: Step, lecture: Lecture, view: DeskView): readonly StepNotes[] {
+  const { notes, slideNotes } = viewsOf(step);
+  const whole = (builtIn: Notes | null): StepNotes => ({
+    slide: null,
+    heading: titleOf(step),
+    builtIn,
+    own: step.notes,
+    with: (text) => withText(step, 'notes', text, builtIn),
+  });
+  if (slideNotes) return [...(step.notes === undefined ? [] : [whole(null)]), ...slideNotes(step, lecture)];
+  const given = lectureFor(lecture, view);
+  return [whole(given.notesFor?.(step) ?? given.notes[step.kind] ?? notes?.(given, view) ?? null)];
+}
+
+/** The notes of the step that the class is at, and of its slide. */
+export function currentNotes(view: DeskView, lecture: Lecture): readonly StepNotes[] {
+  const { steps, at, slide } = view.agenda;
+  return steps[at] ? notesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];
 }

@@ -5,7 +5,6 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ConceptChoice from '../homework/ConceptChoice.svelte';
   import { isAnswer } from '../results/answer-rows.ts';
-  import AnswersLayout from '../results/AnswersLayout.svelte';
   import MostMissed from '../results/MostMissed.svelte';
   import { watchTicket } from '../results/ticket-results.svelte.ts';
   import TicketGrid from '../results/TicketGrid.svelte';
@@ -21,6 +20,8 @@
   import { firstLine } from '../../ui/words/first-line.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { sentences } from '../../ui/words/text.ts';
+  import AnswerSwitches from '../results/AnswerSwitches.svelte';
+  import StepLayout from '../rooms/StepLayout.svelte';
 
   export const info: StepInfo<'ticket'> = {
     about: m.plan_about_ticket,
@@ -58,7 +59,8 @@
   const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnswer)).length);
 </script>
 
-<AnswersLayout {model} {view} {onroom} {heading} bind:showsAnswers={results.choices.showsAnswers}>
+<StepLayout {model} {view} {onroom} {heading} isDiscreet={!results.choices.showsAnswers}>
+  {#snippet actions()}<AnswerSwitches bind:showsAnswers={results.choices.showsAnswers} />{/snippet}
   {#snippet status()}
     <span class="chip" class:soft-good={finished > 0 && finished === students}>
       {m.quiz_finished({ count: finished, all: students })}
@@ -67,7 +69,7 @@
   {/snippet}
   {#snippet aside()}<MostMissed {model} {view} {results} />{/snippet}
   <TicketGrid {model} {results} />
-</AnswersLayout>
+</StepLayout>
 
 {#snippet ticketResults(model: ClassModel, view: DeskView)}
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
@@ -77,7 +79,7 @@
 
 {#snippet projector({ view: { ticket }, protocol, left }: Omit<ProjectorProps<'ticket'>, 'step'>)}
   <div class="ticket">
-    <div class="task">
+    <div class="task on-valley">
       <h1>{m.plan_ticket()}</h1>
       {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
       <p>{m.wall_ticket()}</p>
@@ -132,8 +134,6 @@
     padding: 2vh 4vw;
   }
   .task {
-    background: var(--valley);
-    color: var(--on-valley);
     font-size: 4vh;
     text-align: center;
   }

@@ -7,6 +7,7 @@
   import PuzzleDesk from './warm-up/PuzzleDesk.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
   import { sentences } from '../../ui/words/text.ts';
+  import Meter from '../results/Meter.svelte';
 
   /** Next and Back step through a projected attempt, so that a clicker can present it. */
   function stepBy(moves: 1 | -1, { view }: AtStep<'warm-up'>): Press | null {
@@ -24,7 +25,6 @@
   export const info: StepInfo<'warm-up'> = {
     about: m.plan_about_warm_up,
     summary: () => m.plan_warm_up_words(),
-    material: () => [],
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
     name: ({ puzzle }) => puzzle && puzzleTitle(puzzle),
     start: m.plan_next_warm_up,
@@ -72,7 +72,7 @@
         <div class="count">
           <h1>{info.name?.(step) ?? m.plan_warm_up()}</h1>
           <p role="status">{m.quiz_solved({ count: solved, all })}</p>
-          <div class="bar" aria-hidden="true"><div style:width="{(100 * solved) / Math.max(1, all)}%"></div></div>
+          <Meter part={solved} whole={all} good />
         </div>
         <div class="brief">
           <p>{kit.puzzleWords(id).brief}</p>
@@ -95,6 +95,7 @@
     padding: 3vh 5vw;
   }
   .count {
+    --thickness: 4vh;
     display: grid;
     gap: 4vh;
   }
@@ -103,13 +104,6 @@
   }
   .count p {
     font-size: min(5vh, 3vw);
-  }
-  .bar {
-    border: 2px solid var(--ink);
-  }
-  .bar div {
-    height: 4vh;
-    background: var(--ink);
   }
   .brief {
     display: grid;

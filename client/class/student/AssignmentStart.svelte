@@ -24,6 +24,7 @@
   import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
   import Worksheet from './Worksheet.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Shows an assignment and the form that starts an attempt or opens a worksheet. */
   interface Props {
@@ -152,7 +153,7 @@
     {#if 'seats' in card}<RoleChoice of={card.lesson} seats={card.seats} bind:role />{/if}
     <form class="stack-3" onsubmit={submit} novalidate>
       {#if as !== null}
-        {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+        <Fault of={error} />
       {:else}
         {#if last !== null && name === last}
           <p class="line-2">
@@ -209,14 +210,8 @@
   {#if 'lesson' in card}
     <LessonIntro lesson={card.lesson} {role} {heading}>{@render start()}</LessonIntro>
   {:else if token === null}
-    <article class="task page-body stack-4">{@render heading()}{@render start()}</article>
+    <article class="page-body narrow stack-4">{@render heading()}{@render start()}</article>
   {:else}
     <Worksheet {code} assignment={card.assignment} {token} {title} task={card.task} onleave={closeWorksheet} />
   {/if}
 </Page>
-
-<style>
-  .task {
-    max-width: 36rem;
-  }
-</style>

@@ -50,7 +50,7 @@
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
       <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={onsignout}>{m.class_sign_out()}</SureButton>
       <p class="quiet small" id={uid}>{HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words()}</p>
-      <div class="leave stack-1">
+      <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
         <label class="option small">
           <input class="tick-box" type="checkbox" bind:checked={asksDeletion} />{m.class_leave_delete()}
@@ -64,9 +64,6 @@
 {/if}
 
 <style>
-  .opener {
-    padding: 0 var(--s-3);
-  }
   .sheet {
     position: fixed;
     inset: 3.75rem var(--s-2) auto auto;
@@ -76,12 +73,7 @@
     padding: var(--s-4);
     overflow: auto;
   }
-  .leave {
-    justify-items: start;
-    padding-top: var(--s-2);
-    border-top: 1px solid var(--edge);
-  }
-  @media (max-width: 700px) {
+  @media (max-width: 36rem) {
     .opener {
       padding: 0 var(--s-2);
     }

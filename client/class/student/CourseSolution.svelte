@@ -5,7 +5,7 @@
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { solutionTo } from '../../learning/progress/solutions.ts';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Offers to hand in what was solved in the course. It asks first, because a browser may be shared. */
   interface Props {
@@ -35,13 +35,13 @@
 {#if solution !== null}
   {@const text = solution}
   <button
-    class="button primary"
+    class="button"
     aria-label={m.assign_about({ what: m.homework_hand_in(), title })}
     onclick={(event) => void handIn(text, event)}
   >
     {m.homework_hand_in()}
   </button>
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  <Fault of={refusal} />
 {:else if progress.isDone(id)}
   <p class="small muted">{kind === 'lesson' ? m.homework_play_here() : m.homework_no_solution()}</p>
 {/if}

@@ -7,7 +7,7 @@
   import Later from '../../ui/parts/Later.svelte';
   import type { BasePage } from '../../protocol.ts';
   import { itemTitle } from '../../ui/words/course.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** A task of the workshop whose winning design goes to the server, which checks it again. */
   interface Props {
@@ -30,12 +30,12 @@
   }
 </script>
 
-<header class="line-2">
+<header class="line-2 pad-4">
   {@render leave()}
   <h1 class="heading-3">{itemTitle(item)}</h1>
   {#if sent?.refusal}
     {@const { design, refusal } = sent}
-    <p class="fault-text" role="alert">{refusalWords(refusal)}</p>
+    <Fault of={refusal} />
     <button class="button primary" onclick={() => void handIn(design)}>{m.keep_again()}</button>
   {:else}
     <p role="status">{solved ? m.quiz_solution_sent() : sent && m.homework_checking()}</p>
@@ -48,9 +48,3 @@
     {/snippet}
   </Later>
 {/if}
-
-<style>
-  header {
-    padding: var(--s-2) var(--s-3);
-  }
-</style>

@@ -30,37 +30,27 @@
 <div>
   <p class="line-2">
     <Badge {seat} />
-    <b>{m.class_now_player({ who: cast.label(seat) })}</b>{sentenceGap()}<span>
+    <b class="heading-5">{m.class_now_player({ who: cast.label(seat) })}</b>{sentenceGap()}<span>
       {table.value?.classWords?.job(seat)}
     </span>{sentenceGap()}{#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
-  <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>
+  <button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
+    <Icon name="close" />
+  </button>
 </div>
 
 <style>
   div {
-    display: flex;
+    --ink: #241d14;
+    --sunk: var(--shade);
+    display: grid;
+    grid-template-columns: 1fr auto;
     align-items: start;
-    justify-content: space-between;
     padding: var(--s-1) var(--s-1) var(--s-1) var(--s-4);
     background: var(--lantern);
-    color: #241d14;
+    color: var(--ink);
   }
   p {
     padding: var(--s-1) 0;
-  }
-  button {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: var(--touch);
-    height: var(--touch);
-  }
-  p :global(.emblem) {
-    width: 2rem;
-    height: 2rem;
-  }
-  b {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
   }
 </style>

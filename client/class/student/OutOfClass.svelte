@@ -25,7 +25,7 @@
   });
 </script>
 
-<section class="stack-4">
+<section class="page-body narrow one-column stack-4">
   <div class="stack-1">
     <h1 class="heading-6">{heading}</h1>
     <p class="eyebrow breaks">{view.className ?? m.class_title({ code: formatCode(view.code) })}</p>
@@ -58,12 +58,3 @@
     </Later>
   {/if}
 </section>
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-    max-width: 34rem;
-    margin: 0 auto;
-    padding: var(--s-5) var(--s-4);
-  }
-</style>

@@ -47,7 +47,7 @@
   {/each}
 {/snippet}
 
-<section class="stack-3" aria-labelledby={uid}>
+<section class="stack-3 one-column" aria-labelledby={uid}>
   <h2 class="heading-5" id={uid}>{m.marks_own()}</h2>
   <dl class="stack-3">
     <div>
@@ -104,9 +104,3 @@
     {@render byConcept(others)}
   {/if}
 </section>
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>

@@ -1,32 +1,24 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { averageOf } from '../../../shared/class/marks/gradebook.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Reply } from '../../platform/net/response.ts';
-  import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
   import { markWords } from '../../ui/words/marks.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import OwnTermEntry from './OwnTermEntry.svelte';
+  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** A student's own row of the gradebook. */
   let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
 
-  let reply = $state.raw<Reply<'ownTerm'> | null>(null);
-
-  async function load(): Promise<void> {
-    reply = await withRetry(() => model.request('ownTerm', {}));
-  }
-
-  // Serialized, because the view updates much more often than the marks do.
-  const changes = $derived(JSON.stringify([view.marks, view.homework, view.corrections]));
-  $effect(() => {
-    void changes;
-    untrack(() => void load());
-  });
+  const fetched = new Fetched(
+    () => model.request('ownTerm', {}),
+    // Serialized, because the view updates much more often than the marks do.
+    () => JSON.stringify([view.marks, view.homework, view.corrections]),
+  );
+  const reply = $derived(fetched.refusal ?? fetched.answer);
 </script>
 
 {#if reply === null}
@@ -37,9 +29,9 @@
     <SignInButton purpose={{ kind: 'study', code: view.code }} primary />
   </div>
 {:else if !reply.ok}
-  <p role="alert">{refusalWords(reply)}</p>
+  <Fault of={reply} />
   {#if reply.code !== 'link-required'}
-    <p><button class="button" onclick={() => void load()}>{m.room_again()}</button></p>
+    <p><button class="button" onclick={() => void fetched.refresh()}>{m.room_again()}</button></p>
   {/if}
 {:else}
   {@const book = reply.gradebook}
@@ -57,16 +49,10 @@
       </p>
       <p class="muted small">{m.own_term_words({ mark: markWords(book.gradeBy) })}</p>
     </div>
-    <ul class="stack-3">
+    <ul class="stack-1 one-column">
       {#each book.columns as column, index (column.id)}
         <OwnTermEntry {model} {view} {book} {row} {column} {index} />
       {/each}
     </ul>
   {/if}
 {/if}
-
-<style>
-  ul {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>

@@ -15,10 +15,10 @@
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { cellWordsInFull, columnDetail, columnWords } from '../../ui/words/gradebook.ts';
   import { markWords } from '../../ui/words/marks.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import EvidenceList from '../results/EvidenceList.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** One column of a student's term. */
   interface Props {
@@ -48,7 +48,7 @@
   }
 </script>
 
-<li class="stack-2">
+<li class="stack-2 one-column ruled">
   <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
   {#if column.sealed}<p class="muted small">{m.homework_sealed()}</p>
   {:else if isLeftOut}<p class="muted small">
@@ -90,9 +90,9 @@
           <p class="quiet" role="status">{m.keep_coming()}</p>
         {:then reply}
           {#if !reply.ok}
-            <p role="alert">{refusalWords(reply)}</p>
+            <Fault of={reply} />
           {:else}
-            <div class="stack-3">
+            <div class="stack-3 one-column">
               <ActivityList activities={reply.activities} />
               {#if reply.evidence.length === 0}
                 <p class="muted">{m.own_term_no_evidence()}</p>
@@ -108,14 +108,6 @@
 </li>
 
 <style>
-  li,
-  div {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  li {
-    padding-top: var(--s-3);
-    border-top: 1px solid var(--edge);
-  }
   dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);

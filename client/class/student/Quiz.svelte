@@ -9,8 +9,8 @@
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
   import { schemeWords } from '../../ui/words/marks.ts';
-  import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
   interface Props {
@@ -66,7 +66,7 @@
   });
 </script>
 
-<div class="quiz stack-3 breaks">
+<div class="quiz stack-3 one-column breaks">
   {#if current !== null}
     {#key id}
       <p class="muted small">
@@ -85,7 +85,7 @@
       </AnswersInView>
     {/key}
   {/if}
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  <Fault of={refusal} />
   {#if answered >= size}
     <div class="card stack-2 pad-4">
       <p class="bold">
@@ -104,9 +104,6 @@
 </div>
 
 <style>
-  .quiz {
-    grid-template-columns: minmax(0, 1fr);
-  }
   .quiz :global(.question > .result) {
     scroll-margin-bottom: calc(var(--touch) + var(--s-4));
   }

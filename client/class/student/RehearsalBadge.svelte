@@ -21,9 +21,7 @@
     writing-mode: vertical-rl;
     background: var(--ink);
     color: var(--raised);
-    font-size: 0.75rem;
-    font-weight: 700;
-    line-height: 1.35;
+    font: 700 var(--text-1) / 1.25 var(--font-body);
     white-space: nowrap;
     pointer-events: none;
   }

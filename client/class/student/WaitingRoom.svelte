@@ -25,12 +25,12 @@
   $effect(() => played?.table.prefetch());
 </script>
 
-<section class="stack-3">
-  <p class="trio"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></p>
+<section class="page-body narrow stack-3">
+  <p class="line-1"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></p>
   <h1 class="heading-6">{m.class_waiting_heading()}</h1>
   <p class="eyebrow breaks">{view.className ?? m.class_title({ code: formatCode(view.code) })}</p>
   <div class="card stack-2 pad-4">
-    <p>{m.class_waiting_as()} <b class="name"><PersonName name={view.name} /></b></p>
+    <p>{m.class_waiting_as()} <b class="heading-4"><PersonName name={view.name} /></b></p>
     {#if played}<p role="status">
         {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
       </p>{/if}
@@ -53,18 +53,3 @@
     </section>
   {/if}
 </section>
-
-<style>
-  section {
-    max-width: 34rem;
-    margin: 0 auto;
-    padding: var(--s-6) var(--s-4);
-  }
-  .trio {
-    display: flex;
-    gap: var(--s-1);
-  }
-  .name {
-    font: 700 var(--text-4) / 1.3 var(--font-display);
-  }
-</style>

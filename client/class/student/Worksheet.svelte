@@ -22,6 +22,7 @@
   import DesignTask from './DesignTask.svelte';
   import PuzzleTask from './PuzzleTask.svelte';
   import Quiz from './Quiz.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** One person's homework of questions, puzzles or parts of the course. A different token creates a new component. */
   interface Props {
@@ -132,7 +133,7 @@
   </WithAnyProtocol>
 {:else}
   {@const { quiz, solved } = sheet}
-  <div class="sheet page-body stack-3">
+  <div class="page-body narrow one-column stack-3">
     <h1 class="eyebrow breaks">{title}</h1>
     {#if quiz !== null && (isInExam || items.length === 0)}
       <Quiz {quiz} {send}><p>{m.assignment_told()}</p></Quiz>
@@ -142,7 +143,7 @@
       <p class="large" role="status">
         {task.kind === 'puzzles' ? m.homework_solved(counts) : m.homework_items_done(counts)}
       </p>
-      {#if trouble !== null}<p class="fault-text" role="alert">{refusalWords(trouble)}</p>{/if}
+      <Fault of={trouble} />
       <ul class="stack-2">
         {#each items as id (id)}
           {@const item = itemWith(id)}
@@ -172,10 +173,3 @@
     </p>
   </div>
 {/if}
-
-<style>
-  .sheet {
-    grid-template-columns: minmax(0, 1fr);
-    max-width: 36rem;
-  }
-</style>

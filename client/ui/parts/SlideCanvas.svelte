@@ -6,6 +6,7 @@
 
   const WIDTH = 1280;
   const HEIGHT = 720;
+  const TEXT = 32;
 
   let width = $state(0);
   let height = $state(0);
@@ -13,7 +14,9 @@
 </script>
 
 <div class="frame" class:preview bind:clientWidth={width} bind:clientHeight={height}>
-  <div class="canvas" style:width="{WIDTH}px" style:height="{HEIGHT}px" style:scale>{@render children(scale)}</div>
+  <div class="canvas" style:width="{WIDTH}px" style:height="{HEIGHT}px" style:font-size="{TEXT}px" style:scale>
+    {@render children(scale)}
+  </div>
 </div>
 
 <style>

@@ -9,6 +9,8 @@ export interface Traits {
   readonly games: 'single' | 'battles' | 'nights' | null;
   /** Games that are still running when the step begins get their last orders. */
   readonly callsLastOrders: boolean;
+  /** The step presents the protocol to a class that is new to it. */
+  readonly introduces: boolean;
   /** Each student works on a puzzle. */
   readonly hasPuzzle: boolean;
   /** The class votes: on moments that are picked from a `shortlist`, or on the step's `own` question. */
@@ -23,6 +25,7 @@ export interface Traits {
 const TALK: Traits = {
   games: null,
   callsLastOrders: false,
+  introduces: false,
   hasPuzzle: false,
   votes: null,
   ticket: null,
@@ -31,7 +34,7 @@ const TALK: Traits = {
 
 const TRAITS: Readonly<Record<StepKind, Traits>> = {
   arrive: TALK,
-  brief: TALK,
+  brief: { ...TALK, introduces: true },
   slides: TALK,
   'warm-up': { ...TALK, hasPuzzle: true },
   battles: { ...TALK, games: 'battles' },

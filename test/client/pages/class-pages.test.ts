@@ -184,13 +184,13 @@ describe('waiting and being seated', () => {
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
-    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
+    expect(screen.getByText(/from before you took this seat/)).toBeTruthy();
     await tap('More', 'Ask with #4');
     line()
       .take('act')
       .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
     await flush();
-    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+    expect(screen.queryByText(/from before you took this seat/)).toBeNull();
   });
 
   test('that is still said after a reload, until it is closed', async () => {
@@ -205,11 +205,11 @@ describe('waiting and being seated', () => {
     await show(seatedView(ROOM));
     await sit(inRoom({ seat: 'P1' }), before);
     await reload();
-    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
+    expect(screen.getByText(/from before you took this seat/)).toBeTruthy();
     await press(button('Dismiss'));
-    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+    expect(screen.queryByText(/from before you took this seat/)).toBeNull();
     await reload();
-    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
+    expect(screen.queryByText(/from before you took this seat/)).toBeNull();
   });
 
   test('in a guided game without a lesson, whether to promise is for the general to decide', async () => {
@@ -416,8 +416,8 @@ describe('during a discussion', () => {
 
 test.each([
   [{ guestOf: 'Tuesday' }, /sitting in on Tuesday/],
-  [{ earlierTicket: true }, /first one counts/],
-  [{ earlierTicket: true, absent: true }, /first one counts/],
+  [{ earlierTicket: true }, /won’t change your marks/],
+  [{ earlierTicket: true, absent: true }, /won’t change your marks/],
 ])('a student with %j is told which marks count', async (fields, words) => {
   await come({ ...studentView(), ...fields });
   expect(screen.getAllByText(words)).toHaveLength(1);

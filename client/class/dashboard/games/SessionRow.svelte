@@ -18,6 +18,7 @@
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** A finished game that is still stored. */
   interface Props {
@@ -111,5 +112,5 @@
       </div>
     </details>
   </div>
-  {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+  <Fault of={error} />
 </li>

@@ -18,6 +18,7 @@
   import SessionRow from './SessionRow.svelte';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The finished games of a class or of one meeting, newest first. */
   interface Props {
@@ -157,7 +158,7 @@
     </p>{/if}
   {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
   <p class="no-gap" role="status">{said()}</p>
-  {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
+  <Fault of={failed} />
   <ol aria-label={m.keep_heading()}>
     {#each games.slice(0, shown) as game (game.session)}
       <SessionRow

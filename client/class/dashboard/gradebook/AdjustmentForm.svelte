@@ -31,6 +31,8 @@
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { markIn } from '../uploaded-marks/marks-sheet.ts';
   import { dueFor } from '../../../../shared/class/state/assignments.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
+  import { changeWords } from './MarkHistory.svelte';
 
   /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
   interface Props {
@@ -101,13 +103,10 @@
   }
 
   function fieldWords(field: Field, adjustment: Adjustment): string {
-    const { excused: isExcused, note, until } = adjustment;
-    if (field === 'excused') return isExcused ? m.book_excused() : m.book_theirs_unexcused();
-    if (field === 'note') return note === undefined ? m.book_theirs_no_note() : m.book_theirs_note({ note });
-    if (field === 'until')
-      return until === undefined ? m.book_theirs_no_extension() : m.book_theirs_until({ time: deadlineWords(until) });
-    const [kind, mark] = [markWords(field), adjustment[field]];
-    return mark === undefined ? m.book_theirs_no_override({ kind }) : m.book_theirs_override({ kind, mark });
+    const value = adjustment[field] ?? null;
+    return field === 'note' && value !== null
+      ? m.book_theirs_note({ note: value })
+      : changeWords({ [field]: value }, column);
   }
 
   /** Warns once about unsaved changes. */
@@ -190,7 +189,7 @@
 </script>
 
 <form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
-  <div class="marks">
+  <div class="marks side-by-side">
     {#each hasOneMark ? MARK_KINDS.slice(0, 1) : MARK_KINDS as kind (kind)}
       {@const title = hasOneMark ? m.upload_mark() : markWords(kind)}
       <div class="stack-1">
@@ -245,11 +244,7 @@
     bind:value={() => textOf('note'), (text: string) => edit('note', text)}
     error={invalid === 'note' ? m.book_note_too_long({ most: LONGEST_NOTE }) : null}
   />
-  {#if isGone}
-    <p class="fault-text" role="alert">{m.book_gone()}</p>
-  {:else if error !== null}
-    <p class="fault-text" role="alert">{error()}</p>
-  {/if}
+  <Fault of={isGone ? m.book_gone : error} />
   {#if theirs !== null}
     {@const { fields, adjustment } = theirs}
     <div
@@ -280,10 +275,7 @@
 
 <style>
   .marks {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    align-items: start;
-    gap: var(--s-3);
+    --side: 7rem;
   }
   .marks :global(input:disabled) {
     opacity: 0.5;

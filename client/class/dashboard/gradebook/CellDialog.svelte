@@ -27,7 +27,6 @@
   import { conceptWords, namedRules } from '../../../ui/words/by-id.ts';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../results/CorrectKey.svelte';
@@ -38,6 +37,7 @@
   import MarkHistory from './MarkHistory.svelte';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import { markWords } from '../../../ui/words/marks.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
   interface Props {
@@ -115,7 +115,7 @@
     {#if isUngraded}<p>{m.book_cell_ungraded_why({ seconds: SHORTEST_ACTIVITY_MS / 1000 })}</p>{/if}
     {#if concept === undefined && !isLegacy}
       <ActivityList activities={work.answer?.activities} onexcuse={model.may('marker') ? excuse : undefined} />
-      {#if excuseRefusal !== null}<p class="fault-text" role="alert">{refusalWords(excuseRefusal)}</p>{/if}
+      <Fault of={excuseRefusal} />
     {/if}
     {#if concept === undefined && assignment && 'lesson' in assignment}
       {@const { outline, dashboard } = protocolIn(protocols, protocolOfLesson(assignment.lesson.id))}
@@ -141,15 +141,13 @@
           </li>
         {/each}
       </ol>
-      {#if results.refusal !== null || replayError !== null}<p class="fault-text" role="alert">
-          {results.refusal === null ? replayError : refusalWords(results.refusal)}
-        </p>{/if}
+      <Fault of={results.refusal ?? replayError} />
     {/if}
     {#if concept === undefined && assignment && 'task' in assignment && assignment.task.kind === 'course'}
       <ItemResults {model} {book} rows={[row]} assignment={assignment.assignment} items={assignment.task.items} />
     {/if}
     {#if work.refusal !== null}
-      <p class="fault-text" role="alert">{refusalWords(work.refusal)}</p>
+      <Fault of={work.refusal} />
     {:else if work.answer === null}
       <p class="quiet">{m.keep_coming()}</p>
     {:else if work.answer.evidence.length === 0}

@@ -14,7 +14,6 @@
   import { offeredProtocols } from '../../../protocol.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markWords, schemeWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { marksFor } from './column-details.ts';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
@@ -23,6 +22,7 @@
   import type { Cohort, GridColumn } from './row-order.ts';
   import ItemResults from './ItemResults.svelte';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
@@ -83,7 +83,7 @@
   }
 </script>
 
-{#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+<Fault of={fetched.refusal} />
 {#if fetched.answer?.own}
   <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} scope={traitsOf(column).scope} {model} />
 {/if}

@@ -2,7 +2,7 @@
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Downloads a file whose contents have to be fetched first. */
   let { name, label, text }: { name: string; label: string; text: () => Promise<string | Refusal> } = $props();
@@ -17,4 +17,4 @@
 </script>
 
 <button class="button" onclick={() => void save()}><Icon name="save" />{label}</button>
-{#if refusal !== null}<span class="fault-text" role="alert">{refusalWords(refusal)}</span>{/if}
+<Fault of={refusal} />

@@ -20,6 +20,7 @@
   import { fileSuffix } from '../../meetings/sections.ts';
   import { isRunning } from './running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
@@ -221,7 +222,7 @@
       {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
     {/each}
     {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
-    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <Fault of={error} />
     <p class="line-2">
       <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
         <Icon name="save" />{m.book_download()}

@@ -16,7 +16,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { fitsSearch } from '../students/search.ts';
   import StudentDialog from '../students/StudentDialog.svelte';
   import UploadDialog from '../uploaded-marks/UploadDialog.svelte';
@@ -35,22 +34,20 @@
   import { runningColumn, withoutEarlyZeros } from './running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import StudentMarks from './StudentMarks.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Every student's marks for the term. A column opens by concept. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     /** The id of the column that is shown instead of the term. */
-    openedId: string | null;
+    openedId?: string | null;
   }
-  let { model, view, openedId = $bindable() }: Props = $props();
+  let { model, view, openedId = $bindable(null) }: Props = $props();
 
   const uid = $props.id();
 
-  const fetched = watchGradebook(
-    () => model,
-    () => view,
-  );
+  const fetched = watchGradebook(() => ({ model, view }));
 
   let root = $state<HTMLElement>();
   let section = $state<string | null>(null);
@@ -159,7 +156,7 @@
   }
 </script>
 
-<section class="stack-2" aria-labelledby={uid} bind:this={root}>
+<section class="stack-2 one-column" aria-labelledby={uid} bind:this={root}>
   <div class="tools line-1-2">
     {#if opened}<button class="button" onclick={() => (openedId = null)}>{m.book_back()}</button>{/if}
     <h2 class="heading-4 no-outline breaks" class:hidden={!opened} id={uid} tabindex="-1">
@@ -207,7 +204,7 @@
         {m.upload_settings()}
       </button>{/if}
   </div>
-  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  <Fault of={fetched.refusal} />
   {#if book === null}
     {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
   {:else if !hasMarks}
@@ -317,9 +314,6 @@
   }
   td.average {
     padding-inline: calc(var(--s-2) + 2px) var(--s-3);
-  }
-  section {
-    grid-template-columns: minmax(0, 1fr);
   }
   input[type='search'] {
     width: 10rem;

@@ -51,8 +51,8 @@
       <div>
         {#if open}
           <button class="opener" tabindex="-1" title={detail} data-column={id} onclick={open}>
-            <u data-cuts>{name}</u>
-            {#each linesOf(detail) as line, i (i)}<span data-cuts>{line}</span>{/each}
+            <u class="one-line" data-cuts>{name}</u>
+            {#each linesOf(detail) as line, i (i)}<span class="one-line" data-cuts>{line}</span>{/each}
             <i>{status}</i>
           </button>
         {/if}
@@ -100,7 +100,7 @@
     gap: 0 var(--s-3);
     white-space: nowrap;
   }
-  @media (max-width: 40rem) {
+  @media (max-width: 36rem) {
     .names {
       flex-direction: column;
     }
@@ -147,11 +147,6 @@
     white-space: nowrap;
   }
   u,
-  span {
-    max-width: 9rem;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   span {
     max-width: 9rem;
   }

@@ -5,7 +5,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import { itemTitle } from '../../../ui/words/course.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** For each item of a homework from the course, how many of these students have passed it, or whether the only one has. */
   interface Props {
@@ -32,9 +32,8 @@
   }
 </script>
 
-{#if results.refusal !== null}
-  <p class="fault-text" role="alert">{refusalWords(results.refusal)}</p>
-{:else if results.answer !== null}
+<Fault of={results.refusal} />
+{#if results.answer !== null}
   <ul class="readable">
     {#each ITEMS.filter(({ id }) => items.includes(id)) as item (item)}
       <li class="spread ruled"><span>{itemTitle(item)}</span><b>{passedWords(item.id)}</b></li>

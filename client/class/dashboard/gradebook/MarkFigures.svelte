@@ -3,7 +3,7 @@
   let { figures }: { figures: readonly (readonly [label: string, value: string, remark?: string])[] } = $props();
 </script>
 
-<dl class="breaks">
+<dl class="wrap-2-4 breaks">
   {#each figures as [label, value, remark] (label)}
     <div>
       <dt class="small muted">{label}</dt>
@@ -12,15 +12,3 @@
     </div>
   {/each}
 </dl>
-
-<style>
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-2) var(--s-5);
-    margin: 0;
-  }
-  dd {
-    margin: 0;
-  }
-</style>

@@ -1,25 +1,4 @@
-<script lang="ts">
-  import { traitsOf, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
-  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-  import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
-  import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { teacherName } from '../team/team-words.ts';
-
-  /** Who has changed one cell of the gradebook, and when. The latest change is first. */
-  let {
-    model,
-    view,
-    record,
-    column,
-  }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } = $props();
-
+<script lang="ts" module>
   const ACTIONS = {
     restart: m.history_restart,
     'correct-key': m.history_key,
@@ -29,14 +8,7 @@
     unexcuse: m.history_unexcuse_activity,
   };
 
-  const history = new Fetched(
-    () => model.request('markHistory', { record, column: column.id }),
-    () => `${record} ${view.marking.changes} ${view.records.changes}`,
-    { pause: () => 1000 },
-  );
-  const changes = $derived(history.answer?.changes ?? []);
-
-  function changeWords(change: MarkChange): string {
+  export function changeWords(change: Partial<MarkChange>, column: GradebookColumn): string {
     const { action, excused, until, note, uploaded } = change;
     const words: string[] = action === undefined ? [] : [ACTIONS[action]()];
     if (uploaded !== undefined)
@@ -54,15 +26,44 @@
   }
 </script>
 
-{#if history.refusal !== null}
-  <p class="fault-text">{refusalWords(history.refusal)}</p>
-{:else if changes.length > 0}
+<script lang="ts">
+  import { traitsOf, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
+  import type { RecordId } from '../../../../shared/class/model/people.ts';
+  import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
+  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { deadlineWords } from '../../../ui/words/dates.ts';
+  import { markWords } from '../../../ui/words/marks.ts';
+  import { teacherName } from '../team/team-words.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
+
+  /** Who has changed one cell of the gradebook, and when. The latest change is first. */
+  let {
+    model,
+    view,
+    record,
+    column,
+  }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } = $props();
+
+  const history = new Fetched(
+    () => model.request('markHistory', { record, column: column.id }),
+    () => `${record} ${view.marking.changes} ${view.records.changes}`,
+    { pause: () => 1000 },
+  );
+  const changes = $derived(history.answer?.changes ?? []);
+</script>
+
+<Fault of={history.refusal} />
+{#if changes.length > 0}
   <section class="stack-2">
     <h3 class="heading-3">{m.history_heading()}</h3>
     <ol class="stack-1">
       {#each changes.toReversed() as change, i (i)}
         <li class="breaks">
-          {changeWords(change)}<br />
+          {changeWords(change, column)}<br />
           <span class="small muted"><bdi>{teacherName(view, change.by)}</bdi> · {deadlineWords(change.at)}</span>
         </li>
       {/each}

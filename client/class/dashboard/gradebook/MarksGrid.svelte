@@ -4,18 +4,15 @@
   import { grouped } from '../../../../shared/class/collections.ts';
   import { identifiersOf } from '../../../../shared/class/students/roster.ts';
   import { plainKey } from '../../../../shared/engine/room/names.ts';
-  import { keyOf } from '../../../platform/browser/keyboard.ts';
   import { recall, remember } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import PersonName from '../../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';
   import { inOrder, type Cohort, type GridColumn, type RowOrder } from './row-order.ts';
+  import { gridKeys } from '../../results/grid-keys.ts';
 
-  /**
-   * A table with a row for each student. Names and headings stay in view while it scrolls. It is one tab stop, and the
-   * arrow keys move among its buttons, which must all have a `tabindex` of -1.
-   */
+  /** A table with a row for each student. Names and headings stay in view while it scrolls. Its buttons need a `tabindex` of -1. */
   interface Props {
     label: string;
     rows: readonly GradebookRow[];
@@ -26,12 +23,6 @@
     onstudent: (row: GradebookRow) => void;
   }
   let { label, rows, cohort, columns, cells, onstudent }: Props = $props();
-
-  /** Rows down and columns to the right. A move stops at the edge. */
-  const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
-    ...{ ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] },
-    ...{ PageUp: [-15, 0], PageDown: [15, 0], Home: [0, -Infinity], End: [0, Infinity] },
-  };
 
   /** With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
   const PAGE = 100;
@@ -53,42 +44,9 @@
   const ONE_SCREEN = 36;
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
-  let container: HTMLElement;
-  /** Set by hand, so that a key press doesn't update thousands of cells. */
-  let tabStop: HTMLElement | null = null;
-
   function sort(next: RowOrder): void {
     [chosenOrder, chosenPage] = [next, 0];
     remember('name-order', next.names);
-  }
-
-  function makeTabStop(button: EventTarget | null): void {
-    if (!(button instanceof HTMLButtonElement)) return;
-    if (tabStop !== null) tabStop.tabIndex = -1;
-    tabStop = button;
-    button.tabIndex = 0;
-  }
-
-  $effect(() => {
-    void shown;
-    if (tabStop?.isConnected !== true) makeTabStop(container.querySelector('button'));
-  });
-
-  function move(event: KeyboardEvent): void {
-    const [down, right] = MOVES[keyOf(event)] ?? [];
-    const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
-    if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
-    event.preventDefault();
-    const row = from.parentElement as HTMLTableRowElement;
-    const lines = [...container.querySelectorAll('tr')];
-    const across = [...row.querySelectorAll('button')];
-    const [line, at] =
-      down === 0
-        ? [across, across.indexOf(event.target as HTMLButtonElement)]
-        : [lines.map((one) => one.cells[from.cellIndex]?.querySelector('button')), lines.indexOf(row)];
-    const ahead = down + right > 0 ? line.slice(at + 1) : line.slice(0, at).reverse();
-    const buttons = ahead.flatMap((button) => button ?? []);
-    (buttons[Math.abs(down + right) - 1] ?? buttons.at(-1))?.focus();
   }
 </script>
 
@@ -101,8 +59,8 @@
     onchange={(page: number) => (chosenPage = page)}
   />
 {/if}
-<div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)} bind:this={container}>
-  <table role="grid" aria-label={label} onkeydown={move} onfocusin={({ target }) => makeTabStop(target)}>
+<div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)}>
+  <table role="grid" aria-label={label} {@attach gridKeys}>
     <thead><GridHeadings {columns} {cohort} {order} onsort={sort} /></thead>
     <tbody>
       {#each shown as row (row.record)}
@@ -139,7 +97,7 @@
     border-radius: var(--r-control);
     background: var(--raised);
   }
-  @media (pointer: coarse), (max-width: 40rem) {
+  @media (pointer: coarse), (max-width: 36rem) {
     .scrolls {
       --row: calc(var(--touch) + 2px);
     }
@@ -227,7 +185,7 @@
     max-width: min(17rem, 38vw);
     overflow-wrap: anywhere;
   }
-  @media (min-width: 40rem) {
+  @media not all and (max-width: 36rem) {
     .section {
       margin-inline-start: auto;
     }

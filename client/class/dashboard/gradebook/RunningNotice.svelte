@@ -17,19 +17,10 @@
   const uid = $props.id();
 </script>
 
-<div class="soft-away stack-2 breaks" role="group" aria-labelledby={uid}>
+<div class="callout stack-2 breaks" role="group" aria-labelledby={uid}>
   <p><b id={uid}>{m.book_running({ sitting: currentSittingWords(view) })}</b></p>
   <p class="small">{m.book_running_why()}</p>
   <!-- The bell may have cut the step short, and this can't be changed once the meeting has ended. -->
   <WhatCounts {model} {view} />
   <EndMeeting {model} {view} {...rest} />
 </div>
-
-<style>
-  div {
-    padding: var(--s-3);
-    border: 1px solid var(--edge);
-    border-radius: var(--r-control);
-    color: var(--ink);
-  }
-</style>

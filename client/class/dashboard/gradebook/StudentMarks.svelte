@@ -9,13 +9,13 @@
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markWords } from '../../../ui/words/marks.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { attendanceOver } from './attendance.ts';
   import { fetchWeakest } from './column-details.ts';
   import MarkFigures from './MarkFigures.svelte';
   import { withoutEarlyZeros } from './running-meeting.ts';
   import { watchGradebook } from './watch-gradebook.svelte.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's term. What they have missed can be excused together, as for a late enrolment or an illness. */
   interface Props {
@@ -27,12 +27,7 @@
   }
   let { model, view, record, gradebook }: Props = $props();
 
-  const fetched =
-    untrack(() => gradebook) ??
-    watchGradebook(
-      () => model,
-      () => view,
-    );
+  const fetched = untrack(() => gradebook) ?? watchGradebook(() => ({ model, view }));
   const book = $derived(fetched.answer && withoutEarlyZeros(fetched.answer.gradebook, view));
   /** A merge moves the student to another row. */
   const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
@@ -78,7 +73,7 @@
       [m.book_weakest(), concept === undefined ? '–' : conceptWords(concept)],
     ]}
   />
-  <table class="breaks">
+  <table class="plain-table breaks">
     <thead class="small muted">
       <tr>
         <td></td>
@@ -123,25 +118,11 @@
     </button>
   </p>{/if}
 <p class="no-gap bold" role="status">{excused > 0 ? m.book_excused_these({ count: excused }) : ''}</p>
-{#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+<Fault of={refusal} />
 
 <style>
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
-  th,
-  td {
-    padding: var(--s-1) 0;
-    border-bottom: 1px solid var(--edge);
-    text-align: start;
-  }
-  th {
-    font-weight: 400;
-  }
   td,
   thead th {
-    padding-inline: var(--s-2) 0;
     overflow-wrap: normal;
     word-break: keep-all;
   }

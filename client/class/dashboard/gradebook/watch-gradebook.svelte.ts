@@ -4,22 +4,15 @@ import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { isRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
-export function watchGradebook(model: () => ClassModel, view: () => DeskView) {
+export function watchGradebook(of: () => { readonly model: ClassModel; readonly view: DeskView }) {
+  const { model, view } = $derived(of());
   return new Fetched(
-    () => model().request('gradebook', {}),
+    () => model.request('gradebook', {}),
     // Joined into one string, because the view is replaced much more often than any of these changes.
     () => {
-      const { marking, records, meeting, sittings, agenda, assignments } = view();
-      return JSON.stringify([
-        marking,
-        records.changes,
-        meeting,
-        sittings,
-        agenda.at,
-        isRunning(view()),
-        assignments,
-        model().status.state,
-      ]);
+      const { marking, records, meeting, sittings, agenda, assignments } = view;
+      const progress = [meeting, sittings, agenda.at, isRunning(view)];
+      return JSON.stringify([marking, records.changes, progress, assignments, model.status.state]);
     },
     {
       // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.

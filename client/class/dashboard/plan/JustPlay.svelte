@@ -49,7 +49,7 @@
   <h2 class="heading-5" id={uid}>{m.just_heading()}</h2>
   <p class="muted" id="{uid}-words">{sentences([seating(first), first === 'battle' && m.just_battle_words()])}</p>
   <button
-    class="button large"
+    class="button main-button"
     class:primary={isFirstChoice}
     aria-describedby="{uid}-words"
     aria-busy={starting === first}
@@ -62,7 +62,7 @@
       {#each others as game (game)}
         <button class="button" aria-busy={starting === game} onclick={() => void start(game)}>
           {NAMES[game]()}
-          <small class="muted">
+          <small class="small muted">
             {game === 'story'
               ? m.just_story_words({ size: roomsFor(game, outline, here).size })
               : m.just_campaign_words()}
@@ -74,9 +74,6 @@
 </section>
 
 <style>
-  .large {
-    min-height: 3.25rem;
-  }
   .others {
     display: grid;
     grid-auto-columns: 1fr;
@@ -89,7 +86,6 @@
     padding: var(--s-1);
   }
   small {
-    font-size: var(--text-1);
     font-weight: 400;
   }
 </style>

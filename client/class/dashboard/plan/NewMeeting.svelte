@@ -37,8 +37,8 @@
   }
 </script>
 
-<div class="meeting">
-  <div class="join"><JoinPanel {view} /></div>
+<div class="meeting stack-3 one-column">
+  <JoinPanel {view} />
   <div class="offers stack-3">
     {#if mayEdit && !isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice />{/if}
     <section class="card pad-4 stack-2" aria-labelledby={uid}>
@@ -54,13 +54,13 @@
       {/if}
       {#if mayEdit}<PlanChoice {model} {view} />{:else}<p class="small muted">{m.teach_assistant()}</p>{/if}
       {#if next !== null}
-        <button class="button large breaks" class:primary={!mayEdit || isPrepared} onclick={begin}>
+        <button class="button main-button breaks" class:primary={!mayEdit || isPrepared} onclick={begin}>
           {next.name === steps[1]?.title ? m.teach_start({ step: next.name }) : next.name}
         </button>
       {/if}
-      <p class="wrap-0-3">
-        <button class="link bare-button muted" onclick={onread}>{m.teach_read()}</button>
-        {#if mayEdit}<button class="link bare-button muted" onclick={onedit}>{m.teach_edit()}</button>{/if}
+      <p class="wrap-0-3 muted">
+        <button class="bare-button text-button" onclick={onread}>{m.teach_read()}</button>
+        {#if mayEdit}<button class="bare-button text-button" onclick={onedit}>{m.teach_edit()}</button>{/if}
       </p>
       {#if storedEdits(view.code, currentKey(view)).value !== null}<p class="small bold">
           {m.plan_edit_unsaved()}
@@ -78,10 +78,7 @@
 
 <style>
   .meeting {
-    display: grid;
     flex: 1;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-3) var(--s-4);
   }
   .offers {
     align-content: start;
@@ -89,15 +86,7 @@
   .here {
     grid-template-rows: 1fr auto;
   }
-  .large {
-    min-height: 3rem;
-  }
-  .link {
-    min-height: 2rem;
-    padding: 0;
-    text-decoration: underline;
-  }
-  @media (min-width: 50rem) {
+  @media (min-width: 62rem) {
     .meeting {
       grid-template: auto 1fr / minmax(0, 1fr) 22rem;
     }

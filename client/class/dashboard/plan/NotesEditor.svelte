@@ -8,9 +8,10 @@
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { notesOf, textOf, type StepNotes } from '../../steps/step-notes.ts';
+  import { textOf, type StepNotes } from '../../steps/step-notes.ts';
   import NoteList from './NoteList.svelte';
   import NotesField from './NotesField.svelte';
+  import { notesOf } from '../../steps/table.ts';
 
   /** The notes of the current step or slide. An edit stays with its own step when the class moves on. */
   let { model, view, lecture, children }: { model: ClassModel; view: DeskView; lecture: Lecture; children?: Snippet } =

@@ -56,9 +56,9 @@
   >
     <span class="words">
       {#if held === null}
-        <b data-cuts>{m.plan_next({ name: next?.name ?? '' })}</b>
+        <b class="one-line" data-cuts>{m.plan_next({ name: next?.name ?? '' })}</b>
         {#if pace.isWaiting}<small class="warning">{m.plan_waiting()}</small>
-        {:else if next?.warning}<small class="warning">{next.warning}</small>{:else}<small data-cuts>
+        {:else if next?.warning}<small class="warning">{next.warning}</small>{:else}<small class="one-line" data-cuts>
             <StepLine step={pace.next?.about} text={next?.hint ?? ''} />
           </small>{/if}
       {:else}
@@ -103,11 +103,6 @@
   button > :global(*) {
     pointer-events: none;
   }
-  [data-cuts] {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .back {
     flex: none;
     min-width: 4.5rem;
@@ -142,13 +137,13 @@
   }
   small {
     color: var(--on-valley-2);
-    font-size: 0.75rem;
+    font-size: var(--text-1);
     line-height: 1.15;
   }
   .warning {
     color: var(--lantern);
   }
-  @media (max-width: 60rem) {
+  @media not all and (min-width: 62rem) {
     .go {
       flex: 1;
       width: auto;

@@ -11,8 +11,7 @@
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
   import { formatMinutes, timeLeft } from '../../model/step-times.ts';
   import { adoptEarlierDraft, storedEdits } from '../../model/unsaved-plan.ts';
-  import { currentNotes } from '../../steps/step-notes.ts';
-  import { titleOf } from '../../steps/table.ts';
+  import { currentNotes, titleOf } from '../../steps/table.ts';
   import { isJustPlaying } from './just-play.ts';
   import NotesEditor from './NotesEditor.svelte';
   import { Pace } from './pace.svelte.ts';
@@ -105,14 +104,14 @@
       </NotesEditor>
     </div>
   {/if}
-  <div class="bar" class:unfolded>
+  <div class="bar on-valley" class:unfolded>
     <p class="hidden" role="status">{m.plan_position({ number: at + 1, count: steps.length, title })}</p>
     <button
       class="strip row-2 bare-button"
       aria-expanded={unfolded}
       onclick={() => ([unfolded, showsNotes] = [!unfolded, false])}
     >
-      <b data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
+      <b class="one-line" data-cuts>{title}</b>{@render timer()}<span class="more small">{m.plan_title()}</span><Icon
         name={unfolded ? 'down' : 'up'}
       />
     </button>
@@ -124,15 +123,15 @@
         aria-expanded={showsNotes}
         onclick={() => (showsNotes = !showsNotes)}
       >
-        <span class="link">{m.notes_short()}</span><Icon name={showsNotes ? 'down' : 'up'} />
-        <span id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
+        <u class="bold">{m.notes_short()}</u><Icon name={showsNotes ? 'down' : 'up'} />
+        <span class="one-line" id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
       </button>
       <div class="row-2" role="group" aria-labelledby="{uid}-wall">
         <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
         {#each [...HELD_SCENES, null] as scene (scene)}
           {#if scene === null ? isOverridden : scene !== 'seats' || view.rooms.length > 0}
             <button
-              class="link bare-button"
+              class="bare-button text-button bold"
               aria-pressed={!isPresenting && scene === view.agenda.held}
               onclick={() => show(scene === view.agenda.held ? null : scene)}
             >
@@ -141,7 +140,9 @@
           {/if}
         {/each}
       </div>
-      {#if model.may('co-instructor')}<button class="link bare-button" onclick={onedit}>{m.plan_edit()}</button>{/if}
+      {#if model.may('co-instructor')}<button class="bare-button text-button bold" onclick={onedit}>
+          {m.plan_edit()}
+        </button>{/if}
     </div>
     <div class="steps folds"><PlanSteps {meeting} {pace} {since} {timer} /></div>
     <PaceButtons {pace} />
@@ -153,7 +154,7 @@
     z-index: 3;
     bottom: 0;
   }
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     section {
       position: sticky;
     }
@@ -181,14 +182,11 @@
     align-items: center;
     gap: 0 var(--s-4);
     padding: 0 var(--s-5) calc(var(--s-2) + env(safe-area-inset-bottom));
-    background: var(--valley);
-    color: var(--on-valley);
   }
   .tools {
     display: flex;
     grid-column: 1 / -1;
     gap: 0 var(--s-5);
-    font-size: 0.875rem;
     white-space: nowrap;
   }
   .tools button {
@@ -201,20 +199,10 @@
     min-width: 0;
     gap: var(--s-1);
   }
-  [data-cuts] {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .label {
     color: var(--on-valley-2);
   }
-  .link {
-    font-weight: 600;
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-  }
-  .link[aria-pressed='true'] {
+  [aria-pressed='true'] {
     color: var(--lantern);
     text-decoration-thickness: 3px;
   }
@@ -233,12 +221,12 @@
     margin-left: auto;
     color: var(--on-valley-2);
   }
-  @media (min-width: 60.01rem) {
+  @media (min-width: 62rem) {
     .strip {
       display: none;
     }
   }
-  @media (max-width: 60rem) {
+  @media not all and (min-width: 62rem) {
     .notes,
     .bar {
       padding-inline: var(--s-3);

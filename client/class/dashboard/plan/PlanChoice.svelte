@@ -79,7 +79,7 @@
 </script>
 
 <select
-  class="select"
+  class="select wide-select"
   aria-label={m.plan_protocol()}
   value={subject}
   onchange={({ currentTarget }) => chooseProtocol(currentTarget)}
@@ -89,10 +89,10 @@
     {#if lecture?.sequel}<option value="{id} sequel">{lecture.sequel.title()}</option>{/if}
   {/each}
 </select>
-<div class="lengths" role="group" aria-label={m.plan_length()}>
+<div class="line-1" role="group" aria-label={m.plan_length()}>
   {#each plans as plan (plan)}
     {@const minutes = minutesOf(plan)}
-    <button class="button" aria-pressed={isCurrent(plan)} onclick={() => choose(plan)}>
+    <button class="button small" aria-pressed={isCurrent(plan)} onclick={() => choose(plan)}>
       {minutes === 0 ? m.plan_free() : m.lesson_minutes({ minutes })}
     </button>
   {/each}
@@ -105,18 +105,9 @@
 {/if}
 
 <style>
-  select {
-    width: 100%;
-  }
-  .lengths {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-1);
-  }
   .button {
     flex: auto;
     padding: 0 var(--s-1);
-    font-size: var(--text-1);
   }
   .button[aria-pressed='true'] {
     background: var(--sunk);

@@ -157,7 +157,7 @@
         </label>
         {#each kinds as kind (kind)}
           <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
-            {stepName(kind)} <small class="muted">{viewsOf({ kind }).about()}</small>
+            {stepName(kind)} <small class="small muted">{viewsOf({ kind }).about()}</small>
           </button>
         {/each}
       </div>
@@ -195,7 +195,7 @@
               {name}
               {#if key === now}<span class="chip">{m.plan_edit_now()}</span>{/if}
             </span>
-            <small class="muted">
+            <small class="small muted">
               <StepLine
                 {step}
                 text={[

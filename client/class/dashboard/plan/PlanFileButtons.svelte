@@ -11,6 +11,7 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { draftOf } from './plan-draft.ts';
   import { downloadPictures, uploadHere } from '../../../platform/net/pictures.ts';
+  import FileButton from '../../material/FileButton.svelte';
 
   interface Props {
     model: ClassModel;
@@ -25,7 +26,6 @@
 
   const protocols = classProtocols();
   const upload = uploadHere();
-  let input = $state<HTMLInputElement>();
 
   async function save(): Promise<void> {
     if (!(await check())) return;
@@ -45,9 +45,7 @@
     else say(m.plan_file_lacks_pictures({ count: lacking }), 'fault');
   }
 
-  async function load(field: HTMLInputElement): Promise<void> {
-    const file = field.files?.[0];
-    if (file === undefined) return;
+  async function load(file: File): Promise<void> {
     const refuse = (reason: string): void => say(m.plan_file_refused({ name: file.name, reason }), 'fault');
     try {
       const tooLarge = sizeFault('plan', file.size);
@@ -64,13 +62,9 @@
       onload(read.plan);
     } catch {
       refuse(m.file_unread());
-    } finally {
-      // The same file may be chosen again once it is corrected.
-      field.value = '';
     }
   }
 </script>
 
 <button class="button plain" type="button" onclick={() => void save()}>{m.plan_file_save()}</button>
-<button class="button plain" type="button" onclick={() => input?.click()}>{m.plan_file_load()}</button>
-<input hidden type="file" bind:this={input} onchange={({ currentTarget }) => void load(currentTarget)} />
+<FileButton plain label={m.plan_file_load()} onfile={load} />

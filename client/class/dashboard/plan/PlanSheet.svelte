@@ -6,8 +6,7 @@
   import { formatCode } from '../../../platform/net/credentials.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import PrintButton from '../../../ui/parts/PrintButton.svelte';
-  import { notesOf } from '../../steps/step-notes.ts';
-  import { titleOf, viewsOf } from '../../steps/table.ts';
+  import { notesOf, titleOf, viewsOf } from '../../steps/table.ts';
   import NoteList from './NoteList.svelte';
   import StepLine from './StepLine.svelte';
 
@@ -74,10 +73,10 @@
       columns: 2;
       column-gap: 6mm;
       padding-bottom: 1mm;
-      font-size: 8pt;
+      font-size: 0.71em;
     }
     .long {
-      font-size: 6.5pt;
+      font-size: 0.58em;
     }
     ol {
       display: flex;
@@ -91,7 +90,7 @@
       break-inside: avoid;
     }
     h3 {
-      font-size: 9.5pt;
+      font-size: 1.2em;
     }
   }
 </style>

@@ -65,7 +65,7 @@
     {@const isDone = i !== at && finished.includes(step.id)}
     <li class:done={isDone} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
       <button
-        class="step"
+        class="step small"
         data-step={step.id}
         aria-expanded={i === at ? undefined : jump !== null}
         aria-disabled={i === at}
@@ -120,13 +120,12 @@
     align-items: center;
     gap: var(--s-1);
     height: var(--touch);
-    padding: 0 0.6rem;
+    padding: 0 var(--s-2);
     border: 0;
     border-top: 3px solid var(--valley-line);
     border-radius: 0 0 var(--r-control) var(--r-control);
     background: rgb(255 255 255 / 7%);
-    font-size: 0.875rem;
-    white-space: nowrap;
+    text-align: start;
     outline-offset: -3px;
     cursor: pointer;
   }
@@ -134,14 +133,23 @@
   .step[aria-expanded='true'] {
     background: rgb(255 255 255 / 18%);
   }
+  /* The tick takes no room, so a row that fits at the start still fits at the end. */
   .step :global(.icon) {
-    width: 1rem;
-    height: 1rem;
+    position: absolute;
+    inset: 0 0 auto auto;
+    width: 0.75rem;
+    height: 0.75rem;
   }
+  /* A title takes a second line before the row has to scroll. */
   [data-cuts] {
+    display: -webkit-box;
     max-width: 10rem;
     overflow: hidden;
-    text-overflow: ellipsis;
+    line-height: 1.2;
+    word-break: keep-all;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
   }
   .done .step {
     color: var(--on-valley-2);
@@ -163,7 +171,7 @@
     width: var(--width);
     padding: var(--s-3);
   }
-  @media (max-width: 60rem) {
+  @media not all and (min-width: 62rem) {
     ol {
       flex-wrap: wrap;
       max-height: 9rem;

@@ -4,9 +4,9 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LimitedField from '../../../ui/parts/LimitedField.svelte';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
-  import { notesOf, textOf } from '../../steps/step-notes.ts';
+  import { textOf } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
-  import { viewsOf } from '../../steps/table.ts';
+  import { notesOf, viewsOf } from '../../steps/table.ts';
   import { stepName } from '../../../ui/words/by-id.ts';
   import NotesField from './NotesField.svelte';
 
@@ -30,7 +30,7 @@
   }
 </script>
 
-<div class="head">
+<div class="side-by-side" style:--side="8rem">
   <LimitedField
     label={m.plan_edit_title()}
     most={PLAN_LIMITS.title}
@@ -51,11 +51,3 @@
 {#each protocol.lecture ? notesOf(step, protocol.lecture, view) : [] as notes (notes.slide)}
   <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
 {/each}
-
-<style>
-  .head {
-    display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
-    gap: var(--s-4);
-  }
-</style>

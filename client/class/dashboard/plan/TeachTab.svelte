@@ -5,9 +5,8 @@
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
-  import { currentNotes } from '../../steps/step-notes.ts';
   import type { DashboardProps } from '../../steps/step-views.ts';
-  import { viewsOf } from '../../steps/table.ts';
+  import { currentNotes, viewsOf } from '../../steps/table.ts';
   import { isGathering } from './just-play.ts';
   import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';

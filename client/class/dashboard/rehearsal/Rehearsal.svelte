@@ -16,7 +16,7 @@
   import { openSocket } from '../../../platform/net/open-socket.ts';
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
   import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
-  import { sentenceGap } from '../../../ui/words/text.ts';
+  import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import { DEMO, habitOf, isOffline, REHEARSAL, type Part } from '../../../../shared/simulation/casts.ts';
   import { traitsAt } from '../../../../shared/class/steps/traits.ts';
 
@@ -47,6 +47,12 @@
   $effect(() => {
     if (isFull && skipsTo !== null) untrack(() => void model.teach({ type: 'go', from: view.agenda.at, to: skipsTo }));
   });
+
+  function advice(): string {
+    if (!demo) return sentences([m.rehearsal_apart(), m.rehearsal_words()]);
+    if (skipsTo !== null) return m.rehearsal_demo_soon();
+    return traitsAt(view.agenda).games === 'battles' ? m.rehearsal_demo_words() : m.rehearsal_words();
+  }
 
   async function end(): Promise<void> {
     if (real !== null) bringBack(code, real, view.agenda.steps, protocol);
@@ -109,24 +115,10 @@
 </script>
 
 <RehearsalBadge rehearsal={view.rehearsal ?? 'on'} />
-<aside class="wrap-2 screen-only" aria-label={m.rehearsal_label()}>
-  {#if isOn && demo}
-    <p>
-      <b>{m.rehearsal_heading()}</b>{sentenceGap()}{skipsTo !== null
-        ? m.rehearsal_demo_soon()
-        : traitsAt(view.agenda).games === 'battles'
-          ? m.rehearsal_demo_words()
-          : m.rehearsal_words()}
-    </p>
-  {:else if isOn}
-    <p>
-      <b>{m.rehearsal_heading()}</b>{sentenceGap()}{m.rehearsal_apart()}{sentenceGap()}<span class="muted">
-        {m.rehearsal_words()}
-      </span>
-    </p>
-  {:else}
-    <p class="bold">{m.rehearsal_ended()}</p>
-  {/if}
+<aside class="line-2 screen-only" aria-label={m.rehearsal_label()}>
+  <p class="stretched">
+    <b>{isOn ? m.rehearsal_heading() : m.rehearsal_ended()}</b>{sentenceGap()}{isOn ? advice() : ''}
+  </p>
   {#if demo && real === null}<OpenClass inDemo onopened={end} />{/if}
   <button class="button" onclick={() => void leave()}>
     {real !== null && (demo || !isOn) ? m.rehearsal_back() : isOn ? m.rehearsal_end() : m.lost_home()}
@@ -135,12 +127,8 @@
 
 <style>
   aside {
-    align-items: center;
     padding: var(--s-1) var(--s-4);
     border-bottom: 1px solid var(--line);
     background: var(--sunk);
-  }
-  p {
-    flex: 1 1 18rem;
   }
 </style>

@@ -8,9 +8,9 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import SignInToTeach from '../../material/SignInToTeach.svelte';
   import { openRehearsal, rehearsalOf } from './rehearsal.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   let { view, offersDemo = true }: { view: DeskView; offersDemo?: boolean } = $props();
 
@@ -36,7 +36,7 @@
 </script>
 
 {#if rehearsalOf(view) === undefined}
-  <form class="wrap-2" novalidate onsubmit={(event) => void open(event)}>
+  <form class="line-2" novalidate onsubmit={(event) => void open(event)}>
     {#if refusal?.code === 'wrong-password'}
       <TextField
         id="{uid}-password"
@@ -61,17 +61,8 @@
     <button class="button" aria-disabled={isOpening} aria-describedby="{uid}-words" onclick={() => (wantsDemo = false)}>
       {m.rehearsal_start()}
     </button>
-    <p class="small muted" id="{uid}-words">{m.rehearsal_start_words()}</p>
-    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    <p class="small muted stretched" id="{uid}-words">{m.rehearsal_start_words()}</p>
+    <Fault of={refusal} />
     <SignInToTeach {refusal} />
   </form>
 {/if}
-
-<style>
-  form {
-    align-items: center;
-  }
-  p {
-    flex: 1 1 16rem;
-  }
-</style>

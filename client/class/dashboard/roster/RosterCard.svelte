@@ -145,8 +145,8 @@
       </SureButton>
     </div>
   {/if}
-  <form class:filled={roster.roles.length > 0} onsubmit={(event) => void handIn(event)}>
-    <div class="stack-2">
+  <form class="side-by-side" onsubmit={(event) => void handIn(event)}>
+    <div class="stack-2 one-column">
       <SheetInput
         bind:this={input}
         label={m.desk_roster_paste()}
@@ -158,7 +158,7 @@
         <p class="muted small">{m.roster_columns()}</p>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
         <div class="scrolls" tabindex="0" role="region" aria-label={m.roster_columns()}>
-          <table>
+          <table class="plain-table small breaks">
             <thead>
               <tr>
                 {#each columns as { role, i } (i)}
@@ -208,11 +208,11 @@
       {/if}
       {#if byName || roster.doubts.some(({ what }) => what === 'namesake')}
         <label class="option">
-          <input class="small-tick-box" type="checkbox" bind:checked={byName} />{m.roster_by_name()}
+          <input class="tick-box" type="checkbox" bind:checked={byName} />{m.roster_by_name()}
         </label>
       {/if}
     </div>
-    <div class="stack-3">
+    <div class="stack-3 one-column">
       {#each roster.flagged as { status, entries, isLeftOut } (status)}
         {@const count = entries.length}
         <RowsChoice
@@ -260,7 +260,7 @@
       </div>
       <label class="option">
         <input
-          class="small-tick-box"
+          class="tick-box"
           type="checkbox"
           bind:checked={only}
           onchange={() => void saveOnly()}
@@ -277,34 +277,11 @@
 
 <style>
   form {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
-    align-items: start;
-    gap: var(--s-3) var(--s-6);
+    --side: 24rem;
     max-width: 72rem;
     padding-top: var(--s-2);
   }
-  form > div {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  form:not(.filled) > div {
-    grid-column: 1;
-  }
-  table {
-    border-collapse: collapse;
-  }
-  th,
-  td {
-    max-width: 14rem;
-    padding: var(--s-1) var(--s-3) var(--s-1) 0;
-    font-size: var(--text-1);
-    text-align: start;
-    overflow-wrap: anywhere;
-  }
-  tbody td {
-    border-top: 1px solid var(--edge);
-  }
-  td select {
+  select {
     min-width: 6.5rem;
   }
 </style>

@@ -35,7 +35,7 @@
 </script>
 
 {#snippet boxes(some: readonly Group[])}
-  <div class="list boxes" class:long={some.some(({ name }) => name.length > SHORT_NAME)}>
+  <div class="short-list tick-columns" class:one-column={some.some(({ name }) => name.length > SHORT_NAME)}>
     {#each some as group (group.name)}
       <label class="option">
         <input
@@ -52,7 +52,7 @@
 
 {#snippet picker(label: string, some: readonly Member[])}
   {@const [first] = some}
-  <div class="picker">
+  <div class="picker row-2">
     <bdi class:bold={some.length > 1} aria-hidden="true">{label}</bdi>
     <SectionSelect
       {label}
@@ -73,18 +73,18 @@
   </button>
   {#if compound.length > 0}
     <details bind:open={showsCompound}>
-      <summary class="small">{m.roster_groups_compound()}</summary>
+      <summary class="unfolds small">{m.roster_groups_compound()}</summary>
       {#if showsCompound}{@render boxes(compound)}{/if}
     </details>
   {/if}
 </fieldset>
 {#each overlaps as [key, some] (key)}
   <fieldset class="breaks">
-    <legend>
+    <legend class="legend">
       {#if some.some(({ section }) => section === undefined)}<Icon name="warn" />{/if}
       {m.roster_groups_overlap({ count: some.length, groups: listed(some[0]?.options ?? []) })}
     </legend>
-    <div class="list">
+    <div class="short-list stack-1">
       {#if some.length > 1}{@render picker(m.roster_groups_everyone(), some)}{/if}
       {#each some as one, i (i)}{@render picker(withIdentifier(one.entry.name, one.entry), [one])}{/each}
     </div>
@@ -92,34 +92,11 @@
 {/each}
 
 <style>
-  fieldset {
-    min-width: 0;
-  }
-  legend {
-    padding: 0 0 var(--s-1);
-  }
-  .list {
-    max-height: 16rem;
+  .short-list {
     padding: var(--s-1);
-    overflow: auto;
   }
-  .boxes {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
-    gap: 0 var(--s-2);
-  }
-  .long {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .picker {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    align-items: center;
-    gap: var(--s-2);
-    padding-block: var(--s-1);
-  }
-  summary {
-    padding-block: var(--s-3);
-    cursor: pointer;
+  .picker > :global(*) {
+    flex: 1 1 0;
+    min-width: 0;
   }
 </style>

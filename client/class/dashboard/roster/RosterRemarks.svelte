@@ -119,7 +119,7 @@
       {heading}
     </p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
-    <ul class="muted small breaks" tabindex="0" aria-label={heading}>
+    <ul class="short-list muted small breaks" tabindex="0" aria-label={heading}>
       {#each lines as line, i (i)}<li>{line}</li>{/each}
     </ul>
   </div>
@@ -128,10 +128,3 @@
   {@const isSame = change.sections.length === 0 && change.students.every(({ kind }) => kind === 'kept')}
   <p>{isSame ? m.roster_change_none() : m.roster_change_total({ count: change.total })}</p>
 {/if}
-
-<style>
-  ul {
-    max-height: 12rem;
-    overflow: auto;
-  }
-</style>

@@ -11,27 +11,12 @@
   let { label, names, checked, onchange }: Props = $props();
 </script>
 
-<div class="choice breaks">
+<div class="callout breaks">
   <label class="option bold">
-    <input class="small-tick-box" type="checkbox" {checked} onchange={() => onchange(!checked)} />{label}
+    <input class="tick-box" type="checkbox" {checked} onchange={() => onchange(!checked)} />{label}
   </label>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
-  <p class="small" tabindex="0">
+  <p class="short-list small" tabindex="0">
     {#each names as name, i (i)}{#if i > 0}{m.list_comma()}{/if}<bdi translate="no">{name}</bdi>{/each}
   </p>
 </div>
-
-<style>
-  .choice {
-    padding: var(--s-1) var(--s-3) var(--s-2);
-    border-radius: var(--r-control);
-    background: var(--away-soft);
-  }
-  input {
-    flex: none;
-  }
-  p {
-    max-height: 6rem;
-    overflow: auto;
-  }
-</style>

@@ -13,6 +13,8 @@
   import { openRoster } from './roster-file.ts';
   import { likeliestSheet } from './roster.ts';
   import RowsChoice from './RowsChoice.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
+  import FileButton from '../../material/FileButton.svelte';
 
   /** A table of students, pasted or read from a file. */
   interface Props {
@@ -44,13 +46,6 @@
   let showsEncoding = $state(false);
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
   let changes = 0;
-
-  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
-    const blob = input.files?.[0];
-    if (blob !== undefined) void open(blob);
-    // The same file may be chosen again after it was corrected.
-    input.value = '';
-  }
 
   async function open(blob: File, encoding?: Encoding): Promise<void> {
     const own = (changes += 1);
@@ -127,9 +122,10 @@
   }
 </script>
 
-<div class="sheet-input stack-2">
+<div class="stack-2 one-column">
   <label class="muted small" for="{uid}-text">{label}</label>
   <textarea
+    class="code-text"
     id="{uid}-text"
     {rows}
     bind:value={() => text, typed}
@@ -137,16 +133,15 @@
     onpaste={(event) => insert(event, event.clipboardData)}
     ondrop={(event) => insert(event, event.dataTransfer)}></textarea>
   <div class="line-2">
-    <!-- Any file can be chosen, so that an unsupported one gets an explanation. -->
-    <label class="button"><input class="hidden" type="file" onchange={choose} />{m.desk_roster_file()}</label>
+    <FileButton label={m.desk_roster_file()} onfile={open} />
     {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
   </div>
   {#if file !== null}
     {@const shown = file}
     {#if shown.encoding !== null}
       <details bind:open={showsEncoding}>
-        <summary class="muted small">{m.roster_encoding_change()}</summary>
-        <div class="sheet-input stack-2">
+        <summary class="unfolds muted small">{m.roster_encoding_change()}</summary>
+        <div class="stack-2 one-column">
           <label class="muted small" for="{uid}-encoding">
             {shown.encoding.startsWith('utf') ? m.roster_encoding() : m.roster_encoding_guessed()}
           </label>
@@ -184,27 +179,13 @@
       }}
     />
   {/if}
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  <Fault of={refusal && refusalWords(refusal)} />
 </div>
 
 <style>
-  .sheet-input {
-    grid-template-columns: minmax(0, 1fr);
-  }
   textarea {
-    padding: var(--s-2) var(--s-3);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--sunk);
-    color: var(--ink);
+    font-family: inherit;
     white-space: pre;
     overflow-wrap: normal;
-  }
-  label.button {
-    position: relative;
-  }
-  label.button:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
   }
 </style>

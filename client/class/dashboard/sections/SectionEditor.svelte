@@ -10,6 +10,7 @@
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
+  import Choice from '../../../ui/parts/Choice.svelte';
 
   /** Adds, renames, merges and removes sections, and moves students between them. */
   interface Props {
@@ -71,18 +72,13 @@
 
 <div class="stack-3 breaks">
   <p class="readable muted">{m.section_words()}</p>
-  <div class="wrap-2" role="group" aria-label={m.section_heading()}>
-    {#each groups as one (one)}
-      <button
-        class="button"
-        class:primary={one === section}
-        aria-pressed={one === section}
-        onclick={() => (opened = one)}
-      >
-        <bdi>{one ?? m.section_none()}</bdi> ({membersOf(one).length})
-      </button>
-    {/each}
-  </div>
+  <Choice
+    inline
+    legend={m.section_heading()}
+    options={groups.map((one) => [one, `${one ?? m.section_none()} (${membersOf(one).length})`])}
+    value={section}
+    onchange={(one: Section | null) => (opened = one)}
+  />
   {#if members.length > 0 && sections.length > 0}
     <div class="tick-columns" role="group" aria-label={section ?? m.section_none()}>
       {#each members as student (student.record)}
@@ -111,9 +107,9 @@
   {/if}
   <p class="no-gap" role="status">{said()}</p>
   {#if section !== null}
-    <div class="fields wrap-2">
+    <div class="field-row">
       <form
-        class="fields wrap-2"
+        class="field-row"
         onsubmit={(event) => (namesake === undefined ? submit(event, name, rename) : event.preventDefault())}
       >
         <TextField id="{uid}-name" label={m.section_name()} maxlength={LONGEST_SECTION} bind:value={name} />
@@ -125,14 +121,8 @@
       <SureButton sure={m.section_remove_sure()} onsure={() => void rename(null)}>{m.section_remove()}</SureButton>
     </div>
   {/if}
-  <form class="fields wrap-2 ruled" onsubmit={(event) => submit(event, added, add)}>
+  <form class="field-row ruled" onsubmit={(event) => submit(event, added, add)}>
     <TextField id="{uid}-new" label={m.section_new()} maxlength={LONGEST_SECTION} bind:value={added} />
     <button class="button">{m.section_add()}</button>
   </form>
 </div>
-
-<style>
-  .fields {
-    align-items: end;
-  }
-</style>

@@ -5,7 +5,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import { isTiedHere, noteUntied } from '../../../platform/net/campus-account.ts';
-  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import {
     downloadLink,
@@ -19,6 +18,7 @@
   import QrCode from '../../../ui/parts/QrCode.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
+  import CopyLink from '../CopyLink.svelte';
 
   /** The instructor's ways into the class. */
   interface Props {
@@ -31,8 +31,6 @@
   let { place, view, model, onplace }: Props = $props();
 
   const uid = $props.id();
-  const copying = new Copying();
-  let field = $state<HTMLInputElement>();
 
   const host = $derived(chosenHost(hostsFor(location, view.lan)));
   const link = $derived(linkOf(place, host));
@@ -49,12 +47,6 @@
     noteLinkSaved(place);
     isSaved = true;
     status = m.desk_link_downloaded;
-  }
-
-  /** The clipboard is soon overwritten, so a copied link doesn't count as saved. */
-  async function copy(): Promise<void> {
-    await copying.copy(link, () => field);
-    status = copying.done === 'yes' ? m.desk_link_copied : m.room_copy_by_hand;
   }
 
   async function setPassphrase(event: SubmitEvent): Promise<void> {
@@ -89,7 +81,7 @@
         ? m.account_recoverable()
         : m.desk_link_lost()}
 </p>
-<form class="wrap-2" novalidate onsubmit={(event) => void setPassphrase(event)}>
+<form class="field-row" novalidate onsubmit={(event) => void setPassphrase(event)}>
   <!-- A password manager stores the passphrase under the class code. -->
   <input hidden readonly autocomplete="username" value={place.code} />
   <TextField
@@ -104,38 +96,16 @@
   <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>
   <button class="button" type="button" onclick={download}><Icon name="save" />{m.desk_link_download()}</button>
 </form>
-<p class="breaks" role="status">{status?.() ?? ''}</p>
+<p class="breaks no-gap" role="status">{status?.() ?? ''}</p>
 <p class="readable small quiet">{m.desk_link_words()}</p>
-<div class="wrap-2">
-  <button class="button" onclick={() => void copy()}><Icon name="copy" />{m.desk_link_copy()}</button>
+<!-- The clipboard is soon overwritten, so a copied link doesn't count as saved. -->
+<CopyLink {link} label={m.desk_link()} copied={m.desk_link_copied()} isSecret>
   <button class="button" aria-expanded={pictured} onclick={() => (pictured = !pictured)}>
     {pictured ? m.desk_link_hide() : m.desk_link_phone()}
   </button>
   <SureButton sure={m.desk_link_replace_sure()} onsure={() => void replace()}>{m.desk_link_replace()}</SureButton>
-</div>
+</CopyLink>
 {#if pictured}
   <p>{m.desk_link_scan()}</p>
   <div style:width="12rem"><QrCode text={link} label={m.desk_link()} /></div>
 {/if}
-{#if copying.done === 'no'}<input
-    class="link-text"
-    bind:this={field}
-    readonly
-    value={link}
-    aria-label={m.desk_link()}
-  />{/if}
-
-<style>
-  form {
-    align-items: end;
-  }
-  form > :global(.text-field) {
-    flex: 0 1 20rem;
-  }
-  form .button {
-    min-height: 3rem;
-  }
-  .link-text {
-    width: 100%;
-  }
-</style>

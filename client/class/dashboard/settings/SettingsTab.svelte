@@ -31,7 +31,7 @@
 </script>
 
 {#snippet part(heading: string, content: Snippet)}
-  <section class="card pad-4-5">
+  <section class="card pad-4-5 stack-3 one-column">
     <h2 class="heading-4">{heading}</h2>
     <div class="stack-2">{@render content()}</div>
   </section>
@@ -83,15 +83,10 @@
     width: min(100%, 68rem);
     margin: 0 auto;
   }
-  section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-items: start;
-    gap: var(--s-3) var(--s-6);
-  }
   @media (min-width: 62rem) {
     section {
       grid-template-columns: 14rem minmax(0, 1fr);
+      align-items: start;
     }
   }
 </style>

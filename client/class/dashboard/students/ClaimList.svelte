@@ -20,7 +20,7 @@
 
 <div role="status">
   {#if view.claims.length > 0}
-    <section class="stack-2" aria-labelledby="{uid}-heading">
+    <section class="callout stack-2" aria-labelledby="{uid}-heading">
       <h2 class="heading-3" id="{uid}-heading">{m.desk_claims()}</h2>
       {#if hidden.names}<p><NamesSwitch /></p>{:else}
         <ul class="stack-2">
@@ -28,16 +28,16 @@
             {@const student = studentOf(one)}
             {@const entry = entries.get(student?.key)}
             <li class="line-1-2">
-              <p class="words" id="{uid}-{one.claim}">
+              <p class="stretched breaks" id="{uid}-{one.claim}">
                 {m.desk_claim({
                   name: withIdentifier(entry?.name ?? student?.name ?? m.room_nameless(), entry),
                 })}{sentenceGap()}<span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
               </p>
               <div class="row-2">
-                <button class="button primary" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}>
+                <button class="button" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}>
                   {m.desk_claim_admit()}
                 </button>
-                <button class="button" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, false)}>
+                <button class="button plain" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, false)}>
                   {m.desk_claim_down()}
                 </button>
               </div>
@@ -48,16 +48,3 @@
     </section>
   {/if}
 </div>
-
-<style>
-  section {
-    padding: var(--s-3) var(--s-4);
-    border-bottom: 1px solid var(--edge);
-    background: var(--away-soft);
-  }
-  .words {
-    flex: 1 1 16rem;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-</style>

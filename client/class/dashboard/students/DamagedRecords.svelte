@@ -10,7 +10,7 @@
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Notice from '../../../game/room/notices/Notice.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   let { model, damaged }: { model: Pick<ClassModel, 'request'>; damaged: readonly DamagedRecord[] } = $props();
 
@@ -53,11 +53,11 @@
     </ol>
     {#if shown.remains !== ''}
       <details>
-        <summary>{m.damaged_record_remains()}</summary>
-        <code>{shown.remains}</code>
+        <summary class="unfolds">{m.damaged_record_remains()}</summary>
+        <code class="breaks">{shown.remains}</code>
       </details>
     {/if}
-    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    <Fault of={refusal} />
     <p><button class="button" onclick={() => void markRestored(shown.record)}>{m.damaged_record_done()}</button></p>
   </Dialog>
 {/if}
@@ -66,8 +66,5 @@
   ol {
     padding-left: var(--s-5);
     list-style: decimal;
-  }
-  code {
-    overflow-wrap: anywhere;
   }
 </style>

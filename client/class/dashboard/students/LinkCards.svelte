@@ -61,7 +61,7 @@
     grid-template-columns: 91mm 91mm;
     grid-auto-rows: 62mm;
     justify-content: center;
-    font-size: 8.5pt;
+    font-size: 0.75em;
     line-height: 1.25;
   }
   .page + .page {
@@ -82,12 +82,12 @@
     gap: 1.5mm;
   }
   .name {
-    font: 700 13pt / 1.15 var(--font-display);
+    font: 700 1.5em / 1.15 var(--font-display);
   }
   .long {
-    font-size: 9pt;
+    font-size: 1.05em;
   }
   .address {
-    font: 7pt / 1.25 monospace;
+    font: 0.82em / 1.25 monospace;
   }
 </style>

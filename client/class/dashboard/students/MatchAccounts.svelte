@@ -8,12 +8,12 @@
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { listed } from '../../../ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import PickForm from './PickForm.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The instructor says which student each waiting account is. */
   let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
@@ -27,7 +27,6 @@
 
   const accounts = $derived(waiting.answer?.accounts.toSorted(byName));
   const students = $derived((records.all ?? []).toSorted(byName));
-  const trouble = $derived(refusal ?? waiting.refusal ?? records.refusal);
   const accountsOf = (id: string) => students.find(({ record }) => record === id)?.accounts;
 
   function groupsFor({ fits }: WaitingView) {
@@ -54,11 +53,11 @@
 <Dialog title={m.waiting_title()} {onclose}>
   <div class="stack-3">
     <p class="muted">{accounts?.length === 0 ? m.waiting_none() : m.waiting_words()}</p>
-    {#if trouble !== null}<p class="fault-text" role="alert">{refusalWords(trouble)}</p>{/if}
-    <ul class="stack-3">
+    <Fault of={refusal ?? waiting.refusal ?? records.refusal} />
+    <ul class="stack-1 one-column">
       {#each accounts ?? [] as account (account.person)}
         {@const { person, name, label, verified, fits } = account}
-        <li class="stack-2">
+        <li class="stack-2 ruled">
           <div class="breaks">
             <h3 class="heading-3"><bdi>{name}</bdi></h3>
             <p>
@@ -90,13 +89,3 @@
     </ul>
   </div>
 </Dialog>
-
-<style>
-  ul {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  li {
-    padding-top: var(--s-3);
-    border-top: 1px solid var(--edge);
-  }
-</style>

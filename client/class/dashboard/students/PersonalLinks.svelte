@@ -8,12 +8,12 @@
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { csvText } from '../../model/csv-text.ts';
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
   import { byName } from '../../model/by-name.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Exports and prints the personal links of the whole roster. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -84,13 +84,13 @@
       <button class="button" onclick={() => void withCards(download)}><Icon name="save" />{m.links_export()}</button>
       <button class="button" onclick={() => void withCards(printCards)}><Icon name="slip" />{m.links_print()}</button>
     </div>
-    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    <Fault of={refusal} />
   {/if}
   {#if view.roster.length > 0 || view.linksOnly}
     <div>
       <label class="option">
         <input
-          class="small-tick-box"
+          class="tick-box"
           type="checkbox"
           aria-describedby={uid}
           checked={view.linksOnly}

@@ -56,7 +56,7 @@
     onpick={teach}
   />
 {/if}
-{#if model.may('co-instructor')}<form class="stack-2" onsubmit={rename}>
+{#if model.may('co-instructor')}<form class="field-row" onsubmit={rename}>
     <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
   </form>{/if}
@@ -71,10 +71,3 @@
     {m.desk_remove()}
   </SureButton>
 </div>
-
-<style>
-  form {
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: end;
-  }
-</style>

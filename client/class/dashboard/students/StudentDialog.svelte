@@ -100,7 +100,7 @@
 </script>
 
 <Dialog title={(student ?? present) === undefined ? m.student_record() : name} {onclose} low>
-  <div class="outcome no-outline" tabindex="-1" role="status" bind:this={outcome}>
+  <div class="no-gap no-outline" tabindex="-1" role="status" bind:this={outcome}>
     {#if failure !== null}
       <p class="fault-text">{refusalWords(failure)}</p>
     {:else if done !== null}
@@ -126,7 +126,7 @@
         </div>
       {/if}
     {/if}
-    {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
+    {#if student.asksDeletion}<p class="callout">{m.student_asks_words()}</p>{/if}
   {/if}
   {@render children?.()}
   {#if view !== null && present !== undefined && !view.otherSection}<SeatActions
@@ -136,11 +136,11 @@
       typed={asTyped?.students.find((one) => one.student === who)?.name ?? ''}
       run={attempt}
     />{/if}
-  {#if student !== undefined && model.may('co-instructor')}
+  {#if view !== null && student !== undefined && model.may('co-instructor')}
     {@const { record, aliases, merged } = student}
     {@const merges = mergesFor(student, records.all ?? [])}
     <Fold heading={m.student_record()} bind:open={showsRecord}>
-      <section class="stack-2">
+      <section class="stack-2 one-column ruled">
         <h4 class="heading-3">{m.student_names()}</h4>
         {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
         {#each aliases as { who, name: typed } (who)}
@@ -167,8 +167,8 @@
           </p>{/if}
       </section>
 
-      {#if view !== null && view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
-        <section class="stack-2">
+      {#if view.assignments.length > 0 && aliases.some(({ who }) => who.startsWith('p'))}
+        <section class="stack-2 one-column ruled">
           <h4 class="heading-3" id="{uid}-restart">{m.restart_heading()}</h4>
           <select
             class="select wide-select"
@@ -188,7 +188,7 @@
         </section>
       {/if}
 
-      <section class="stack-2">
+      <section class="stack-2 one-column ruled">
         <h4 class="heading-3">{m.student_merge_heading()}</h4>
         {#each merged as part (part.record)}
           <div class="spread">
@@ -213,7 +213,7 @@
             {#if clashes.length === 0}
               <p class="muted small">{m.student_merge_keeps()}</p>
             {:else}
-              <div class="request stack-1">
+              <div class="callout stack-1">
                 <p class="bold">{m.student_clashes()}</p>
                 <ul class="stack-1">
                   {#each clashes as clash, i (i)}<li>{clashWords(clash)}</li>{/each}
@@ -226,19 +226,20 @@
         {#if merges.every(({ options }) => options.length === 0)}<p class="quiet">{m.student_merge_none()}</p>{/if}
       </section>
 
-      <section class="stack-2">
+      <section class="stack-2 one-column ruled">
         <h4 class="heading-3">{m.student_link()}</h4>
         {#if student.accounts}<p class="breaks">{m.student_account({ labels: listed(student.accounts) })}</p>{/if}
         {#key record}
           <StudentLink
             {model}
+            {view}
             {record}
             replace={() => run({ type: 'replace-link', record }, m.student_link_replaced)}
           />
         {/key}
       </section>
 
-      <section class="stack-2">
+      <section class="stack-2 one-column ruled">
         <h4 class="heading-3">{m.student_delete_heading()}</h4>
         <p class="muted small" id="{uid}-deletes">{m.student_delete_words()}</p>
         <div class="wrap-2">
@@ -259,18 +260,3 @@
     </Fold>
   {/if}
 </Dialog>
-
-<style>
-  .outcome:empty {
-    position: absolute;
-  }
-  section {
-    grid-template-columns: minmax(0, 1fr);
-    padding: var(--s-3) 0;
-    border-top: 1px solid var(--edge);
-  }
-  .request {
-    padding: var(--s-2) var(--s-3);
-    background: var(--away-soft);
-  }
-</style>

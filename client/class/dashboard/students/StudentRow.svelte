@@ -51,7 +51,6 @@
     min-height: var(--touch);
     padding: 0.15rem var(--s-2);
     border-radius: var(--r-control);
-    color: var(--ink);
     text-align: start;
   }
   button:hover {

@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import type { ColleagueView, DeskView } from '../../../../shared/wire/class-view.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
-  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { linkOf } from '../../../platform/net/instructor-credentials.ts';
@@ -11,10 +10,10 @@
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
+  import CopyLink from '../CopyLink.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
   interface Props {
@@ -30,14 +29,12 @@
   const before = untrack(() => colleague);
   /** A retry sends the same token, and so invites nobody twice. */
   const token = newToken();
-  const copying = new Copying();
 
   let name = $state(before?.name ?? '');
   let role = $state(before?.role ?? 'assistant');
   let chosen = $state([...(before?.sections ?? [])]);
   let hasLink = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
-  let field = $state<HTMLInputElement>();
 
   const isAssistant = $derived(role !== 'co-instructor');
   const offered = $derived(new Set([...(view.sections ?? []), ...(before?.sections ?? [])]));
@@ -59,21 +56,10 @@
 
 <Dialog title={before?.name ?? m.team_add()} {onclose} low>
   {#if hasLink}
-    <p class="breaks" id="{uid}-link">{m.team_link_words({ name })}</p>
-    <input class="link-text" bind:this={field} readonly value={link} aria-label={m.team_link()} />
-    <p class="line-2">
-      <button
-        class="button primary"
-        aria-describedby="{uid}-link"
-        onclick={() => void copying.copy(link, () => field)}
-        {@attach (button: HTMLElement) => button.focus()}
-      >
-        <Icon name="copy" />{m.room_copy()}
-      </button>
-      <span role="status">
-        {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
-      </span>
+    <p class="breaks no-outline" tabindex="-1" {@attach (words: HTMLElement) => words.focus()}>
+      {m.team_link_words({ name })}
     </p>
+    <CopyLink {link} label={m.team_link()} copied={m.share_copied()} />
   {:else}
     <form class="stack-3" onsubmit={save}>
       <TextField id={uid} label={m.team_name()} bind:value={name} maxlength={60} dir="auto" autocomplete="off" />
@@ -106,7 +92,7 @@
           </div>
         {/if}
       {/if}
-      {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+      <Fault of={refusal} />
       <p><button class="button primary">{before ? m.book_save() : m.team_make_link()}</button></p>
     </form>
     {#if before !== null}

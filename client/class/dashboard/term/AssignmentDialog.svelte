@@ -1,14 +1,12 @@
 <script lang="ts">
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
-  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
-  import Icon from '../../../ui/parts/Icon.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { deadlineWords } from '../../../ui/words/dates.ts';
@@ -23,6 +21,8 @@
   import { isOpen } from '../../../../shared/class/state/assignments.ts';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import CopyLink from '../CopyLink.svelte';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
   interface Props {
@@ -35,14 +35,8 @@
   let { model, view, assignment, onresults, onclose }: Props = $props();
 
   /** No view arrives when a deadline passes. */
-  let now = $state(Date.now());
-  $effect(() => {
-    const timer = setInterval(() => (now = Date.now()), 10_000);
-    return () => clearInterval(timer);
-  });
+  const clock = new Ticking(() => Date.now());
 
-  const copying = new Copying();
-  let field = $state<HTMLInputElement>();
   let deadline = $state<DeadlineField>();
   let section = $state<string | null>(null);
   let isNameless = $state(false);
@@ -56,8 +50,8 @@
   const hosts = $derived(hostsFor(location, view.lan));
   let host = $derived(chosenHost(hosts));
   const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
-  const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= now));
-  const taking = $derived(isOpen(assignment, now));
+  const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= clock.now));
+  const taking = $derived(isOpen(assignment, clock.now));
   const summary = $derived([
     m.term_homework({ number }),
     taking ? m.assign_open() : m.assign_closed(),
@@ -106,25 +100,10 @@
     {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
     <div class="line-3">
       <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
-      <div class="stack-2" style:flex="1 1 15rem">
+      <div class="stack-2 stretched">
         <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
-        <div class="wrap-2">
-          <input
-            class="link-text"
-            style:flex="1 1 14rem"
-            bind:this={field}
-            readonly
-            value={link}
-            aria-label={m.assign_link()}
-          />
-          <button class="button" onclick={() => void copying.copy(link, () => field)}>
-            <Icon name="copy" />{m.room_copy()}
-          </button>
-        </div>
+        <CopyLink {link} label={m.assign_link()} copied={m.assign_copied()} />
         {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
-        <p class="no-gap" role="status">
-          {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
-        </p>
       </div>
     </div>
     {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}

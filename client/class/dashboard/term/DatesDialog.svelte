@@ -10,6 +10,7 @@
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import { groupsOf, plannedDay } from '../../meetings/term.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The dates of all meetings, for each section. One date is enough to fill a weekly term. */
   let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
@@ -70,12 +71,12 @@
       {#each meetings as meeting, row (meeting.key)}
         {@const title = meetingTitle(view, meeting)}
         <li class="ruled line-2 breaks">
-          <b><bdi>{title}</bdi></b>
+          <b class="stretched"><bdi>{title}</bdi></b>
           {#each groups as section, group (section)}
             <label class="small muted stack-1">
               {#if section !== null}<bdi>{section}</bdi>{/if}
               <input
-                class="select"
+                class="select wide-select"
                 type="date"
                 max="9999-12-31"
                 aria-label={[title, section].filter(Boolean).join(' · ')}
@@ -88,22 +89,13 @@
         </li>
       {/each}
     </ol>
-    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <Fault of={error} />
     <p><button class="button primary">{m.dates_save()}</button></p>
   </form>
 </Dialog>
 
 <style>
-  b {
-    flex: 1 1 14rem;
-  }
   label.stack-1 {
     flex: 0 1 10.5rem;
-  }
-  input[type='date'] {
-    width: 100%;
-    min-width: 0;
-    padding-inline: var(--s-2);
-    color: var(--ink);
   }
 </style>

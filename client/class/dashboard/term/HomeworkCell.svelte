@@ -40,7 +40,7 @@
         <bdi>{title}</bdi>
       </button>
     {/if}
-    <p class="small muted wrap-0-3">
+    <p class="small muted line-1-2">
       {#if 'id' in one && isDue && mayEdit}<button
           class="bare-button text-button"
           aria-label={m.assign_about({ what: m.draft_assign(), title })}
@@ -55,9 +55,3 @@
     {/if}
   </div>
 {/each}
-
-<style>
-  p {
-    align-items: baseline;
-  }
-</style>

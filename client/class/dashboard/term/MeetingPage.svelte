@@ -93,7 +93,7 @@
   <h2 class="heading-6 breaks no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
     {meetingTitle(view, meeting)}
   </h2>
-  <div class="columns">
+  <div class="side-by-side">
     <div class="stack-3">
       {#if mayEdit}<NameField
           label={m.meetings_topic()}
@@ -175,12 +175,3 @@
     {meeting}
     onclose={() => (dialog = null)}
   />{/if}
-
-<style>
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
-    align-items: start;
-    gap: var(--s-5);
-  }
-</style>

@@ -22,7 +22,7 @@
       {m.plan_edit_length({ minutes: step.minutes })}
     </span>{/if}
   <b><bdi>{titleOf(step)}</bdi></b>
-  <small class="muted"><StepLine {step} text={viewsOf(step).summary(step, view, protocol)} /></small>
+  <br /><span class="small muted"><StepLine {step} text={viewsOf(step).summary(step, view, protocol)} /></span>
 {/snippet}
 
 <div class="card pad-4 stack-2 breaks">
@@ -30,24 +30,19 @@
     {#each steps as step (step.id)}
       {@const { contents } = viewsOf(step)}
       {@const material = viewsOf(step).material(step)}
-      <li>
-        {#if contents && protocol.lecture}
+      <li class="ruled">
+        {#if !contents && material.length === 0}{@render heading(step)}{:else}
           <details bind:open={unfolded[step.id]}>
             <summary>{@render heading(step)}</summary>
-            {#if unfolded[step.id]}{@render contents({ view, protocol })}{/if}
-          </details>
-        {:else if material.length === 0}{@render heading(step)}{:else}
-          <details>
-            <summary>{@render heading(step)}</summary>
+            {#if contents && unfolded[step.id]}{@render contents({ view, protocol })}{/if}
             <div class="stack-2">
               {#each material as { text, rich = false, options = [], answer }, at (at)}
                 <div class="framed pad-4 stack-2">
                   <Markdown {text} {rich} />
                   {#each options as option, i (i)}
                     <div class="line-2">
-                      <Markdown text={option} {rich} />{#if i === answer}<span class="chip">
-                          {m.meetings_answer()}
-                        </span>{/if}
+                      <Markdown text={option} {rich} />
+                      {#if i === answer}<span class="chip">{m.meetings_answer()}</span>{/if}
                     </div>
                   {/each}
                 </div>
@@ -62,16 +57,11 @@
 </div>
 
 <style>
-  li {
-    padding-block: var(--s-2);
-    border-bottom: 1px solid var(--edge);
+  li:first-child {
+    border: 0;
   }
   summary {
-    min-height: var(--touch);
     cursor: pointer;
-  }
-  small {
-    display: block;
   }
   .minutes {
     float: right;

@@ -37,7 +37,7 @@
 
 <style>
   /* A wide table has a heading for it. */
-  @media (min-width: 56.01rem) {
+  @media (min-width: 62rem) {
     .label {
       display: none;
     }

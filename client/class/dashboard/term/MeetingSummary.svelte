@@ -18,10 +18,7 @@
   let { model, view, sitting, access }: { model: ClassModel; view: DeskView; sitting: Sitting; access: Snippet } =
     $props();
 
-  const gradebook = watchGradebook(
-    () => model,
-    () => view,
-  );
+  const gradebook = watchGradebook(() => ({ model, view }));
   const { meeting, section } = $derived(sitting);
   const book = $derived(gradebook.answer?.gradebook ?? null);
   const came = $derived(book && attendanceAt(book, sitting));
@@ -50,7 +47,7 @@
   </li>
 {/snippet}
 
-<div class="summary stack-4">
+<div class="summary stack-4 one-column">
   <header class="spread wrap-2 breaks">
     <div>
       <h2 class="heading-6 no-outline" tabindex="-1" {@attach takeFocus}>
@@ -70,7 +67,7 @@
       {/each}
     </p>
   </header>
-  <ul>
+  <ul class="side-by-side">
     {@render total(came ? `${came.count} / ${came.all}` : '…', m.summary_came(), `meetings&meeting=${meeting}`)}
     {#if games.length > 0}
       {@render total(games.length, m.summary_games({ count: games.length }), `meetings&meeting=${meeting}`)}
@@ -86,14 +83,12 @@
 
 <style>
   .summary {
-    grid-template-columns: minmax(0, 1fr);
     width: min(100%, 60rem);
     margin: var(--s-3) auto;
   }
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr));
-    gap: var(--s-3);
+    --side: 9rem;
+    align-items: stretch;
   }
   a {
     display: grid;

@@ -72,7 +72,7 @@
   {#key opened}<MeetingPage {model} {view} key={opened} {onlead} onback={() => void showList()} />{/key}
 {:else}
   <div class="line-2">
-    <h2 class="heading-5" id={uid}>{m.meetings_heading()}</h2>
+    <h2 class="heading-5" style:margin-right="auto" id={uid}>{m.meetings_heading()}</h2>
     {#if mayEdit}
       <button class="button" aria-haspopup="dialog" onclick={() => (editsDates = true)}>{m.dates_set()}</button>
       {#if mayCopy}<button class="button" onclick={() => void nextTerm?.take('class')}>{m.material_copy()}</button>{/if}
@@ -95,9 +95,3 @@
   {#if mayCopy}<NextTerm bind:this={nextTerm} {model} {view} />{/if}
   {#if editsDates}<DatesDialog {model} {view} onclose={() => (editsDates = false)} />{/if}
 {/if}
-
-<style>
-  h2 {
-    flex: 1 0 auto;
-  }
-</style>

@@ -36,7 +36,7 @@
 </script>
 
 {#if standing === 'live'}
-  <button class="bare-button tap-line live" onclick={onteach}>
+  <button class="bare-button text-button tap-line" onclick={onteach}>
     <span class="chip soft-good">{m.meetings_live()}</span>
   </button>
 {:else if standing === 'held'}
@@ -54,13 +54,3 @@
 {:else if day !== null}<span class="small muted">{dayWords(day)}</span>{/if}
 {#if standing === 'held' && book !== null && sparesAbsentees(book, sitting)}
   <span class="small bold">{m.meetings_spared()}</span>{/if}
-
-<style>
-  .live {
-    padding: 0;
-    color: inherit;
-  }
-  .chip {
-    text-decoration: underline;
-  }
-</style>

@@ -41,10 +41,7 @@
 
   const protocols = classProtocols();
   const inTurn = oneAtATime();
-  const gradebook = watchGradebook(
-    () => model,
-    () => view,
-  );
+  const gradebook = watchGradebook(() => ({ model, view }));
   const book = $derived(gradebook.answer?.gradebook ?? null);
   const wholeBook = $derived(view.you?.sections ? null : book);
   const mayEdit = $derived(model.may('co-instructor'));
@@ -122,7 +119,7 @@
       >
         <bdi>{topic ?? subject}</bdi>
       </button>
-      <p class="small muted wrap-0-3">
+      <p class="small muted line-1-2">
         <!-- A topic that names the protocol may be more exact, as "Multi-Paxos" is. -->
         {#if topic?.includes(subject) === false}<span>{subject}</span>{/if}
         {#if games > 0}<button class="bare-button text-button" onclick={() => onopen(key)}>
@@ -134,7 +131,7 @@
     {#each columns as sections, i (i)}
       <td class="attendance">
         {#each sections as section (section)}
-          <div class="sitting" class:shared={sections.length > 1}>
+          <div class="sitting line-0" class:shared={sections.length > 1}>
             {#if section !== null}<bdi class="label small muted">{section}</bdi>{/if}
             <SittingCell
               {view}
@@ -192,8 +189,8 @@
   </tr>
 {/snippet}
 
-<div class="card term">
-  <table class="breaks" aria-labelledby={id}>
+<div class="card">
+  <table class="plain-table breaks" aria-labelledby={id}>
     <thead class="small muted">
       <tr>
         <th scope="col" class="number">{m.meetings_number()}</th>
@@ -244,18 +241,10 @@
 {/if}
 
 <style>
-  .term {
-    padding: 0;
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-  }
   th,
   td {
     padding: var(--s-3);
-    font-weight: 400;
-    text-align: start;
+    border: 0;
   }
   thead th {
     font-weight: 600;
@@ -264,9 +253,6 @@
   tbody tr {
     border-top: 1px solid var(--edge);
   }
-  p {
-    align-items: baseline;
-  }
   .number {
     white-space: nowrap;
   }
@@ -274,9 +260,6 @@
     display: block;
   }
   .sitting {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 var(--s-2);
     padding-block: 2px;
   }
@@ -301,7 +284,7 @@
     justify-content: start;
     text-align: start;
   }
-  @media (min-width: 56.01rem) {
+  @media (min-width: 62rem) {
     .number,
     .more {
       width: 1%;
@@ -322,7 +305,7 @@
     }
   }
   /* Each row becomes a card, and its cells carry their own labels. */
-  @media (max-width: 56rem) {
+  @media not all and (min-width: 62rem) {
     table,
     tbody {
       display: block;

@@ -20,6 +20,7 @@
   import { maximumIn } from './stated-scale.ts';
   import { planUpload, type Answers } from './upload-plan.ts';
   import UploadPreview from './UploadPreview.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Reads a sheet of marks, shows what it would change, and stores it in a new or an earlier column. */
   interface Props {
@@ -98,11 +99,11 @@
 {/snippet}
 
 <Dialog title={m.upload_marks()} {onclose} roomy>
-  <div class="fields">
+  <div class="side-by-side" style:--side="14rem">
     {#if columns.length > 0 || column !== ''}
-      <label>
+      <label class="stack-1">
         <span class="muted small">{m.upload_into()}</span>
-        <select class="select" bind:value={column} onchange={() => (answers = {})}>
+        <select class="select wide-select" bind:value={column} onchange={() => (answers = {})}>
           <option value="">{m.upload_new_column()}</option>
           {#each columns as one (one.id)}<option value={one.id}>{one.title}</option>{/each}
         </select>
@@ -121,11 +122,11 @@
   </div>
   <SheetInput label={m.upload_paste()} rows={3} onchange={read} />
   {#if sheet.lines.length > 0 && sheet.labels.length > 1}
-    <div class="fields">
-      <label>
+    <div class="side-by-side" style:--side="14rem">
+      <label class="stack-1">
         <span class="muted small">{m.upload_student_column()}</span>
         <select
-          class="select"
+          class="select wide-select"
           bind:value={
             () => chosen.studentColumn ?? -1, (i: number) => (chosen.studentColumn = i === -1 ? undefined : i)
           }
@@ -134,10 +135,10 @@
           {@render sheetColumns()}
         </select>
       </label>
-      <label>
+      <label class="stack-1">
         <span class="muted small">{m.upload_mark_column()}</span>
         <select
-          class="select"
+          class="select wide-select"
           bind:value={
             () => sheet.markColumn, (i: number) => ([chosen.markColumn, chosen.outOf, answers] = [i, undefined, {}])
           }
@@ -197,7 +198,7 @@
   {:else if text.trim() !== ''}
     <p class="fault-text" role="alert">{m.upload_no_rows()}</p>
   {/if}
-  {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+  <Fault of={error} />
   <p class="line-2">
     <button class="button primary" aria-disabled={!canSave} onclick={() => void save()}>
       {m.upload_save({ count: given })}
@@ -205,17 +206,3 @@
     <span class="small muted">{plan.sheet === null || lacksScale ? m.upload_answer_first() : m.upload_visible()}</span>
   </p>
 </Dialog>
-
-<style>
-  .fields {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(14rem, 1fr));
-    align-items: start;
-    gap: var(--s-3);
-  }
-  .fields label {
-    display: grid;
-    grid-template: auto 3rem / minmax(0, 1fr);
-    gap: 0.35rem;
-  }
-</style>

@@ -61,8 +61,10 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
 <div class="scrolls" tabindex="0" role="region" aria-label={m.upload_preview()}>
-  <table class="small breaks">
-    <thead><tr><th scope="col">{m.upload_in_file()}</th><th scope="col">{m.upload_in_gradebook()}</th></tr></thead>
+  <table class="plain-table small breaks">
+    <thead class="bold">
+      <tr><th scope="col">{m.upload_in_file()}</th><th scope="col">{m.upload_in_gradebook()}</th></tr>
+    </thead>
     <tbody>
       {#each sorted as match (match.line)}
         {@const { line, student, problem, mark } = match}
@@ -111,7 +113,7 @@
     </tbody>
     {#if others.length > 0}
       <tbody>
-        <tr><th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th></tr>
+        <tr class="bold"><th colspan="2" scope="rowgroup">{m.upload_others({ count: others.length })}</th></tr>
         {#each others as change (change.student.record)}
           <tr><td><bdi>{nameOf(change.student)}</bdi></td><td>{@render outcome(change)}</td></tr>
         {/each}
@@ -129,15 +131,9 @@
     border: 1px solid var(--edge);
   }
   table {
-    width: 100%;
-    border-collapse: collapse;
     table-layout: fixed;
   }
-  th,
   td {
-    padding: var(--s-1) var(--s-2) var(--s-1) 0;
-    border-bottom: 1px solid var(--edge);
-    text-align: start;
     vertical-align: top;
   }
   td > :global(b) {

@@ -11,11 +11,11 @@
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import BonusChoice from './BonusChoice.svelte';
   import ChangeWords from './ChangeWords.svelte';
   import { maximumIn } from './stated-scale.ts';
   import { planUpload, type Answers } from './upload-plan.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Renames, weighs or removes an uploaded column, or corrects its scale. */
   interface Props {
@@ -108,9 +108,7 @@
         {/each}
       </ul>
     {/if}
-    {#if refusal !== null}<p class="fault-text" role="alert">
-        {refusal.code === 'changed-meanwhile' ? m.upload_stale() : refusalWords(refusal)}
-      </p>{/if}
+    <Fault of={refusal?.code === 'changed-meanwhile' ? m.upload_stale : refusal} />
     <p class="line-2">
       <button class="button primary" aria-disabled={!canSave}>{m.book_save()}</button>
       <SureButton sure={m.upload_drop_sure()} onsure={() => void run({ type: 'drop', column: column.id })}>

@@ -16,7 +16,7 @@
   const link = $derived(joinLink(host, view.code));
 </script>
 
-<section aria-labelledby={uid}>
+<section class="on-valley" aria-labelledby={uid}>
   <div class="qr"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
   <div class="words stack-1">
     <h2 id={uid}>{m.desk_join()}</h2>
@@ -39,8 +39,6 @@
     gap: var(--s-3) min(var(--s-6), 4vw);
     padding: min(var(--s-5), 3.5vw);
     border-radius: var(--r-control);
-    background: var(--valley);
-    color: var(--on-valley);
   }
   .words {
     container-type: inline-size;
@@ -58,9 +56,9 @@
     color: var(--on-valley-2);
   }
   .code {
-    font: 700 2rem / 1.2 var(--font-display);
+    font: 700 var(--text-6) / 1.2 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
-    font-size: min(6rem, 14cqi);
+    font-size: min(3 * var(--text-6), 14cqi);
     font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     color: var(--lantern);

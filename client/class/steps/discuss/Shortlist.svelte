@@ -1,13 +1,10 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { highlightedIn, isOnRoad, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
   import { isPlayable } from '../../../../shared/full-protocol.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-  import type { Reply } from '../../../platform/net/response.ts';
   import { replayOf } from '../../../replay/viewer/replay-part.ts';
   import { namedCast } from '../../../ui/words/named-cast.ts';
   import { playedProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
@@ -18,12 +15,13 @@
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { answerWords, explanationWords, questionWords } from '../../../learning/questions/words.ts';
   import { moverWords, originWords } from '../../../ui/words/discussion.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { splitId } from '../../../../shared/engine/judge/instances.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
   import StepLayout from '../../rooms/StepLayout.svelte';
+  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
   interface Props {
@@ -37,26 +35,17 @@
 
   const played = playedProtocols();
   const protocols = offeredProtocols();
-  let reply = $state.raw<Reply<'shortlist'> | null>(null);
-  let requests = 0;
   let showsAnswers = $state(false);
 
-  const moments = $derived(reply?.ok ? reply.moments : []);
+  const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
+  const fetched = new Fetched(
+    () => model.request('shortlist', {}),
+    () => (model.status.state === 'online' ? games : null),
+  );
+  const moments = $derived(fetched.answer?.moments ?? []);
   /** The server keeps the choice, so that the projector's clicker opens the same entry. */
   const sending = $derived(model.pending.flatMap(({ command }) => (command.type === 'show-shortlist' ? command : [])));
   const chosen = $derived(highlightedIn(moments, sending.at(-1)?.moment ?? view.highlight));
-  const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
-
-  async function load(): Promise<void> {
-    const request = (requests += 1);
-    const answer = await withRetry(() => model.request('shortlist', {}));
-    if (request === requests) reply = answer;
-  }
-
-  $effect(() => {
-    void games;
-    if (model.status.state === 'online') untrack(() => void load());
-  });
 
   function placeWords({ game, origin }: ShortlistEntry): string {
     if (game === null) return m.discuss_game_deleted();
@@ -91,14 +80,14 @@
 
 <StepLayout {model} {view} {onroom} {heading}>
   {#snippet actions()}<AnswerSwitches bind:showsAnswers />{/snippet}
-  <div class="shortlist">
+  <div class="shortlist side-by-side">
     <div class="stack-2">
       <h3 class="heading-3" id="shortlist">{m.discuss_choose()}</h3>
-      {#if reply === null}
+      {#if fetched.refusal !== null}
+        <Fault of={fetched.refusal} />
+        <p><button class="button" onclick={() => void fetched.refresh()}>{m.keep_again()}</button></p>
+      {:else if fetched.answer === null}
         <p class="muted" role="status">{m.discuss_searching()}</p>
-      {:else if !reply.ok}
-        <p role="alert">{refusalWords(reply)}</p>
-        <p><button class="button" type="button" onclick={() => void load()}>{m.keep_again()}</button></p>
       {/if}
       <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
         {#each moments as entry (entry.id)}
@@ -152,13 +141,8 @@
 </StepLayout>
 
 <style>
-  .shortlist {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
-    align-items: start;
-    gap: var(--s-3);
-
-    @media (min-width: 75rem) {
+  @media (min-width: 62rem) {
+    .shortlist {
       grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     }
   }

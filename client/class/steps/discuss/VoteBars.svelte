@@ -24,7 +24,7 @@
   const options = $derived(optionFaces(protocols, question));
 </script>
 
-<table style:--rounds={rounds.length}>
+<table class="plain-table" style:--rounds={rounds.length}>
   <thead>
     <tr>
       <th scope="col"><span class="hidden">{m.question_options()}</span></th>
@@ -77,21 +77,7 @@
 <style>
   table {
     --picture-height: 6em;
-    width: 100%;
-    border-collapse: collapse;
     table-layout: fixed;
-  }
-  th {
-    font-weight: 400;
-    text-align: start;
-  }
-  th,
-  td {
-    padding: var(--s-1) 0;
-  }
-  .round,
-  td {
-    padding-left: var(--s-4);
   }
   .round {
     position: relative;
@@ -102,9 +88,6 @@
   .round span {
     display: inline-block;
     font-weight: 400;
-  }
-  tbody tr {
-    border-top: 1px solid var(--edge);
   }
   .breaks {
     min-width: 0;
@@ -136,11 +119,7 @@
   .progress {
     text-align: center;
   }
-  @media (max-width: 40rem) {
-    .round,
-    td {
-      padding-left: var(--s-2);
-    }
+  @media (max-width: 36rem) {
     .bar {
       grid-template-columns: minmax(0, 1fr);
       gap: 0;

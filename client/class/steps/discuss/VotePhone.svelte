@@ -52,8 +52,8 @@
   });
 </script>
 
-<section class="stack-3 breaks">
-  <p class="stage bold" role="status">
+<section class="page-body narrow question-page one-column stack-3 breaks">
+  <p class="valley-box on-valley bold" role="status">
     {#if outcome === null}{stageWords(stage)}{:else}<AnswerText
         of={question}
         text={answerWords(protocols, outcome.question)}
@@ -83,26 +83,9 @@
 </section>
 
 <style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-    width: 100%;
-    max-width: 34rem;
-    margin: 0 auto;
-    padding: var(--s-4);
-  }
   @media (max-height: 500px) {
-    section {
-      max-width: 56rem;
-      padding-block: var(--s-2);
-    }
     h1 {
       font-size: var(--text-3);
     }
-  }
-  .stage {
-    padding: var(--s-2) var(--s-3);
-    border-radius: var(--r-control);
-    background: var(--valley);
-    color: var(--on-valley);
   }
 </style>

@@ -13,15 +13,16 @@
   import PositionView from '../../../learning/questions/PositionView.svelte';
   import { answerWords, explanationWords, questionWords, splitText } from '../../../learning/questions/words.ts';
   import { moverWords, originWords } from '../../../ui/words/discussion.ts';
-  import { refusalWords } from '../../../ui/words/refusals.ts';
   import { sentences } from '../../../ui/words/text.ts';
-  import AnswersLayout from '../../results/AnswersLayout.svelte';
   import VoteBars from './VoteBars.svelte';
   import VoteGrid from './VoteGrid.svelte';
   import { watchVotes } from './watch-votes.svelte.ts';
   import NightFilm from './NightFilm.svelte';
   import { firstShot } from './shots.ts';
   import WholeGame from './WholeGame.svelte';
+  import AnswerSwitches from '../../results/AnswerSwitches.svelte';
+  import Fault from '../../../ui/parts/Fault.svelte';
+  import StepLayout from '../../rooms/StepLayout.svelte';
 
   /**
    * The open question on the dashboard: how the class voted, who voted for what, and then the explanation. A different
@@ -87,7 +88,7 @@
   <button class="button" type="button" onclick={() => void model.teach(command)}>{name}</button>
 {/snippet}
 
-<AnswersLayout {model} {view} {onroom} {heading} bind:showsAnswers>
+<StepLayout {model} {view} {onroom} {heading} isDiscreet={!showsAnswers}>
   {#snippet status()}
     <span class="chip" role="status">
       {shot === null ? STAGES[stage]() : m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}
@@ -97,19 +98,20 @@
     {#if hasShortlist && outcome !== null}
       {@render press(m.discuss_another(), { type: 'show-shortlist', after: number, moment: null })}
     {/if}
+    <AnswerSwitches bind:showsAnswers />
   {/snippet}
-  {#if votes.refusal !== null}<p class="fault-text" role="alert">{refusalWords(votes.refusal)}</p>{/if}
+  <Fault of={votes.refusal} />
   {#if film !== null && shot !== null}
     <div class="film" inert>
       {#key film.session}<NightFilm {model} {film} origin={outcome?.origin ?? null} />{/key}
     </div>
     <p>{@render press(m.discuss_stop_film(), { type: 'show-shot', discussion: number, shot: null })}</p>
   {:else}
-    <section class="card stack-2 pad-4 breaks">
+    <section class="card stack-2 one-column pad-4 breaks">
       <h3 class="heading-4">{questionWords(protocols, question)}</h3>
       <div class="halves">
         {#if hasPosition}
-          <div class="stack-2">
+          <div class="stack-2 one-column">
             {#if outcome?.table}<WholeGame {question} whole={outcome.table} />
             {:else}<PositionView {question} onRoad={discussion.onRoad} />{/if}
             {#if film !== null}
@@ -118,7 +120,7 @@
             {/if}
           </div>
         {/if}
-        <div class="stack-2">
+        <div class="stack-2 one-column">
           <VoteBars {question} {keyed} {rounds} all={present} />
           {#if stage === 'first-vote'}
             {@const skip = { type: 'advance-discussion', discussion: number, stage: 'revealed', skip: true } as const}
@@ -144,13 +146,9 @@
   {#if notes !== null && !isFilming}
     <VoteGrid students={view.students} questions={votes.all} open={{ number, round }} bind:showsAnswers />
   {/if}
-</AnswersLayout>
+</StepLayout>
 
 <style>
-  section,
-  .halves > div {
-    grid-template-columns: minmax(0, 1fr);
-  }
   .film {
     display: grid;
     max-width: 46rem;
@@ -166,7 +164,6 @@
   }
   .halves > div {
     flex: 1 1 25rem;
-    min-width: 0;
   }
   .halves > :last-child {
     flex-grow: 20;

@@ -40,7 +40,9 @@
     <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
     <div class="below" role="status">
       {#if outcome === null}
-        <p class="stage"><b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}</p>
+        <p class="stage on-valley">
+          <b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}
+        </p>
       {:else}
         {@const explanation = explanationWords(protocols, outcome.question)}
         <div class:long={explanation.length > LONG || explanation.split('\n').length > 3}>
@@ -101,8 +103,6 @@
     gap: 1em;
     padding: 0.5em 0.8em;
     border-radius: var(--r-control);
-    background: var(--valley);
-    color: var(--on-valley);
     font-size: 1.3em;
   }
 </style>

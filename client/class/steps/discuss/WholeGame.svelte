@@ -13,14 +13,8 @@
 
 {#if !isOwn(question)}
   {@const Table = presenterOf(protocols, question.concept)?.Table}
-  <figure class="stack-1">
+  <figure class="stack-1 one-column">
     <figcaption class="small">{m.discuss_whole()}</figcaption>
     {#if Table}<Table {question} {whole} />{/if}
   </figure>
 {/if}
-
-<style>
-  figure {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>

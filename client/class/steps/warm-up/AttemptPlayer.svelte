@@ -28,7 +28,7 @@
   ] as const);
 </script>
 
-<div class="player">
+<div class="side-by-side">
   <div class="stage" data-cuts><Fitted reflows={false}><SceneBoard {scene} /></Fitted></div>
   <div class="stack-2">
     <div class="wrap-2">
@@ -49,12 +49,6 @@
 </div>
 
 <style>
-  .player {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 21rem), 1fr));
-    align-items: start;
-    gap: var(--s-3) var(--s-5);
-  }
   .stage {
     width: 100%;
     max-height: max(16rem, 100dvh - 20rem);

@@ -40,7 +40,7 @@
     <button class="bare-button bold breaks" aria-haspopup="dialog" onclick={onopen}>
       {name}
     </button>
-    <span class="chip">{STANDINGS[status]()}</span>
+    <span class="chip" class:soft-good={status === 'solved'}>{STANDINGS[status]()}</span>
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
@@ -72,10 +72,6 @@
   .chip {
     min-height: 1.3rem;
     padding: 0 0.4rem;
-  }
-  .solved .chip {
-    background: var(--army-3-soft);
-    color: var(--army-3);
   }
   .stuck .chip {
     background: var(--focus);

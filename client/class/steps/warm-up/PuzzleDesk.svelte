@@ -106,7 +106,7 @@
   {/snippet}
   {#if search.failed}<p class="fault-text" role="alert">{m.puzzle_search_failed()}</p>{/if}
   {#if shown !== null}
-    <div class="card stack-2 projected">
+    <div class="card stack-2 pad-4">
       <h3 class="eyebrow">{m.attempts_projected({ what: shownTitle(shown) })}</h3>
       <AttemptPlayer {kit} {puzzle} attempt={shown} onstep={(at: number) => void show(atMove(shown, at))}>
         <button class="button" onclick={stop}>{m.attempts_stop()}</button>
@@ -116,9 +116,3 @@
   <ClassAttempts {kit} {puzzle} {rows} onpick={(student: string) => (picked = student)} />
   <p class="muted small">{kit.puzzleWords(puzzle).why}</p>
 </StepLayout>
-
-<style>
-  .projected {
-    padding: var(--s-2);
-  }
-</style>

@@ -55,11 +55,11 @@
   ol {
     display: grid;
     gap: 0.56em;
-    font-size: max(1rem, 0.78em);
+    font-size: max(var(--text-2), 0.78em);
   }
   p {
     margin-bottom: 0.74em;
     padding: 0.52em 0.74em;
-    font: 700 max(1rem, 0.84em) / 1.25 var(--font-display);
+    font: 700 max(var(--text-2), 0.84em) / 1.25 var(--font-display);
   }
 </style>

@@ -40,6 +40,6 @@
   }
   p {
     min-height: 3.9em;
-    font-size: max(1rem, 0.68em);
+    font-size: max(var(--text-2), 0.68em);
   }
 </style>

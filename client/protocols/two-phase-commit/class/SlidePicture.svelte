@@ -53,7 +53,7 @@
     display: grid;
     grid-template-rows: 1fr minmax(2.67em, auto);
     gap: 8px;
-    font-size: max(1rem, 0.75em);
+    font-size: max(var(--text-2), 0.75em);
   }
   p {
     line-height: 1.3;

@@ -196,7 +196,7 @@ test('an unsupported file is named, and rounded ids get a warning with the cause
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File(['%PDF-1.7'], 'list.csv')] });
   await fireEvent.change(input);
-  await screen.findByText(/format, PDF, can’t be read here\. Save or export the list as xlsx or CSV/);
+  await screen.findByText(/format, PDF, can’t be read here\. Save it as xlsx or CSV/);
   await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,2.02601E+11' } });
   expect(screen.getByRole('status').textContent).toMatch(/Found 1 name: Ann.*spreadsheet has rounded.*Ann \(line 2\)/s);
 });

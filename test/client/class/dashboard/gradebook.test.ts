@@ -2,7 +2,7 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { fireEvent, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
+import Gradebook from '../../../../client/class/dashboard/gradebook/Gradebook.svelte';
 import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
@@ -51,7 +51,7 @@ async function open(gradebook = TERM, rest = {}) {
     },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
-  const { rerender, unmount } = render(MarksTab, { model, view, onlead: vi.fn(), onstarted: vi.fn() });
+  const { rerender, unmount } = render(Gradebook, { model, view });
   await vi.waitFor(() => screen.getByRole('grid'));
   const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
   const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
@@ -220,7 +220,7 @@ describe('a meeting that is still running', () => {
     expect(means()[0]).toBe('Mean of A');
     await press('Export grades');
     within(screen.getByRole('group', { name: 'Meeting 1 · B is still running.' })).getByText(
-      /ask that section’s instructor/,
+      /Only that section’s instructor/,
     );
     expect(screen.queryByRole('button', { name: 'End the meeting' })).toBeNull();
   });
@@ -493,7 +493,7 @@ describe('the export dialog', () => {
     await press('Export grades');
     await tick('Moodle');
     screen.getByText('Left out because they aren’t on the roster: Bob, Cy');
-    screen.getByText(/set both “Map from” and “Map to” to “ID number”.*“New grade item”/);
+    screen.getByText(/Set “Map from” and “Map to” to “ID number”.*“New grade item”/);
     await tick('Meeting 2');
     answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
     expect(await download()).toEqual([
@@ -578,7 +578,7 @@ describe('the export dialog', () => {
 
   test.each([
     [row('Ann', { key: undefined }), /^Only students on the roster are exported/],
-    [row('Ann'), /Upload a roster that includes one of these/],
+    [row('Ann'), /Moodle needs a roster with IDs/],
   ])('explains what Moodle needs: %#', async (student, words) => {
     await open(bookOf([student]));
     await press('Export grades');

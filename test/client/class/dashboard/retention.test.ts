@@ -18,7 +18,7 @@ const choose = (label: string) => fireEvent.click(screen.getByLabelText(label));
 test('it says when games are deleted, and offers no period beyond the server’s limit', () => {
   open({ ...KEEPING, most: 100 });
   expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
-  expect(screen.getByText('An unfinished game is deleted once no one has played it for 7 days.')).toBeTruthy();
+  expect(screen.getByText('An unfinished game is deleted after 7 days without a move.')).toBeTruthy();
   expect(screen.queryByLabelText('365 days')).toBeNull();
   expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
 });

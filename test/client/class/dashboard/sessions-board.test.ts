@@ -81,7 +81,7 @@ describe('a game', () => {
 describe('the list of games', () => {
   test('says so while there is none', () => {
     open(desk());
-    expect(screen.getByText(/^There are no games to show/)).toBeTruthy();
+    expect(screen.getByText(/^No finished games yet/)).toBeTruthy();
     expect(screen.queryByRole('button', { name: /ZIP/ })).toBeNull();
   });
 

@@ -30,7 +30,7 @@ describe('how long games are kept', () => {
       expect(sessionIn(request)).toBe('g2');
       return judged('g2');
     });
-    expect(screen.getByText('1 game has already been deleted and won’t be included in downloads.')).toBeTruthy();
+    expect(screen.getByText('1 game has already been deleted.')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /Meeting 1/ })).toBeNull();
     await press('All moves (CSV)');
     await answerAll();

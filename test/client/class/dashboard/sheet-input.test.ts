@@ -61,7 +61,7 @@ test.each([
   const input = screen.getByLabelText(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File([bytes], 'list.csv')] });
   await fireEvent.change(input);
-  expect((await screen.findByLabelText(/another encoding/)).closest('details').open).toBe(isOpen);
+  expect((await screen.findByLabelText(/another encoding|encoding is a guess/)).closest('details').open).toBe(isOpen);
 });
 
 test('a workbook’s hidden rows are named, and stay so while the text is edited', async () => {

@@ -5,7 +5,7 @@ import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
 import AssignmentDialog from '../../../../client/class/dashboard/term/AssignmentDialog.svelte';
 import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
 import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
-import MarksTab from '../../../../client/class/dashboard/term/MarksTab.svelte';
+import Gradebook from '../../../../client/class/dashboard/gradebook/Gradebook.svelte';
 import { marksOf } from '../../../../shared/class/marks/marks.ts';
 import { changed, conflictsOf } from '../../../../shared/class/students/adjustments.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
@@ -60,7 +60,7 @@ describe('a mark’s dialog', () => {
       return { ok: true, records: [], gradebook: bookOf(server.rows(ann), [homework(1)]) };
     };
     request.mockImplementation((name, payload) => Promise.resolve(answer(name, payload)));
-    const { rerender } = render(MarksTab, { model, view, onlead: vi.fn(), onstarted: vi.fn() });
+    const { rerender } = render(Gradebook, { model, view });
     await fireEvent.click((await screen.findByRole('grid')).querySelector('tbody td:last-child button'));
     const tell = () => rerender({ view: { ...view, records: { ...view.records, changes: 1 } } });
     return { server, tell };
@@ -81,7 +81,7 @@ describe('a mark’s dialog', () => {
     if (hasArrived)
       await tell().then(() => vi.waitFor(() => expect(field(/^Note/).value).toBe('Regraded'), PATIENCE_MS));
     await press('Save');
-    await screen.findByText('Understanding overridden to 85');
+    await screen.findByText('Understanding set to 85');
     expect([field(UNDERSTANDING).value, server.adjustment.understanding]).toEqual(['70', 85]);
     await press('Save');
     await waitFor(() => expect(server.adjustment).toEqual({ understanding: 70, note: 'Regraded' }));
@@ -115,7 +115,7 @@ describe('a mark’s dialog', () => {
     await press('Restart homework 1');
     expect(server.commands).toEqual([]);
     await press('Yes, delete the work of Ann');
-    await screen.findByText(/from the beginning/);
+    await screen.findByText(/start afresh/);
     expect(server.commands).toEqual([{ type: 'restart', record: 'r-Ann', assignment: 1 }]);
   });
 });
@@ -198,7 +198,7 @@ test.each([true, false])('closing homework asks first, and says whether it shows
   const assignment = { ...ASSIGNMENT, task: { kind: 'own', count: 2, sealed } };
   render(AssignmentDialog, { model, view, assignment, onresults: vi.fn(), onclose: vi.fn() });
   await press('Close now');
-  screen.getByText(/are Missing/);
+  screen.getByText(/or get 0/);
   expect(screen.queryByText(/^Students see the answers/) !== null).toBe(sealed);
   await press('Keep it open');
   expect(taught).toEqual([]);

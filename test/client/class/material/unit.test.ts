@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import StepFields from '../../../../client/class/dashboard/plan/StepFields.svelte';
 import { unitMaterial } from '../../../../client/class/material/unit.ts';
 import { lectureFor, nearestPlan } from '../../../../client/class/meetings/meeting-list.ts';
-import { notesOf } from '../../../../client/class/steps/step-notes.ts';
+import { notesOf } from '../../../../client/class/steps/table.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { materialSchema } from '../../../../shared/class/material/schema.ts';
 import { minutesOf } from '../../../../shared/class/model/plan.ts';

@@ -24,7 +24,7 @@ const held = {
 const PROPOSAL = { seat: 'P1', rule: 'O3', command: { type: 'accept', to: ['A1'], n: 4, value: '06:00' }, held };
 
 test.each([
-  [{ warned: true }, 'made despite the referee’s warning', 'Then sent'],
+  [{ warned: true }, 'despite the referee’s warning', 'Then sent'],
   [{ stopped: true }, 'this move wasn’t made', 'Not sent'],
   [{}, 'This move broke rule O3 “Use a reported time, not your own”', 'Then sent'],
 ])('a move with %o shows the letters that were held, and what became of it', async (fate, words, caption) => {
@@ -102,7 +102,7 @@ test.each([
 });
 
 test.each([
-  ['unfinished', /counts only for those who finished it/],
+  ['unfinished', /cut short before you finished it/],
   ['unticked', /chose not to count/],
 ])('a student whose ticket is %s is told why it gives no mark', (uncounted, words) => {
   render(OwnMarks, { work: { marks: { ...ticketMarks(PROTOCOLS, NO_WORK, 0), uncounted }, evidence: [] } });

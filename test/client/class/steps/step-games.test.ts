@@ -45,7 +45,7 @@ describe('the dashboard', () => {
   test('says that a finished step is idle, and plays on', async () => {
     const { at, teach, onroom } = await classWith('none', 'over');
     render(Missions, { ...at, step: MISSIONS, onroom });
-    expect(screen.getByText(/any game that was cut short can’t be resumed/)).toBeTruthy();
+    expect(screen.getByText(/This step is finished/)).toBeTruthy();
     await fireEvent.click(button('Play on'));
     expect(teach).toHaveBeenCalledExactlyOnceWith({ ...AGAIN, preview: true });
   });
@@ -53,7 +53,7 @@ describe('the dashboard', () => {
   test('offers nothing that would end or resume the paused games of a later step', async () => {
     const { at, onroom } = await classWith('paused', 'playing');
     render(Play, { ...at, onroom });
-    expect(screen.getByText(/The games of a later step are paused/)).toBeTruthy();
+    expect(screen.getByText(/A later step’s games are paused/)).toBeTruthy();
     expect(['Play on', 'Play again', 'Pause all', 'Resume all'].filter(button)).toEqual([]);
   });
 });

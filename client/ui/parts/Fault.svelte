@@ -1,0 +1,13 @@
+<script lang="ts">
+  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { refusalWords } from '../words/refusals.ts';
+
+  /** Announces what went wrong, if anything did. A refusal or a function is worded in the reader's current language. */
+  let { of }: { of: Refusal | (() => string) | string | null } = $props();
+</script>
+
+{#if of !== null}
+  <p class="fault-text" role="alert">
+    {typeof of === 'object' ? refusalWords(of) : typeof of === 'string' ? of : of()}
+  </p>
+{/if}
