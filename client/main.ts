@@ -4,7 +4,6 @@ import './ui/styles/fonts.css';
 import './ui/styles/tokens.css';
 import './ui/styles/base.css';
 import './ui/styles/parts.css';
-import './class/class.css';
 import './ui/styles/forced-colors.css';
 import './ui/styles/print.css';
 import App from './App.svelte';

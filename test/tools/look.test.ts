@@ -3,15 +3,10 @@ import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 
-const FOLDERS = [
-  ...['styles', 'parts', 'board'].map((folder) => `client/ui/${folder}`),
-  'client/class/rooms',
-  ...['seat', 'dawn'].map((folder) => `client/game/${folder}`),
-  ...['boards', 'desk', 'judge'].map((folder) => `client/protocols/paxos/${folder}`),
-];
-
 const BREAKPOINTS = ['max-width: 36rem', 'min-width: 62rem', 'max-height: 500px', 'min-width: 1800px'];
-const SCALE = 'client/ui/styles/tokens.css';
+/** The scale itself, and the diagram, whose text is sized in the units of its SVG. */
+const OWN_SIZES = ['client/ui/styles/tokens.css', 'client/ui/diagram/diagram.css'];
+const OWN_BREAKPOINTS = { 'client/replay/viewer/ReplayDesk.svelte': ['min-height: 620px'] };
 /** Safari on a phone zooms in on a field whose text is smaller. */
 const FIELD_SIZE = 'max(16px, var(--text-2))';
 
@@ -26,12 +21,15 @@ const otherBreakpoints = (text) =>
     .flatMap((query) => found(query, /[^()'"`]*(?:width|height)[^()'"`]*/g))
     .filter((condition) => !BREAKPOINTS.includes(condition));
 
-test.each(FOLDERS)('%s uses only the type scale and the four breakpoints', (folder) => {
-  const files = globSync(`${folder}/**/*.{css,svelte,ts}`);
+test('every screen uses only the type scale and the four breakpoints', () => {
+  const files = globSync('client/**/*.{css,svelte,ts}', { ignore: '**/generated/**' });
   expect(files).not.toEqual([]);
   const faults = files.flatMap((file) => {
     const text = readFileSync(file, 'utf8');
-    return [...(file === SCALE ? [] : otherSizes(text)), ...otherBreakpoints(text)].map((fault) => `${file}: ${fault}`);
+    return [
+      ...(OWN_SIZES.includes(file) ? [] : otherSizes(text)),
+      ...otherBreakpoints(text).filter((condition) => !OWN_BREAKPOINTS[file]?.includes(condition)),
+    ].map((fault) => `${file}: ${fault}`);
   });
   expect(faults).toEqual([]);
 });

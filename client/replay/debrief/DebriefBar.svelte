@@ -53,12 +53,12 @@
     gap: var(--s-2);
   }
   /* Other sticky elements stay below this bar. */
-  @media (min-height: 501px) {
+  @media not all and (max-height: 500px) {
     :global(:root.in-debrief) {
       --stuck: 3rem;
     }
   }
-  @media (max-width: 760px) {
+  @media not all and (min-width: 62rem) {
     section {
       flex-wrap: nowrap;
       gap: var(--s-2);

@@ -113,7 +113,7 @@
     opacity: 0.75;
   }
   /* A phone has no keyboard. */
-  @media (pointer: coarse), (max-width: 760px) {
+  @media (pointer: coarse), (max-width: 36rem) {
     kbd {
       display: none;
     }

@@ -114,7 +114,7 @@
   dt {
     font: var(--text-2) / 1.45 var(--font-body);
   }
-  @media (max-width: 600px) {
+  @media (max-width: 36rem) {
     dl {
       grid-template-columns: minmax(0, 1fr);
       gap: 0;

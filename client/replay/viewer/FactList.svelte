@@ -50,7 +50,7 @@
     height: 1.05rem;
     margin-top: 0.2rem;
   }
-  @media (max-width: 600px) {
+  @media (max-width: 36rem) {
     dl {
       grid-template-columns: minmax(0, 1fr);
       gap: 0;

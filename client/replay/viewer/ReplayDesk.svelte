@@ -306,7 +306,7 @@
       padding: 0;
       font-size: 0;
     }
-    /* The moves scroll under the board, so that each is seen as it is made. */
+    /* The moves scroll under the board, so that each is seen as it is made. A lower window would leave them no room. */
     @media screen and (min-height: 620px) {
       .desk:not(.one) .picture {
         position: sticky;
@@ -319,7 +319,7 @@
     }
   }
   /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
-  @media screen and (max-height: 500px) and (min-width: 36rem) {
+  @media screen and (max-height: 500px) and (orientation: landscape) {
     .desk {
       grid-template:
         'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr)

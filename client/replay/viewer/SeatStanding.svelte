@@ -50,7 +50,7 @@
   }
   /* “accepted #1 06:00” has to fit a third of a phone's width. Less than that leaves no room for the label. */
   :global(.narrow) :is(small, small + b) {
-    font-size: 0.6875rem;
+    font-size: 0.85em;
     letter-spacing: -0.03em;
     word-spacing: 0.2em;
   }
