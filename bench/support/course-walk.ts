@@ -1,6 +1,5 @@
 /** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
-import { examQuestions } from '../../client/protocols/paxos/course/exam-questions.ts';
 import { addressOf, FIRST_TRACK, type Item } from '../../shared/learning/course/course.ts';
 import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { HEAD_STARTS } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
@@ -19,8 +18,6 @@ const SUGGESTED = '[data-move].hinted';
 const ASK = 'td button[aria-pressed]';
 /** A general in the picture of two majorities. */
 const PICK = '.picture button[aria-pressed]';
-/** The exam's questions are generated, so the walk always takes the same ones. */
-const EXAM = { seed: 'walk', short: true, answers: [] };
 const TIMER = 'input[type=range]';
 /** The steps of a script that aren't moves. */
 const CONTROLS: Readonly<Partial<Record<string, string>>> = {
@@ -34,6 +31,7 @@ const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
   'no-report': '> ask adopt',
   'no-promise': '> refuse lower',
   'who-knows': '3 2 answer 3 2 P1 answer 3 2 P2 answer 3 2 1',
+  paxos: '> d13 d31 d32',
   'two-endings': 'tC vCB4 aCB4-1 > oA aAB3-2 tC vCB4 > empty',
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
   'split-vote': 'tA tB tC > timer > > dice',
@@ -81,14 +79,6 @@ async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   }
 }
 
-async function takeExam(reader: Reader): Promise<void> {
-  const { page } = reader;
-  for (const { key } of examQuestions(EXAM.seed)) {
-    await reader.press(page.locator(`[data-option="${key}"]`));
-    await reader.press(page.locator(ONWARD));
-  }
-}
-
 /** Each choice opens the next blank line, and the first battle is won. */
 async function writeDesign(reader: Reader, choices: readonly string[]): Promise<void> {
   const { page } = reader;
@@ -110,25 +100,9 @@ async function sellTwice(reader: Reader): Promise<void> {
   await pressUntil(reader, ON_PAGE, NEXT);
 }
 
-/** Delivers the stale accept and its refusal, and then two prepares and their promises. */
-async function besiege(reader: Reader): Promise<void> {
-  await reader.press(reader.page.locator(ONWARD));
-  for (let presses = 0; presses < 6; presses += 1)
-    await reader.press(reader.page.getByRole('button', { name: 'Deliver' }).first());
-}
-
-async function fillLog(reader: Reader): Promise<void> {
-  const timeout = 'button:text-is("If I fall silent")';
-  await pressUntil(reader, ON_PAGE, timeout);
-  await reader.click(reader.page.locator(timeout));
-  await pressUntil(reader, ON_PAGE, NEXT);
-}
-
 function complete(reader: Reader, item: Item): Promise<void> {
   if (item.id === 'replicas' || item.id === 'last-seat') return sellTwice(reader);
-  if (item.id === 'paxos') return besiege(reader);
-  if (item.id === 'replicated-log') return fillLog(reader);
-  if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
+  if (item.kind === 'puzzle' && item.id !== 'paxos') return solvePuzzle(reader, item.id);
   if (item.id === 'raft-workshop') return writeDesign(reader, RAFT_DESIGN);
   if (item.kind === 'workshop')
     return writeDesign(
@@ -137,13 +111,11 @@ function complete(reader: Reader, item: Item): Promise<void> {
     );
   const script = SCRIPTS[item.id];
   if (script !== undefined) return follow(reader, script);
-  if (item.id === 'exam') return takeExam(reader);
   return pressUntil(reader, `${ON_PAGE}, ${SUGGESTED}, ${ONWARD}`, NEXT);
 }
 
 /** `page` is a new visitor's. A press that leads to an item counts towards that item. */
 export async function walkCourse(page: Page, home: string, track = FIRST_TRACK): Promise<ReadonlyMap<string, Visit>> {
-  await page.addInitScript(`localStorage.setItem('exam', ${JSON.stringify(JSON.stringify(EXAM))})`);
   const reader = await Reader.at(page, track === FIRST_TRACK ? home : `${home}lessons?track=${track.id}`, START);
   const visits = new Map<string, Visit>();
   for (const item of track.items.filter(({ core }) => core)) {

@@ -29,6 +29,7 @@
   let latest = $state.raw(first);
   let failed = $state(false);
   let questions = $state.raw<readonly Question[] | null>(null);
+  let answers = $state.raw<readonly string[]>([]);
   let results = $state.raw<readonly boolean[]>([]);
   let summary = $state<HTMLElement>();
 
@@ -39,12 +40,17 @@
     if (protocol === null) return scrollTo(0, 0);
     const concepts = nextSet(standingsOf(offered.outline, progress.kept)).map((concept) => only ?? concept);
     questions = concepts.map((concept) => newQuestion([protocol], concept, String(Math.random())));
-    latest = offered;
+    [latest, answers] = [offered, []];
   }
 
-  async function end(answered: readonly boolean[]): Promise<void> {
+  function answer(id: string, { concept, key }: Question): void {
+    answers = [...answers, id];
+    progress.answered(concept, id === key);
+  }
+
+  async function end(): Promise<void> {
+    results = answers.map((id, at) => id === questions?.[at]?.key);
     questions = null;
-    results = answered;
     await tick();
     summary?.focus({ preventScroll: true });
     scrollTo(0, 0);
@@ -60,7 +66,9 @@
     </a>{/snippet}
   <div class="practice page-body stack-5">
     {#if questions !== null}
-      <PracticeSet {questions} onend={end} />
+      <PracticeSet {questions} {answers} about={({ concept }) => conceptWords(concept)} onanswer={answer} onend={end}>
+        {#snippet aside()}<button class="button plain" onclick={end}>{m.practice_stop()}</button>{/snippet}
+      </PracticeSet>
     {:else}
       <header class="stack-3">
         <h1 class="heading-6">{m.practice_heading({ protocol: latest.cast.title() })}</h1>

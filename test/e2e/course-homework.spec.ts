@@ -12,7 +12,7 @@ test('the workshop, a lesson and an own question as homework', async ({ page, br
 
   await instructor.addHomework();
   await page.getByRole('radio', { name: 'Puzzles and chapters' }).check();
-  for (const name of ['The boss fight', 'Failures and real systems', 'The ghost letter'])
+  for (const name of ['The finished Paxos', 'The Paxos exam', 'Failures and delays', 'The ghost letter'])
     await page.getByRole('checkbox', { name }).check();
   await look(page, 'assign-chapters', 'laptop');
   await assign.click();

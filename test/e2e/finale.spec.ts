@@ -1,7 +1,7 @@
 /** The proof, the exam and the workshop, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
 import { blankWork } from '../../client/learning/workshop/stored-work.ts';
-import { examQuestions } from '../../client/protocols/paxos/course/exam-questions.ts';
+import { examQuestions } from '../../client/protocols/paxos/course/exam.ts';
 import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { expect, test } from './fixtures.ts';
 import { check, PHONE } from './table/look.ts';
@@ -42,7 +42,7 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
     .waitForFunction(() => localStorage.getItem('exam'))
     .then(async (stored) => JSON.parse((await stored.jsonValue()) ?? '') as { seed: string });
   for (const [at, { key, options }] of examQuestions(seed).entries()) {
-    await expect(page.getByRole('img', { name: `Step ${at + 1} of 6` })).toBeVisible();
+    await expect(page.getByText(`Question ${at + 1} of 6`)).toBeVisible();
     const answer = at === 1 ? options.find(({ id }) => id !== key)?.id : key;
     await activate(page, page.locator(`[data-option="${answer}"]`));
     await press(at === 5 ? 'See results' : 'Next question');
@@ -60,17 +60,23 @@ test('a student completes the proof and takes the exam', async ({ page }) => {
   expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
 });
 
-test('on a small phone, a defeat leaves the test’s heading and both chosen times in view', async ({ page }) => {
+test('on a small phone, an attack stops at its decisive move, on a board that hasn’t changed its layout', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 640 });
   const draft = { ...Object.fromEntries(Object.entries(CHOICES).map(([line, [right]]) => [line, right])), raise: 'no' };
   const work = JSON.stringify({ ...blankWork(), draft });
   await page.addInitScript((text) => localStorage.setItem('workshop:workshop', text), work);
   await page.goto('/course/workshop');
-  for (const name of ['Face the red army', 'Skip to the result']) await page.getByRole('button', { name }).click();
-  await expect(page.getByText('without raising the promise')).toBeVisible();
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-  const [task, head] = [await page.locator('.task').boundingBox(), await page.locator('.screen .head').boundingBox()];
-  expect(head.y).toBeGreaterThanOrEqual(task.y + task.height);
+  await page.getByRole('button', { name: 'Face the red army' }).click();
+  const skip = page.getByRole('button', { name: 'Skip to the result' });
+  await skip.waitFor();
+  const size = () => page.locator('.puzzle').evaluate(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]);
+  const before = await size();
+  await skip.click();
+  await expect(page.getByText('without raising the promise')).toBeInViewport({ ratio: 1 });
+  expect(await size()).toEqual(before);
+  await expect(page.locator('.compact')).toHaveCount(0);
 });
 
 test('a student writes a design from blank lines, and repairs it until the red army is beaten @picture @ci', async ({
@@ -80,21 +86,16 @@ test('a student writes a design from blank lines, and repairs it until the red a
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };
   await page.goto('/course/assemble');
-  const task = page.getByText(/^Never let two different attack times/);
-  await expect(task).toBeVisible();
+  await expect(page.getByText(/^Never let two different attack times/)).toBeVisible();
   await picture('workshop', page);
-  await press('Face the red army');
-  await expect(page.getByRole('alert')).toContainText('9 lines are still blank');
+  await press('9 blanks left');
   await press(/^the same for all/, /^every general/, /^one per general, this/, /^the highest-numbered/);
   await check(page, 'the workshop');
 
   await page.reload();
   await press(/^Report/, /and its number$/, /exactly n$/, /^keep your promise/, /^put it all/, /^a majority/);
-  const [header, shown] = [await page.getByRole('banner').boundingBox(), await task.boundingBox()];
-  expect(shown?.y).toBeGreaterThanOrEqual(header?.height ?? Infinity);
   await press('Face the red army', 'Skip to the result');
   await expect(page.getByText('Two officers both used #1')).toBeVisible();
-  await expect(task).toBeInViewport({ ratio: 1 });
   await press('Repair the plan', 'Hint');
   await expect(page.getByRole('button', { name: /never reused.*From a hint/ })).toBeFocused();
   await press('Face the red army');

@@ -56,7 +56,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
     await page.goto(`${home}puzzles/${id}`);
     if (puzzle.isImpossible) {
       await button(page, 'Attack this plan').click();
-      for (let letter = 0; letter < 6; letter += 1) await button(page, 'Deliver').first().click();
+      await move(page, 'd31 d32');
       await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
     }
@@ -90,7 +90,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
   await page.goto(`${home}sandbox?off=promise`);
   await button(page, 'Face the red army').click();
   await button(page, 'Skip to the result').click();
-  await expect(page.getByText(/^\s*orders \d\d:00/).first()).toBeAttached();
+  await expect(page.getByText('accepted an older proposal behind its back')).toBeVisible();
 });
 
 test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @ci', async ({
@@ -214,7 +214,7 @@ test('the stale accept and the attack on Paxos have room', async ({ page }) => {
   await lookAround(page, 'stale-accept');
   await page.goto('/puzzles/paxos');
   await page.locator('.actions .primary').click();
-  await page.locator('[data-letter]').first().click();
+  await move(page, 'd13');
   await expect(page.locator('.say')).toContainText('#2');
   await lookAround(page, 'siege');
 });

@@ -36,7 +36,7 @@ test('a red army that captures only accept letters holds out within its budget, 
 }) => {
   const red = new Person(page, 'Player');
   const pass = await startOnStoppedClock(page, 'red-army');
-  await expect(page.getByText('Failures and real systems', { exact: true })).toBeVisible();
+  await expect(page.getByText('Failures and delays', { exact: true })).toBeVisible();
   await expect(page.getByText('Let no time be chosen for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Captures left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
@@ -48,7 +48,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   const debrief = page.getByRole('region', { name: 'All goals reached' });
   const score = debrief.getByRole('group', { name: /^Score: [1-9]\d*$/ });
   await expect(score).toContainText('That’s your best so far.');
-  await expect(score).toContainText('Why it worked:');
+  await expect(score).toContainText(/no officer got|must accept under one number/);
   await look(page, 'red-alone', 'debrief');
 });
 

@@ -16,7 +16,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await startLesson(page, 'stubborn-officer');
   await saboteur.atTable('P1');
   const secret = page.locator('.seat').getByText('For your eyes only');
-  await expect(secret).toContainText('For your eyes only: send 06:00, no matter what the generals report.');
+  await expect(secret).toContainText('For your eyes only: send 06:00, whatever the generals report.');
 
   await ask(saboteur, 3);
   // By the rules it would be 07:00.

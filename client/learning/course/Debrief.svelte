@@ -258,7 +258,7 @@
 {#snippet story()}
   <div class="stack-2">
     <h3 class="heading-4">{isTold ? m.lesson_closing() : m.lesson_closing_meant()}</h3>
-    {#each lesson.after as paragraph, i (i)}<p class="story"><Said text={paragraph} /></p>{/each}
+    {#each lesson.after as paragraph, i (i)}<p class="large readable"><Said text={paragraph} /></p>{/each}
   </div>
   {#if lesson.cards.length > 0}
     <div class="stack-2">
@@ -307,7 +307,7 @@
     border-top: 1px solid var(--edge);
   }
   /* On a phone the question needs the room, so the result's cause waits until it is answered. */
-  @media (max-width: 900px) and (max-height: 760px) {
+  @media (max-width: 36rem), (max-height: 500px) {
     .asking :global(.cause) {
       display: none;
     }
@@ -320,11 +320,6 @@
   }
   .reached :global(.icon) {
     color: var(--army-3);
-  }
-  .story {
-    max-width: 46rem;
-    font-size: var(--text-3);
-    line-height: 1.55;
   }
   ol {
     padding-left: 1.4rem;

@@ -3,36 +3,26 @@
   import { onStored, recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
-  import { offeredProtocols } from '../../protocol.ts';
-  import { questionWords } from '../questions/words.ts';
+  import PracticeSet from '../practice/PracticeSet.svelte';
   import { attemptIn, newAttempt, type Attempt, type DrawExam } from './exam.ts';
-  import ExamQuestion from './ExamQuestion.svelte';
   import ExamResult from './ExamResult.svelte';
-  import Step from './Step.svelte';
 
   let { draw }: { draw: DrawExam } = $props();
 
-  const protocols = offeredProtocols();
   const KEY = 'exam';
 
   const restore = (): Attempt => attemptIn(draw, recall(KEY)) ?? newAttempt();
-  const first = restore();
-  let attempt = $state.raw(first);
-  /** The question on screen. The result comes after the last. */
-  let index = $state(first.answers.length);
-
-  const { seed, short } = $derived(attempt);
+  /** The attempt as the page found it. */
+  let opened = $state.raw(restore());
+  let attempt = $derived(opened);
+  const { seed, short } = $derived(opened);
   const entries = $derived(draw(seed, short));
-  const entry = $derived(entries[index]);
-  const answer = $derived(attempt.answers[index] ?? null);
+  let isOver = $derived(opened.answers.length === entries.length);
 
   onMount(() => {
-    save(first);
+    save(opened);
     // Follows another tab, so that this one doesn't overwrite its answers.
-    return onStored(KEY, () => {
-      attempt = restore();
-      index = attempt.answers.length;
-    });
+    return onStored(KEY, () => (opened = restore()));
   });
 
   /** A complete attempt counts towards the student's progress, once. */
@@ -51,25 +41,29 @@
   }
 
   function restart(): void {
-    index = 0;
-    save(newAttempt());
+    opened = newAttempt();
+    save(opened);
   }
 </script>
 
-{#if entry === undefined}
-  <ExamResult {entries} answers={attempt.answers} onagain={restart} />
-{:else}
-  <Step {index} count={entries.length} heading={questionWords(protocols, entry.question)}>
-    {#snippet lead()}
-      <p class="wrap-0-3">
-        <b>{m.course_item_exam()}</b>
-        {#if index === 0}<span class="small muted">{m.exam_rules({ count: entries.length })}</span>{/if}
-      </p>
-    {/snippet}
-    <ExamQuestion {entry} {answer} onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id] })}>
-      <button class="button primary" onclick={() => (index += 1)}>
-        {index === entries.length - 1 ? m.practice_finish() : m.practice_next()}
-      </button>
-    </ExamQuestion>
-  </Step>
-{/if}
+<div class="page-body readable stack-3">
+  {#if isOver}
+    <ExamResult {entries} answers={attempt.answers} onagain={restart} />
+  {:else}
+    {#key opened}
+      <PracticeSet
+        questions={entries.map(({ question }) => question)}
+        answers={attempt.answers}
+        about={() => m.course_item_exam()}
+        onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id] })}
+        onend={() => (isOver = true)}
+      />
+    {/key}
+  {/if}
+</div>
+
+<style>
+  div {
+    grid-template-columns: minmax(0, 1fr);
+  }
+</style>

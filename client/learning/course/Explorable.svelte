@@ -27,7 +27,7 @@
   {#key words}
     <div class="caption stack-1 no-outline" tabindex="-1" bind:this={caption}>
       <h1 class="heading-5">{heading}</h1>
-      <p>{words}</p>
+      <p class="large">{words}</p>
     </div>
   {/key}
   <div class="picture">{@render children()}</div>
@@ -47,14 +47,13 @@
   /* Room for the longest caption, so that the picture stays in place. */
   .caption {
     align-content: start;
-    min-height: 8.25rem;
+    min-height: 8.5rem;
   }
   p {
-    font-size: 1rem;
-    line-height: 1.45;
+    line-height: 1.35;
   }
   .picture {
-    --board-size: 0.8125rem;
+    --board-size: clamp(0.75rem, 3.3vw, 0.8125rem);
     display: grid;
     justify-self: stretch;
     min-width: 0;
@@ -64,22 +63,14 @@
     display: grid;
     align-content: start;
   }
-  @media (max-width: 380px) {
-    .caption {
-      min-height: 9.75rem;
-    }
-    .picture {
-      --board-size: 0.75rem;
-    }
-  }
   /* The board needs the whole width for its generals' names and cards. */
-  @media (max-width: 26rem) {
+  @media (max-width: 36rem) {
     .picture {
       margin-inline: calc(-1 * var(--s-4));
       aspect-ratio: 5 / 4;
     }
   }
-  @media (min-width: 900px) {
+  @media (min-width: 62rem) {
     article {
       grid-template: 1fr 1fr / minmax(0, 3fr) minmax(0, 2fr);
       gap: var(--s-5) var(--s-7);

@@ -100,16 +100,16 @@
   }
   text {
     fill: var(--ink);
-    font: 700 16px var(--font-display);
+    font: 600 var(--text-3) var(--font-display);
     text-anchor: middle;
   }
   .note {
     fill: var(--ink-2);
-    font: 14px var(--font-body);
+    font: var(--text-2) var(--font-body);
   }
   /* A value shows once its message has arrived. */
   .value {
-    font-size: 19px;
+    font-size: var(--text-4);
     animation: appear var(--t-move) var(--t-seal) backwards;
   }
   @keyframes appear {
@@ -140,7 +140,7 @@
     /* A letter is bright in both themes. */
     background: #fdf9f0;
     color: #241d14;
-    font: 700 clamp(1rem, 2vw, 1.5rem) / 1.2 var(--font-display);
+    font: 600 1.3em / 1.2 var(--font-display);
   }
   .message:enabled span {
     box-shadow:

@@ -50,7 +50,7 @@
     }));
 </script>
 
-<div class="compare page-body stack-4">
+<div class="compare page-body medium stack-4">
   <header class="stack-2">
     <h1 class="heading-6">{m.course_item_side_by_side()}</h1>
     <p class="large">{m.compare_words()}</p>
@@ -81,7 +81,6 @@
 <style>
   .compare {
     grid-template-columns: minmax(0, 1fr);
-    max-width: 64rem;
   }
   dl {
     display: grid;

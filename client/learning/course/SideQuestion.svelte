@@ -20,6 +20,5 @@
     font-size: inherit;
     line-height: 1.15;
     text-align: start;
-    text-decoration: underline;
   }
 </style>

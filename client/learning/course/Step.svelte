@@ -2,18 +2,16 @@
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** One screen of a closing page: a picture, and beside or below it what the student does with it. */
+  /** One step of a page: a picture, and beside or below it what the student does with it. */
   interface Props {
-    /** Counts from 0. A screen before the first step has -1. */
+    /** Counts from 0. */
     index: number;
     count: number;
     heading: string;
-    /** Stands above the heading. */
-    lead?: Snippet;
-    picture?: Snippet;
+    picture: Snippet;
     children: Snippet;
   }
-  let { index, count, heading, lead, picture, children }: Props = $props();
+  let { index, count, heading, picture, children }: Props = $props();
 
   let title = $state<HTMLElement>();
 
@@ -24,15 +22,14 @@
   });
 </script>
 
-<section class="step page-body" class:illustrated={picture !== undefined}>
+<section class="step page-body">
   <header class="stack-2">
-    {@render lead?.()}
-    {#if index >= 0}<div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
-        {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
-      </div>{/if}
+    <div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
+      {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
+    </div>
     {#key index}<h1 class="heading-4 no-outline" tabindex="-1" bind:this={title}>{heading}</h1>{/key}
   </header>
-  {#if picture !== undefined}<div>{@render picture()}</div>{/if}
+  <div>{@render picture()}</div>
   {#key index}<div class="task stack-2">{@render children()}</div>{/key}
 </section>
 
@@ -65,21 +62,18 @@
   .task :global(:is(p, li)) {
     line-height: 1.4;
   }
-  @media (min-width: 901px) {
+  @media (min-width: 62rem) {
     .step {
-      gap: var(--s-5) var(--s-6);
-      max-width: 42rem;
-      padding-block: var(--s-6);
-    }
-    .illustrated {
       grid-template-columns: minmax(0, 6fr) minmax(0, 5fr);
+      gap: var(--s-5) var(--s-6);
       max-width: 66rem;
+      padding-block: var(--s-6);
     }
     header {
       grid-column: 1 / -1;
       gap: var(--s-5);
     }
-    .illustrated h1 {
+    h1 {
       font-size: var(--text-6);
     }
     .task {

@@ -1,12 +1,9 @@
 /** The course's exam: what a protocol supplies to it, and an attempt as the browser stores it. */
 import type { Item } from '../../../shared/learning/course/course.ts';
 import type { Question } from '../../../shared/learning/questions/question.ts';
-import type { Picture } from '../questions/presenter.ts';
 
 export interface ExamEntry {
   readonly question: Question;
-  /** In the reader's language. Null for a question that has no position. */
-  readonly picture: () => Picture | null;
   /** The item of the course to revisit after a wrong answer, if there is one. */
   readonly taughtBy: Item['id'] | null;
 }

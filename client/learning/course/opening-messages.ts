@@ -43,7 +43,7 @@ export function inValley(messages: readonly Message[], red: string): Scene {
   return {
     turn: delivered.length,
     far: REPLICAS.map(acceptorOf),
-    near: CLIENTS.map(proposerOf),
+    near: REPLICAS.map(proposerOf),
     campOf: (seat) =>
       isAcceptor(seat) ? generalCamp(armyOf(seat)) : { lines: [{ label: m.replicas_proposer() }], room: 1 },
     rows: 2,

@@ -44,7 +44,7 @@
   .eyebrow {
     display: block;
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     section {
       padding: var(--s-2) 0.75rem;
     }

@@ -26,7 +26,7 @@
   const protocols = offeredProtocols();
 </script>
 
-<article class="page-body">
+<article class="page-body readable stack-4">
   <header>
     {@render heading()}
     <p class="line-2 screen-only">
@@ -47,10 +47,7 @@
 
 <style>
   article {
-    display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-4);
-    max-width: 40rem;
   }
   header {
     display: flex;

@@ -12,11 +12,9 @@
     <li class="stack-3" id={rule} tabindex="-1">
       <span class="chip" role="img" aria-label={m.rule_label({ id: rule })}>{rule}</span>
       <div>
-        <p class="name">
-          {ruleWords(rule)}
-        </p>
+        <p class="heading-3">{ruleWords(rule)}</p>
         <p>{ruleWords(rule, 'right')}</p>
-        <p class="why muted screen-only">{ruleWords(rule, 'why')}</p>
+        <p class="small muted screen-only">{ruleWords(rule, 'why')}</p>
       </div>
     </li>
   {/each}
@@ -32,14 +30,8 @@
   li:focus {
     background: var(--army-3-soft);
   }
-  .name {
-    font: 700 var(--text-3) / 1.3 var(--font-display);
-  }
   p {
     line-height: 1.4;
-  }
-  .why {
-    font-size: var(--text-1);
   }
   @media print {
     ul {
@@ -55,8 +47,7 @@
       padding: 0;
       font-size: inherit;
     }
-    p,
-    .name {
+    p {
       font-size: inherit;
       line-height: 1.25;
     }

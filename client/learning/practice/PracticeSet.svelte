@@ -1,24 +1,27 @@
 <script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
   import type { Question } from '../../../shared/learning/questions/question.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { progress } from '../progress/progress.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
-  import { conceptWords } from '../../ui/words/by-id.ts';
   import { questionWords } from '../questions/words.ts';
   import AnswersInView from '../questions/AnswersInView.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
 
-  /** Asks some questions one after another, and records each answer. */
+  /** Asks some questions one after another, from the first that has no answer. */
   interface Props {
     questions: readonly Question[];
-    /** Gets one entry for each question that was answered: whether the answer was right. */
-    onend: (results: readonly boolean[]) => void;
+    /** The ids of the picked options, in the order of the questions. */
+    answers: readonly string[];
+    /** Stands beside the question's number. */
+    about: (question: Question) => string;
+    aside?: Snippet;
+    onanswer: (id: string, question: Question) => void;
+    onend: () => void;
   }
-  let { questions, onend }: Props = $props();
+  let { questions, answers, about, aside, onanswer, onend }: Props = $props();
 
   const protocols = offeredProtocols();
-  let index = $state(0);
-  let answers = $state.raw<readonly string[]>([]);
+  let index = $state(untrack(() => answers.length));
   let heading = $state<HTMLElement>();
 
   const question = $derived(questions[index]);
@@ -30,34 +33,27 @@
     scrollTo(0, 0);
   });
 
-  function end(): void {
-    onend(answers.map((id, i) => id === questions[i]?.key));
+  /** The second half of a double tap would skip the verdict, or answer the next question. */
+  function ignoreRepeat(event: MouseEvent): void {
+    if (event.detail > 1) event.stopPropagation();
   }
 </script>
 
 {#if question !== undefined}
   {#key index}
-    <section class="stack-3">
+    <section class="stack-3" onclickcapture={ignoreRepeat}>
       <div class="spread">
         <p class="muted small">
-          {m.practice_position({ number: index + 1, count: questions.length })} · {conceptWords(question.concept)}
+          {m.practice_position({ number: index + 1, count: questions.length })} · {about(question)}
         </p>
-        <button class="button plain" onclick={end}>{m.practice_stop()}</button>
+        {@render aside?.()}
       </div>
       <AnswersInView isAnswered={answer !== null}>
         <h1 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(protocols, question)}</h1>
-        <QuestionCard
-          {question}
-          {answer}
-          fillsPage
-          onanswer={(id) => {
-            answers = [...answers, id];
-            progress.answered(question.concept, id === question.key);
-          }}
-        />
+        <QuestionCard {question} {answer} fillsPage onanswer={(id) => onanswer(id, question)} />
       </AnswersInView>
       {#if answer !== null}
-        <button class="button primary" onclick={isLast ? end : () => (index += 1)}>
+        <button class="button primary" onclick={isLast ? onend : () => (index += 1)}>
           {isLast ? m.practice_finish() : m.practice_next()}
         </button>
       {/if}
@@ -72,6 +68,14 @@
   .spread {
     flex-wrap: nowrap;
     align-items: center;
+    min-height: var(--touch);
     margin-block: calc(-1 * var(--s-3));
+  }
+  /* Stays in reach under a long explanation. */
+  @media not all and (max-height: 500px) {
+    .primary {
+      position: sticky;
+      bottom: var(--s-1);
+    }
   }
 </style>

@@ -44,6 +44,8 @@
     intro?: string;
     /** For an attack that the student has never seen: ordinary moves get a caption now and then. */
     isNarrated?: boolean;
+    /** The board keeps its size and its letters to the end, so no dawn follows. */
+    isSteady?: boolean;
     /** The text and the controls after the last move. */
     verdict: Snippet;
     onward: Snippet;
@@ -64,6 +66,7 @@
     guess,
     intro = '',
     isNarrated = false,
+    isSteady = false,
     verdict,
     onward,
   }: Props = $props();
@@ -84,7 +87,7 @@
   const concludes = $derived(conclusion !== undefined && (isOver || isStopped));
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
-  const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
+  const hasDawn = $derived(isOver && !isSteady && (dawn ?? kit.model.isWon(setup, position)));
   const ending = $derived(hasDawn ? endingOf(protocols, kit, setup, positions) : undefined);
 
   /** The short captions of a film that is playing. Most moves have none. */
@@ -112,7 +115,7 @@
 
   $effect(() => {
     void tick().then(screen?.focus);
-    if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text));
+    if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text, isSteady));
   });
 
   function step(to: number): void {
@@ -137,7 +140,7 @@
   bind:this={screen}
   task={concludes ? undefined : task}
   heading={concludes ? conclusion : heading}
-  isFitted={stop !== undefined && frame >= stop}
+  isFitted={!isSteady && stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),
     ending,

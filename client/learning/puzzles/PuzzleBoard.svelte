@@ -81,14 +81,15 @@
 </script>
 
 {#snippet envelope(letter: Letter, from: Seat)}
+  {@const isMove = onmove !== undefined && letter.isHeld !== true}
   <Envelope
     {letter}
     {from}
-    label={onmove && labelOf(letter)}
+    label={isMove ? labelOf(letter) : undefined}
     hinted={letter.id === hinted}
     sent={isMoving}
     late={(scene.reply ?? scene.delivered) !== undefined}
-    onpress={onmove && (() => press(letter.id, from))}
+    onpress={isMove ? () => press(letter.id, from) : undefined}
   />
 {/snippet}
 

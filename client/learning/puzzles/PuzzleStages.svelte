@@ -5,8 +5,6 @@
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { progress } from '../progress/progress.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
-  import Later from '../../ui/parts/Later.svelte';
-  import WithViewer from '../../ui/parts/WithViewer.svelte';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
@@ -50,10 +48,8 @@
   <button class="button primary" onclick={() => (run.stage = 'choose')}>{m.puzzle_repair()}</button>
 {/snippet}
 
-{#if puzzle.isImpossible && kit.impossible}
-  <Later part={kit.impossible}>
-    {#snippet children(Attack)}<WithViewer of={{ protocol: outline.id }}><Attack /></WithViewer>{/snippet}
-  </Later>
+{#if puzzle.isImpossible && kit.Impossible}
+  <kit.Impossible {kit} />
 {:else if stage === 'old-attack'}
   <FilmScreen
     {kit}

@@ -15,6 +15,11 @@
   const { challenge, added, positions } = $derived(run.trial(repair));
   const { at, move, question, options, answer, isTapped = false } = $derived(run.prediction(repair));
   const shown = $derived(positions.slice(0, Math.max(1, at)));
+  /** The board outlines the camp and the road of the move that is asked about, not those of the move before. */
+  const scene = $derived.by(() => {
+    const [now, next] = [kit.sceneOf(challenge, shown), kit.sceneOf(challenge, positions.slice(0, at + 1))];
+    return 'Board' in now || 'Board' in next ? now : { ...now, active: next.active, used: next.used };
+  });
 
   /** The option that names the camps tapped so far. */
   let tapped = $state(0);
@@ -40,7 +45,7 @@
   task={kit.taskWords(id)}
   heading={m.puzzle_predict()}
   isFitted
-  board={{ scene: kit.sceneOf(challenge, shown), hinted: move, picking: isTapped ? picking : undefined }}
+  board={{ scene, hinted: move, picking: isTapped ? picking : undefined }}
   code={{ plan: kit.planOf(challenge, shown), added, active: added }}
 >
   {#snippet status()}<kit.Status {challenge} position={shown.at(-1) ?? kit.model.opening(challenge)} />{/snippet}

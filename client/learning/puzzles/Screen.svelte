@@ -76,10 +76,10 @@
   }
 
   /** Brings this text out from under the buttons. Scrolling is the last resort, because it cuts off the plan's line. */
-  export async function reveal(text: HTMLElement): Promise<void> {
+  export async function reveal(text: HTMLElement, isSteady = false): Promise<void> {
     const covered = (): number => text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
     if (covered() <= 0) return;
-    if (maySqueeze && squeezed < 2) {
+    if (maySqueeze && !isSteady && squeezed < 2) {
       squeezed += 1;
       await tick();
       focus();

@@ -113,6 +113,6 @@ export interface Kit<T extends Types = Types> {
   readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
   /** Takes the place of the choice of repairs and of the prediction. */
   readonly discoveryOf?: (repair: string) => Component<RepairProps> | undefined;
-  /** The one screen of a puzzle that can't be won. */
-  readonly impossible?: () => Promise<{ readonly default: Component }>;
+  /** Takes the place of all the stages of a puzzle that can't be won. */
+  readonly Impossible?: Component<{ kit: Kit<T> }>;
 }

@@ -47,6 +47,8 @@ export interface Letter extends Action {
   readonly look: 'ask' | 'tell' | 'lost';
   /** Written below it. */
   readonly note?: string | undefined;
+  /** It can't be let through yet. */
+  readonly isHeld?: boolean;
 }
 
 /** A place on a road. Rows count from the far edge, and each holds one thing for each camp there. */

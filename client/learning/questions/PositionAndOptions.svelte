@@ -21,7 +21,7 @@
   div {
     grid-template-columns: minmax(0, 1fr);
   }
-  @media (max-height: 500px) and (min-width: 35rem) {
+  @media (max-height: 500px) and (orientation: landscape) {
     .fills {
       /* Five camps need this much, and the page's margins too. */
       grid-template-columns: minmax(21.5rem, 3fr) minmax(0, 2fr);

@@ -84,7 +84,7 @@
     break-inside: avoid;
   }
   /* Five camps need the page's margins too. */
-  @media (max-width: 26rem) {
+  @media (max-width: 36rem) {
     .position {
       margin-inline: -0.5rem;
     }

@@ -86,6 +86,7 @@
 {#if test === 'safety' && win !== null}
   {@const split = new Attempt(board, attack, [...played, ...win])}
   {@const fault = { line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const }}
+  {@const decisive = kit.decisiveIn?.(split.positions, fault.line) ?? 0}
   <FilmScreen
     kit={board}
     {heading}
@@ -93,7 +94,9 @@
     positions={split.positions}
     from={played.length}
     intro={m.workshop_attack_found({ count: win.length })}
+    stopAt={decisive > played.length ? decisive : split.positions.length - 1}
     isNarrated
+    isSteady
   >
     {#snippet verdict()}<Note tone="bad">
         <b>{words.split()}</b>{sentenceGap()}{faultWords(kit, design, fault)}
@@ -107,7 +110,7 @@
     {heading}
     setup={outage}
     positions={outageFilm(liveness.win ?? [])}
-    dawn={!isLive}
+    isSteady
     intro={words.outage()}
   >
     {#snippet verdict()}

@@ -49,7 +49,7 @@
     </Board>
   </div>
   <div class="words">
-    <h2 class="no-outline" tabindex="-1" bind:this={title}>{heading}</h2>
+    <h2 class="heading-5 no-outline" tabindex="-1" bind:this={title}>{heading}</h2>
     {@render stars()}
     <dl>
       {#each SALES as [when, buyers] (when)}
@@ -95,12 +95,8 @@
     max-width: 34rem;
     margin-inline: auto;
     padding: var(--s-1) var(--s-3) var(--s-2);
-    font-size: 0.875rem;
     line-height: 1.3;
     text-align: center;
-  }
-  h2 {
-    font: 700 var(--text-5) / 1.1 var(--font-display);
   }
   dl {
     display: grid;
@@ -145,7 +141,7 @@
   .actions :global(:is(.primary, p)) {
     grid-column: 1 / -1;
   }
-  @media (min-width: 60rem) {
+  @media (min-width: 62rem) {
     .victory {
       grid-template: 1fr / minmax(0, 3fr) minmax(0, 2fr);
     }
@@ -156,7 +152,7 @@
       font-size: var(--text-3);
     }
     h2 {
-      font-size: 3rem;
+      font-size: var(--text-6);
     }
     .actions {
       gap: var(--s-3);

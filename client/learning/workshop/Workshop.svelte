@@ -17,7 +17,7 @@
   import Battle from './Battle.svelte';
   import { Bench } from './bench.svelte.ts';
   import DesignEditor from './DesignEditor.svelte';
-  import { choicesIn, gapOf, planOf, type Task, type WorkshopKit } from './kit.ts';
+  import { choicesIn, planOf, type Task, type WorkshopKit } from './kit.ts';
   import type { Fault } from './stored-work.ts';
   import Victory from './Victory.svelte';
   import { sentences } from '../../ui/words/text.ts';
@@ -42,19 +42,10 @@
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
   let editor = $state<{ openLine: () => string | undefined; show: (line: string, isOpen: boolean) => void }>();
-  /** The student has asked for a battle too soon. */
-  let isEarly = $state(false);
-  let taskHeight = $state(0);
   const attack = $derived(kit.attackOn(bench.design));
   const code = $derived({
     plan: planOf(kit, bench.design),
     added: changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line),
-  });
-
-  const firstBlankWords = $derived.by(() => {
-    const [line] = bench.blanks;
-    const gap = line && gapOf(kit, bench.design, line);
-    return gap && m.workshop_blanks({ count: bench.blanks.length, line: `${gap.before}…${gap.after}` });
   });
 
   function markOf(line: string): string | undefined {
@@ -66,20 +57,17 @@
   function write(line: string, choice: string): void {
     const at = bench.blanks.indexOf(line);
     bench.write(line, choice);
-    isEarly = false;
     const next = at < 0 ? undefined : (bench.blanks[at] ?? bench.blanks[0]);
     if (next !== undefined) editor?.show(next, true);
   }
 
   function hint(): void {
     const line = bench.hint(editor?.openLine());
-    isEarly = false;
     if (line !== undefined) editor?.show(line, false);
   }
 
   function face(): void {
     const [blank] = bench.blanks;
-    isEarly = blank !== undefined;
     if (blank !== undefined) return editor?.show(blank, true);
     bench.face();
     stage = 'battle';
@@ -97,7 +85,7 @@
 
   function again(): void {
     bench.reset();
-    [stage, isEarly] = ['edit', false];
+    stage = 'edit';
   }
 
   // This also hands in a design that had won before a reload.
@@ -119,72 +107,66 @@
 {/snippet}
 
 {#snippet body()}
-  {#if stage !== 'won'}
-    <div class="task sticky-top" bind:offsetHeight={taskHeight}>
-      <p>{task.goal()}</p>
-      {#if isEarly}<p class="fault-text" role="alert">{firstBlankWords}</p>{/if}
-    </div>
-  {/if}
-  <div style:--above="{stage === 'won' ? 0 : taskHeight}px">
-    {#if stage === 'battle'}
-      <Battle {kit} design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
-        {#snippet lost(shown, split)}
-          {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}<ReplayLink
-              attempt={split}
-              {id}
-              {title}
-            />{/if}
-          <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
+  {#if stage === 'battle'}
+    <Battle {kit} design={bench.design} {attack} down={task.down} onwon={win} onleave={() => (stage = 'edit')}>
+      {#snippet lost(shown, split)}
+        {#if split !== null && kit.board.redefinesChosen?.(attack) !== true && !homework}<ReplayLink
+            attempt={split}
+            {id}
+            {title}
+          />{/if}
+        <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
+      {/snippet}
+      {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
+          {m.workshop_victory()}
+        </button>{/snippet}
+    </Battle>
+  {:else if stage === 'won' && task.built && !homework}
+    <Victory heading={task.built(bench.design)} {stars}>
+      {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
+      {#snippet onward()}
+        {@render lead()}
+        <NextInCourse after={id} primary={false} />
+      {/snippet}
+    </Victory>
+  {:else if stage === 'won'}
+    <Screen heading={task.built?.(bench.design) ?? m.workshop_challenge_won()} {code}>
+      {@render stars()}
+      {@render notes()}
+      {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
+    </Screen>
+  {:else}
+    {@const { seed, draft, battles } = bench.work}
+    <!-- Starting over removes the button that had the focus, and a new screen takes it. -->
+    {#key seed}
+      <Screen heading={m.workshop_goal()} isWide>
+        <p>{sentences([task.goal(), battles === 0 || isChallenge ? task.brief() : ''])}</p>
+        {#if bench.defeatWords !== null}
+          <Note tone="bad">{sentences([bench.defeatWords, bench.isUnchanged ? m.workshop_which_line() : ''])}</Note>
+        {/if}
+        {#if battles > 0}<p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>{/if}
+        <DesignEditor
+          bind:this={editor}
+          {kit}
+          design={bench.design}
+          choices={choicesIn(kit, task)}
+          {seed}
+          blanks={bench.blanks}
+          {markOf}
+          onpick={write}
+        />
+        {#if Object.keys(draft).length > 0}<p>
+            <button class="button plain" onclick={again}>{m.workshop_again()}</button>
+          </p>{/if}
+        {#snippet actions()}
+          {#if bench.hasHint}<button class="button" onclick={hint}>{m.puzzle_hint()}</button>{/if}
+          <button class="button" class:primary={bench.blanks.length === 0} onclick={face}>
+            {bench.blanks.length === 0 ? m.workshop_face() : m.workshop_blanks({ count: bench.blanks.length })}
+          </button>
         {/snippet}
-        {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
-            {m.workshop_victory()}
-          </button>{/snippet}
-      </Battle>
-    {:else if stage === 'won' && task.built && !homework}
-      <Victory heading={task.built(bench.design)} {stars}>
-        {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
-        {#snippet onward()}
-          {@render lead()}
-          <NextInCourse after={id} primary={false} />
-        {/snippet}
-      </Victory>
-    {:else if stage === 'won'}
-      <Screen heading={task.built?.(bench.design) ?? m.workshop_challenge_won()} {code}>
-        {@render stars()}
-        {@render notes()}
-        {#snippet actions()}{#if homework}{@render homework.leave()}{:else}<NextInCourse after={id} />{/if}{/snippet}
       </Screen>
-    {:else}
-      {@const { seed, draft, battles } = bench.work}
-      <!-- Starting over removes the button that had the focus, and a new screen takes it. -->
-      {#key seed}
-        <Screen heading={m.workshop_goal()} isWide>
-          {#if battles === 0 || isChallenge}<p>{task.brief()}</p>{/if}
-          {#if bench.defeatWords !== null}
-            <Note tone="bad">{sentences([bench.defeatWords, bench.isUnchanged ? m.workshop_which_line() : ''])}</Note>
-          {/if}
-          {#if battles > 0}<p class="small muted">{m.workshop_battles({ count: battles, par: task.par })}</p>{/if}
-          <DesignEditor
-            bind:this={editor}
-            {kit}
-            design={bench.design}
-            choices={choicesIn(kit, task)}
-            {seed}
-            blanks={bench.blanks}
-            {markOf}
-            onpick={write}
-          />
-          {#if Object.keys(draft).length > 0}<p>
-              <button class="button plain" onclick={again}>{m.workshop_again()}</button>
-            </p>{/if}
-          {#snippet actions()}
-            {#if bench.hasHint}<button class="button" onclick={hint}>{m.puzzle_hint()}</button>{/if}
-            <button class="button" class:primary={bench.blanks.length === 0} onclick={face}>{m.workshop_face()}</button>
-          {/snippet}
-        </Screen>
-      {/key}
-    {/if}
-  </div>
+    {/key}
+  {/if}
 {/snippet}
 
 {#if homework}
@@ -194,27 +176,3 @@
     {@render body()}
   </PuzzleFrame>
 {/if}
-
-<style>
-  .task {
-    padding: var(--s-1) var(--s-3);
-    border-block: 1px solid var(--edge);
-    background: var(--sunk);
-  }
-  .task p {
-    max-width: none;
-    font-size: 0.875rem;
-    font-weight: 600;
-    line-height: 1.25;
-  }
-  /* The task stays above the plan and the board as they scroll. */
-  .task + div {
-    isolation: isolate;
-  }
-  @media (min-width: 60rem) {
-    .task p {
-      font-size: var(--text-3);
-      text-align: center;
-    }
-  }
-</style>

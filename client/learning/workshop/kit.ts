@@ -28,6 +28,8 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
   /** Where each line stands in that plan, in reading order. */
   readonly lineIds: Readonly<Record<string, string>>;
   readonly reasons: Readonly<Record<Fault['goal'], Reasons>>;
+  /** The index of the position in which an attack exploits this line. By default, its film runs to the end. */
+  readonly decisiveIn?: (positions: readonly T['position'][], line: string | undefined) => number;
   readonly words: {
     /** The first test: its bound, its three results, and why a second test follows. */
     readonly searched: (attack: T['challenge']) => string;

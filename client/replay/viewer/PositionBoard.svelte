@@ -16,12 +16,10 @@
   interface Props {
     position: Position;
     analysis?: Analysis | undefined;
-    /** A tap delivers a letter, as in a puzzle, instead of offering its fates. */
-    tapDelivers?: boolean;
     /** Nothing on it can be pressed or scrolled, so it shows only the newest letters. */
     still?: boolean;
   }
-  let { position, analysis, tapDelivers = false, still = false }: Props = $props();
+  let { position, analysis, still = false }: Props = $props();
 
   const { game, head, track, lines, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
@@ -60,8 +58,7 @@
   function onletter(one: RoadLetter): void {
     if (analysis === undefined) return;
     head.pause();
-    if (!tapDelivers) analysis.letter = analysis.letter && keyOf(analysis.letter) === keyOf(one) ? null : one;
-    else if (one.fate !== 'captured') void analysis.play({ type: 'deliver', letter: one.letter.id });
+    analysis.letter = analysis.letter && keyOf(analysis.letter) === keyOf(one) ? null : one;
   }
 
   function ask(seat: Seat): void {
@@ -81,7 +78,7 @@
       events={position.line?.events ?? []}
       {room}
       {slack}
-      onpick={still || tapDelivers ? undefined : (to: number) => head.go(position.seqOfMoveAt(to))}
+      onpick={still ? undefined : (to: number) => head.go(position.seqOfMoveAt(to))}
     />
   {/if}
 {/snippet}

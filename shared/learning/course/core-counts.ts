@@ -13,8 +13,6 @@ export const CORE_COUNTS: Readonly<Partial<Record<string, Counts>>> = {
   'who-knows': { presses: 15, words: 202, filmSeconds: 0 },
   'memory-only': { presses: 10, words: 277, filmSeconds: 4 },
   paxos: { presses: 8, words: 244, filmSeconds: 0 },
-  'replicated-log': { presses: 15, words: 429, filmSeconds: 0 },
-  exam: { presses: 13, words: 236, filmSeconds: 0 },
   workshop: { presses: 14, words: 461, filmSeconds: 7 },
   'last-seat': { presses: 4, words: 111, filmSeconds: 0 },
   'quiet-term': { presses: 8, words: 194, filmSeconds: 0 },

@@ -21,7 +21,7 @@
       <Icon name="warn" />
       {#if onshow}
         <button
-          class="bare-button"
+          class="bare-button text-button"
           type="button"
           aria-label={m.own_lesson_go_to({ place: placeWords(fault.path) })}
           onclick={() => onshow(fault)}
@@ -56,12 +56,6 @@
   }
   button {
     justify-self: start;
-    min-height: var(--touch);
-    padding: 0;
-    text-align: start;
-    text-decoration: underline;
-    text-decoration-thickness: 1px;
-    text-underline-offset: 4px;
   }
   code {
     font: 600 var(--text-1) / 1.4 var(--font-mono);

@@ -15,6 +15,7 @@
 
 <label class="option">
   <input
+    class="tick-box"
     type="checkbox"
     data-path={path}
     checked={editing.at(path) === value}
@@ -22,9 +23,3 @@
   />{label}
 </label>
 {#if fault !== null}<p class="fault-text">{fault}</p>{/if}
-
-<style>
-  input {
-    flex: none;
-  }
-</style>

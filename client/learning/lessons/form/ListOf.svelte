@@ -99,9 +99,4 @@
   .tools {
     display: grid;
   }
-  .tools > .button[aria-disabled='true'] {
-    border-color: transparent;
-    background: none;
-    opacity: 0.35;
-  }
 </style>

@@ -13,7 +13,7 @@
   const known = $derived(options.some(([one]) => one === value));
 </script>
 
-<div>
+<div class="stack-1">
   <label class="muted small" for={uid}>{label}</label>
   <select
     {value}
@@ -36,9 +36,6 @@
 
 <style>
   div {
-    display: grid;
     align-content: start;
-    gap: 0.35rem;
-    min-width: 0;
   }
 </style>

@@ -31,7 +31,7 @@
   {#each LANGUAGES as [language, lang, words] (language)}
     {@const at = `${path}.${language}`}
     {@const fault = editing.faultAt(at) ?? whole}
-    <div>
+    <div class="stack-1">
       <label class="muted small" for="{uid}-{language}">{words({ what: label })}</label>
       <textarea
         id="{uid}-{language}"
@@ -42,7 +42,7 @@
         aria-describedby={fault === null ? null : `${uid}-${language}-fault`}
         value={editing.textAt(at)}
         oninput={(event) => write(language, event.currentTarget.value)}></textarea>
-      {#if fault !== null}<p class="fault fault-text small" id="{uid}-{language}-fault">{fault}</p>{/if}
+      {#if fault !== null}<p class="fault-text small" id="{uid}-{language}-fault">{fault}</p>{/if}
     </div>
   {/each}
 </div>
@@ -55,10 +55,7 @@
     min-width: 0;
   }
   .pair > div {
-    display: grid;
     align-content: start;
-    gap: 0.35rem;
-    min-width: 0;
   }
   textarea {
     width: 100%;
@@ -76,8 +73,5 @@
   }
   [aria-invalid='true'] {
     border-bottom-color: var(--violation);
-  }
-  .fault {
-    line-height: 1.35;
   }
 </style>

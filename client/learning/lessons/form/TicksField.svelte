@@ -30,10 +30,11 @@
 
 <fieldset>
   <legend class="legend">{legend}</legend>
-  <div class="ticks">
+  <div class="wrap-0-3">
     {#each shown as value (value)}
       <label class="option">
         <input
+          class="tick-box"
           type="checkbox"
           data-path={path}
           checked={chosen.includes(value)}
@@ -44,11 +45,3 @@
   </div>
   {#each editing.faultsWithin(path) as fault (fault)}<p class="fault-text">{fault}</p>{/each}
 </fieldset>
-
-<style>
-  .ticks {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--s-4);
-  }
-</style>

@@ -61,7 +61,7 @@
       {#each log, at (at)}
         <th scope="col">
           {#if offerAt(at) !== null}
-            <button class="button primary" aria-label={offerAt(at)} onclick={() => onpick(at)}>
+            <button class="button" aria-label={offerAt(at)} onclick={() => onpick(at)}>
               {at + 1}
             </button>
           {:else}{at + 1}{/if}

@@ -159,6 +159,7 @@
   }
 </script>
 
+{#snippet choice(label: string, onclick: () => void)}<button class="button" {onclick}>{label}</button>{/snippet}
 {#snippet button(label: string, onclick: () => void)}
   <button class="button primary main-button" {onclick}>{label}</button>
 {/snippet}
@@ -189,7 +190,7 @@
   {#snippet action()}
     {#if step === 'first' || step === 'second' || step === 'lead'}
       <div class="choices" role="group" aria-label={m.log_orders()}>
-        {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
+        {#each ['march', 'scout', 'camp'] as order (order)}{@render choice(nameOf(order), () => send(order))}{/each}
       </div>
     {:else if step === 'rival'}{@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
     {:else if step === 'duel'}{@render button(m.log_resend_button({ order: nameOf(delayed) }), () =>
@@ -198,20 +199,20 @@
     {:else if step === 'elect' || step === 'higher' || step === 'pause'}
       <div class="choices" role="group" aria-label={m.log_remedies()}>
         {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}
-          {@render button(label(), () => prolong(remedy))}
+          {@render choice(label(), () => prolong(remedy))}
         {/each}
-        {@render button(m.log_chance_button(), waitAtRandom)}
+        {@render choice(m.log_chance_button(), waitAtRandom)}
       </div>
     {:else if step === 'chance' || step === 'always' || step === 'never'}
       <div class="choices" role="group" aria-label={m.log_takeovers()}>
-        {@render button(m.log_always_button(), () => (step = 'always'))}
-        {@render button(m.log_silence_button(), () => (step = 'ahead'))}
-        {@render button(m.log_never_button(), () => (step = 'never'))}
+        {@render choice(m.log_always_button(), () => (step = 'always'))}
+        {@render choice(m.log_silence_button(), () => (step = 'ahead'))}
+        {@render choice(m.log_never_button(), () => (step = 'never'))}
       </div>
     {:else if step === 'ahead' || step === 'early'}
       <div class="choices">
-        {@render button(kindWords('accept'), () => (step = 'early'))}
-        {@render button(kindWords('prepare'), prepareAhead)}
+        {@render choice(kindWords('accept'), () => (step = 'early'))}
+        {@render choice(kindWords('prepare'), prepareAhead)}
       </div>
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
     {:else if step === 'succeed'}{@render button(m.log_succeed_button(successor), succeed)}
@@ -233,7 +234,7 @@
   .choices .button {
     min-width: 0;
     padding-inline: var(--s-1);
-    font-size: var(--text-3);
+    line-height: 1.15;
   }
   .systems {
     display: grid;

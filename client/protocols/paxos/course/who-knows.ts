@@ -74,9 +74,15 @@ export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
   const kind = waitingKind(delivered);
-  const letters = (kind === 'accepted' ? delivered.accept : GENERALS).flatMap((general) =>
-    kind === null || picked !== undefined || delivered[kind].includes(general) ? [] : [letterOf(kind, general)],
-  );
+  const isAsking = picked !== undefined;
+  // A reply sets out with its acceptance, so a question about it finds it in the valley.
+  const replies = delivered.accept
+    .filter((general) => !delivered.accepted.includes(general))
+    .map((general) => letterOf('accepted', general, isAsking || kind !== 'accepted'));
+  const letters =
+    kind === null || kind === 'accepted' || isAsking
+      ? []
+      : GENERALS.filter((general) => !delivered[kind].includes(general)).map((general) => letterOf(kind, general));
   // The acceptances turn gold in the valley and not in the notebooks, where no general could see it happen.
   const traces = delivered.accept.map((general): Stop => ({
     ...roadOf('accept', general),
@@ -87,10 +93,10 @@ export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
     far: GENERALS.map(acceptorOf),
     near: OFFICERS,
     campOf: (seat) => campOf(delivered, seat, picked?.includes(seat)),
-    active: picked ? undefined : road?.to,
+    active: isAsking ? undefined : road?.to,
     rows: 2,
-    stops: [...traces, ...letters],
-    used: road ? [road] : [],
+    stops: [...traces, ...replies, ...letters],
+    used: road && !isAsking ? [road] : [],
     delivered: road,
     reply:
       road && (last.kind === 'prepare' || last.kind === 'propose')
@@ -105,7 +111,7 @@ function roadOf(kind: Kind, general: number): Stop {
   return kind === 'accept' ? { from: 'P1', to: camp, row: 0 } : { from: 'P2', to: camp, row: 1 };
 }
 
-function letterOf(kind: Kind, general: number): Stop {
+function letterOf(kind: Kind, general: number, isHeld = false): Stop {
   const road = roadOf(kind, general);
   const title = kind === 'announce' ? m.face_announce() : kindWords(kind === 'propose' ? 'accept' : kind);
   const detail = {
@@ -116,7 +122,8 @@ function letterOf(kind: Kind, general: number): Stop {
     announce: PROPOSAL.value,
   }[kind];
   const label = m.knows_deliver({ letter: `${title} ${detail}`, from: seatLabel(road.from), to: seatLabel(road.to) });
-  return { ...road, letter: { id: `${general}`, title, detail, label, look: kind === 'prepare' ? 'ask' : 'tell' } };
+  const look = kind === 'prepare' ? 'ask' : 'tell';
+  return { ...road, letter: { id: `${general}`, title, detail, label, look, isHeld } };
 }
 
 function reportOf({ accept, propose }: Delivered, general: number): string {

@@ -26,7 +26,7 @@
   }
 </script>
 
-<div class="stack-2" role="group" aria-labelledby="{uid}-score">
+<div class="card pad-4 readable stack-2" role="group" aria-labelledby="{uid}-score">
   <h3 class="heading-4" id="{uid}-score">
     {score === null ? m.lesson_score_none() : m.lesson_score({ stopped: score.stopped })}
   </h3>
@@ -39,13 +39,3 @@
     {#if budget !== null && score.stopped > budget}<p>{m.lesson_score_over_budget({ budget })}</p>{/if}
   {/if}
 </div>
-
-<style>
-  div {
-    max-width: 46rem;
-    padding: var(--s-3) var(--s-4);
-    border-left: 4px solid var(--line);
-    background: var(--sunk);
-    line-height: 1.4;
-  }
-</style>

@@ -24,7 +24,7 @@
 <ul class="stack-2">
   {#each met as { ids, name, term, words } (ids[0])}
     <li>
-      <h3>
+      <h3 class="heading-3">
         {name()}{#if term !== undefined}<Term of={term()} />{/if}
         {#if !before.includes(ids[0])}<span class="chip">{m.lesson_new()}</span>{/if}
       </h3>
@@ -38,9 +38,6 @@
 </ul>
 
 <style>
-  h3 {
-    font: 700 var(--text-3) / 1.3 var(--font-display);
-  }
   li p {
     line-height: 1.4;
   }

@@ -51,7 +51,7 @@
 </script>
 
 <Screen bind:this={screen} {heading} isFitted board={{ scene: wrong?.scene ?? scene, hinted }}>
-  <div class="question stack-1" id={uid} role="status">
+  <div class="stack-1" id={uid} role="status">
     {#if !wrong?.scene}<p>{words}</p>{/if}
     {#if wrong}<Note>{wrong.objection}</Note>{/if}
   </div>
@@ -62,7 +62,7 @@
     {:else}
       <div class="answers" role="group" aria-labelledby={uid}>
         {#each answers as one (one.id)}
-          <button class="button primary" data-move={one.id} onclick={({ detail }) => detail < 2 && answer(one)}>
+          <button class="button" data-move={one.id} onclick={({ detail }) => detail < 2 && answer(one)}>
             {one.label}
           </button>
         {/each}
@@ -72,9 +72,6 @@
 </Screen>
 
 <style>
-  .question {
-    font-size: 1rem;
-  }
   .answers {
     display: grid;
     flex: 1;

@@ -14,6 +14,7 @@ import Comeback from './Comeback.svelte';
 import { highlight, newsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
+import Siege from './Siege.svelte';
 import StaleAccept from './StaleAccept.svelte';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
@@ -80,7 +81,7 @@ const kit: Kit<Types> = {
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => INTERLUDES[repair as RepairId],
   discoveryOf: (repair) => DISCOVERIES[repair as RepairId],
-  impossible: () => import('../course/Siege.svelte'),
+  Impossible: Siege,
 };
 
 export default kit;

@@ -1,5 +1,5 @@
 /** How the page shows Paxos's workshop. */
-import { LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+import { decisiveIn, LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
 import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
@@ -68,6 +68,7 @@ export const kit: WorkshopKit<Types, Design> = {
   board,
   lineIds: LINE_IDS,
   reasons: { split: SPLITS, outage: OUTAGES },
+  decisiveIn,
   words: {
     searched: ({ cast: { generals, officers, powers = {} } }) =>
       m.workshop_searched({ generals, ballots: officers + (powers.timeout ?? 0) + (powers.restart ?? 0) }),

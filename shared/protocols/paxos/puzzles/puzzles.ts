@@ -120,7 +120,8 @@ const firstReport: Puzzle = {
 };
 const INVENTED = planAfter(firstReport);
 
-const round = (officer: number, ...generals: readonly number[]): readonly Move[] => [
+/** An officer starts, and its letters then reach these generals in turn. */
+export const round = (officer: number, ...generals: readonly number[]): readonly Move[] => [
   { kind: 'start', officer },
   ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),
 ];
@@ -138,6 +139,17 @@ const sameNumber: Puzzle = {
     { kind: 'deliver', officer: 2, general: 3 },
   ],
   flaw: null,
+};
+
+/**
+ * The finished Paxos, in the most tempting position for the red army. Generals 2 and 3 have chosen #2, general 1 knows
+ * nothing of it, the accepts for #1 are still on their way, and officer 3 is asking.
+ */
+export const SIEGE: Challenge = {
+  plan: { ...INVENTED, refused: 'retry', storage: 'both' },
+  cast: { ...THREE, powers: { raid: Infinity, copy: Infinity } },
+  goal: SPLIT,
+  prologue: [...round(1, 1, 2), ...round(2, 1, 2, 2, 3), ...round(3)],
 };
 
 export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {

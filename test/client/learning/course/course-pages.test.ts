@@ -84,8 +84,24 @@ test('in the opening, a tap delivers a booking, and replicas that happen to agre
   expect([replicas(), progress.isDone('last-seat')]).toEqual(['Bob, empty, Alice', true]);
 });
 
+test('the opening draws an officer and a general for each of its three armies', async () => {
+  render(Opening);
+  await press(/^Send/, /Bob.* 2$/, /Alice.* 3$/, 'Enter the valley');
+  const seats = [...document.querySelectorAll('[data-seat]')].map(({ dataset }) => dataset.seat);
+  expect(seats.sort()).toEqual(['A1', 'A2', 'A3', 'P1', 'P2', 'P3']);
+});
+
 describe('who knows', () => {
   const ANSWER = 'That’s my answer';
+
+  test('shows the held replies with the first question, and lets them through only after it', async () => {
+    const replies = (selector = '') => document.querySelectorAll(`.envelope[data-from^=A] ${selector}`).length;
+    render(WhoKnows);
+    await press(/to general 1$/, /to general 2$/);
+    expect([replies(), replies('button')]).toEqual([2, 0]);
+    await press(ANSWER);
+    expect([replies(), replies('button')]).toEqual([2, 2]);
+  });
 
   test('asks before any card tells, and explains a wrong answer', async () => {
     render(WhoKnows);
@@ -120,7 +136,9 @@ describe('who knows', () => {
   function plays(delivered: Delivered): readonly (readonly string[])[] {
     const { far, near, campOf, stops } = sceneOf(delivered);
     const knowing = [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
-    const rests = stops.flatMap(({ letter }) => (letter ? plays(deliver(delivered, Number(letter.id))) : []));
+    const rests = stops.flatMap(({ letter }) =>
+      letter && !letter.isHeld ? plays(deliver(delivered, Number(letter.id))) : [],
+    );
     return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
   }
 
@@ -146,7 +164,8 @@ describe('who knows', () => {
     await press(/accept #2 06:00.*general 2$/);
     expect(card()).toContain('knows 06:00');
     await press(/to general 1$/, /to general 2$/);
-    expect(caption()).toContain('could miss the attack');
+    expect(caption()).toContain('One general still doesn’t know');
+    expect(caption()).not.toContain('attack');
     expect(progress.isDone('who-knows')).toBe(false);
     await press(/to general 3$/);
     expect(caption()).toContain('or get an announcement');
@@ -200,6 +219,7 @@ describe('the replicated log', () => {
     expect(progress.isDone('replicated-log')).toBe(false);
     await press('Leave the valley');
     expect(screen.getByText(/Spanner/)).toBeTruthy();
+    expect(caption()).toMatch(/grows while a majority is up and one leader/);
     await press('Which replica may I read?');
     expect(screen.getByText(/put the read in the log/)).toBeTruthy();
     expect(progress.isDone('replicated-log')).toBe(true);

@@ -31,10 +31,10 @@ async function open(Page, id: string) {
 }
 
 test.each([
-  ['replicas', CoursePage, '1 of 14 · Paxos'],
-  ['exam', CoursePage, '13 of 14 · Paxos'],
-  ['workshop', CoursePage, '14 of 14 · Paxos'],
-  ['no-promise', PuzzlePage, '6 of 14 · Paxos'],
+  ['replicas', CoursePage, '1 of 12 · Paxos'],
+  ['exam', CoursePage, '2 of 9 · Extras · The finished Paxos'],
+  ['workshop', CoursePage, '12 of 12 · Paxos'],
+  ['no-promise', PuzzlePage, '6 of 12 · Paxos'],
   ['crossing', LessonPage, '2 of 2 · The story'],
   ['one-officer', LessonPage, '2 of 4 · Extras · Promises and reports'],
   ['quiet-term', CoursePage, '2 of 14 · Raft'],

@@ -102,7 +102,7 @@ describe.each([
     ['an army has two seats', /Each has an officer, .* and a general/],
     ['a letter can be copied', /messages are lost, late or copied/],
     ['replies count once, in their own round', /count replies: one per general, and only for this round/],
-    ['accepting raises the promise', /accepting #2 also promised #2, so .* overwrite/],
+    ['accepting raises the promise', /Accepting #2 also promised #2, so .* overwrite/],
     ['a raid can reset an officer’s number', /Officers store their numbers too, or a raid would reset them/],
   ])('teaches that %s before the workshop tests it', (_, sentence) => {
     const before = items.slice(

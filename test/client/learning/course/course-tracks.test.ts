@@ -1,4 +1,5 @@
 /** Choosing a track, and the pages with which Raft's opens and closes. */
+import { readFileSync } from 'node:fs';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as navigation from '../../../../client/platform/browser/navigation.ts';
@@ -10,7 +11,7 @@ import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
 import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte';
 import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
 import { readMessages } from '../../../../messages/catalogue.ts';
-import { standingOf, trackWith } from '../../../../shared/learning/course/course.ts';
+import { FIRST_TRACK, standingOf, trackWith } from '../../../../shared/learning/course/course.ts';
 import { RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
 
 beforeEach(() => {
@@ -106,4 +107,26 @@ test('a Raft track that was finished before it ended in the workshop stays finis
   expect(screen.getByText('Raft track complete')).toBeTruthy();
   expect(hrefOf(/Nobody wins/)).toBe('/course/split-vote');
   expect(['raft-paper', 'raft-workshop'].map((id) => progress.isDone(id))).toEqual([true, false]);
+});
+
+test('Paxos’s core path goes from its last repair to the reveal, and ends in the workshop', () => {
+  const core = FIRST_TRACK.items.filter((item) => item.core).map(({ id }) => id);
+  expect(core.slice(-3)).toEqual(['memory-only', 'paxos', 'workshop']);
+});
+
+test('progress from 0.7.0 keeps its finished track, its log and its exam’s score', () => {
+  progress.add(readFileSync('test/compat/releases/060c0840/progress-file.json', 'utf8'));
+  history.replaceState(null, '', '/lessons?track=paxos#exam');
+  render(LessonsPage);
+  screen.getByRole('heading', { name: 'Paxos track complete' });
+  screen.getByText('Exam: 3 of 4 correct');
+  for (const id of ['replicated-log', 'exam'])
+    expect(document.querySelector(`#${id}.done a`).getAttribute('href')).toBe(`/course/${id}`);
+});
+
+test.each(['paxos', 'replicated-log', 'exam'])('a student whom 0.7.0 left after %s goes on to the workshop', (last) => {
+  const before = FIRST_TRACK.items.filter(({ id, core }) => core && id !== 'workshop').map(({ id }) => id);
+  for (const id of [...before, last]) progress.finish(id);
+  render(CourseStart);
+  expect(hrefOf(/^Continue/)).toBe('/course/workshop');
 });

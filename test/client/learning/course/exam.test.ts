@@ -1,13 +1,12 @@
 /** The course's exam: what it may ask, and its page. */
 import { createHash } from 'node:crypto';
-import { drawExam } from '../../../../client/protocols/paxos/course/exam.ts';
 import PaxosExam from '../../../../client/protocols/paxos/course/PaxosExam.svelte';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recall, remember } from '../../../../client/platform/browser/storage.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { examQuestions, itemTeaching, TAUGHT } from '../../../../client/protocols/paxos/course/exam-questions.ts';
+import { drawExam, examQuestions, itemTeaching, TAUGHT } from '../../../../client/protocols/paxos/course/exam.ts';
 import { attemptIn } from '../../../../client/learning/course/exam.ts';
 import { explanationWords, questionWords } from '../../../../client/protocols/paxos/questions/words.ts';
 import { ITEMS } from '../../../../shared/learning/course/course.ts';
@@ -155,19 +154,18 @@ describe('the page', () => {
     },
   );
 
-  test('opens with its title and its rules, above the first question', async () => {
+  test('opens with its title, which doesn’t call it final, above the first question', async () => {
     await open();
     const [first] = examQuestions(stored()?.seed ?? '');
-    expect(text().trim()).toMatch(/^Final exam\s+6 questions. Your first tap counts/);
+    expect(text().trim()).toMatch(/^Question 1 of 6 · The Paxos exam/);
     expect(questionWords(first)).toMatch(/^(You have promises|How many more promises)/);
   });
 
-  test('waits after a right answer, explains it on request, and ignores a double tap', async () => {
+  test('waits after a right answer, explains it, and ignores a double tap', async () => {
     await open();
     const [first] = examQuestions(stored().seed);
     await pick(first.key);
     vi.runOnlyPendingTimers();
-    await press('Why?');
     expect(screen.getByRole('status').textContent).toContain(explanationWords(first));
     await press('Next question');
     await fireEvent.click(document.querySelector('[data-option]'), { detail: 2 });
@@ -179,12 +177,11 @@ describe('the page', () => {
     const seed = stored()?.seed ?? '';
     for (const question of examQuestions(seed)) {
       expect(screen.getByRole('heading').textContent).toBe(questionWords(question));
-      expect(text()).toMatch(/You are (officer \d \(proposer\)|general \d \(acceptor\))/);
       expect(`${text()} ${explanationWords(question)}`).not.toMatch(/\boks?\b|reject/i);
       await answerRight(question);
     }
     expect(text()).toContain('You got 6 of 6 right.');
-    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toBe('/course/workshop');
+    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toBe('/course/one-acceptance');
     await press('Take a new exam');
     expect(stored()).toMatchObject({ answers: [], submitted: false });
     expect(stored()?.seed).not.toBe(seed);
@@ -204,7 +201,7 @@ describe('the page', () => {
       if (at === 2) await open();
     }
     await open();
-    expect(text()).toMatch(/You got 4 of 6 right.*Next: .*2 ideas are worth another look.*You promised #/s);
+    expect(text()).toMatch(/You got 4 of 6 right.*Next: .*You promised #/s);
     expect(links()).toEqual(['/puzzles/no-promise?at=summary&from=exam', '/course/who-knows?from=exam']);
     expect(progress.kept.concepts).toMatchObject({
       promising: { asked: 1, recent: [false] },

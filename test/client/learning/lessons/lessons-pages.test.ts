@@ -48,11 +48,12 @@ describe('the course page', () => {
   test('ends with the core path, shows the exam result, and then offers the optional items', () => {
     for (const { id, kind } of ITEMS.filter(({ core }) => core)) {
       if (kind === 'lesson') done(id, id);
-      else progress.finish(id, id === 'exam' ? { best: 7, goals: 9 } : {});
+      else progress.finish(id);
     }
+    progress.finish('exam', { best: 7, goals: 9 });
     render(LessonsPage);
     expect(screen.getByRole('region', { name: 'Paxos track complete' }).textContent).toContain('7 of 9 correct');
-    expect(hrefOf('Explore further: Make one acceptance enough')).toBe('/course/one-acceptance');
+    expect(hrefOf('Explore further: From the valley to real systems')).toBe('/course/replicated-log');
   });
 
   test('keeps the ticks of items that have left the core path, and unfolds the one in the address', () => {

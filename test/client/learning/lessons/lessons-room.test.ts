@@ -89,7 +89,7 @@ describe('the table of a lesson', () => {
     const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
-    expect(page()).toContain('Your task: For your eyes only: send 06:00, no matter what the generals report');
+    expect(page()).toContain('Your task: For your eyes only: send 06:00, whatever the generals report');
     cleanup();
     await sit(room);
     expect(page()).not.toContain('For your eyes only');
@@ -113,7 +113,7 @@ describe('the table of a lesson', () => {
     expect(card.textContent).toContain('Never share a number with another officer');
     expect(card.textContent).toContain('Your numbers are 1, 4, 7 and so on.');
     expect(card.textContent).toContain('once 2 of the 3 generals have promised');
-    expect(card.textContent).not.toContain('If any promise reports a time');
+    expect(card.textContent).not.toContain('Propose the reported time');
     expect(within(card).getAllByText('new')).toHaveLength(2);
     card.dispatchEvent(new Event('close'));
     await tick();

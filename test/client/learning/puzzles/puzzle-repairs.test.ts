@@ -291,6 +291,19 @@ describe('before a repair is replayed', () => {
     ]);
   });
 
+  test.each([
+    ['accept-everything', 'later_time', 'A2'],
+    ['accept-everything', 'first_only', 'A1'],
+    ['one-reply', 'ask_majority', 'A1'],
+  ])('in %s, the prediction on %s outlines the general whom it names', async (id, repair, seat) => {
+    const run = open(id, won(id));
+    run.stage = { step: 'predict', repair };
+    await tick();
+    expect(run.prediction(repair).question).toContain(`general ${seat[1]}`);
+    const outlined = [...document.querySelectorAll('[data-seat] .active')];
+    expect(outlined.map((lines) => lines.closest('[data-seat]').dataset.seat)).toEqual([seat]);
+  });
+
   test('the question follows the student’s own attack', () => {
     const run = open('accept-everything', 'choose s20.d23.d22.s10.d13.d11 ');
     expect(run.prediction('first_only').question).toBe('What will general 3 do with 06:00?');

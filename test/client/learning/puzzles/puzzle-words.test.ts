@@ -47,7 +47,7 @@ describe('a lost game is explained by the rule at work', () => {
     ['one-reply', 's10 d11 d11 d12 d13', 'Whichever generals reply, officer 2 hears of 06:00 and adopts it.'],
     ['one-reply', 's10 d11 d11 d12 s20 d21', 'Officer 2 has adopted 06:00, so those letters can only confirm it.'],
     ['first-report', 's20 d21 d22', 'Officer 1 can’t get #1 past generals 1 and 2, who promised a higher number.'],
-    ['memory-only', 'r01', 'Your only raid is spent, and that general forgot nothing that you can use.'],
+    ['memory-only', 'r01', 'Your only raid is spent, and it erased nothing useful.'],
   ] as const)('%s after %s', (id, moves, words) => {
     const positions = positionsOf(PUZZLES[id], movesIn(PUZZLES[id], moves));
     expect(finish(analyse(model, PUZZLES[id], positions)).undo).toBe(1);

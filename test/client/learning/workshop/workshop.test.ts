@@ -1,6 +1,6 @@
 /** The workshop's tasks, and the words for whatever design a student makes. */
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { highlight } from '../../../../client/protocols/paxos/puzzles/film.ts';
 import { sceneOf } from '../../../../client/protocols/paxos/puzzles/scene.ts';
@@ -11,6 +11,7 @@ import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.
 import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
 import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
+import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
 import SearchStatus from '../../../../client/learning/puzzles/SearchStatus.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import {
@@ -36,6 +37,7 @@ beforeEach(() => {
 
 afterEach(() => {
   cleanup();
+  vi.restoreAllMocks();
   language.choose('en');
 });
 
@@ -204,15 +206,33 @@ describe('the page', () => {
     expect(places).toEqual(new Set([0, 1, 2]));
   });
 
-  test('a battle doesn’t start with a blank line, which is named and opened', async () => {
+  test('a battle doesn’t start with a blank line, which is opened', async () => {
     render(Workshop, { id: 'never-raise' });
     await tap(button('Hint'));
-    await tap(button('Face the red army'));
-    expect(screen.getByRole('alert').textContent).toBe(
-      '7 lines are still blank, starting with “Wait for replies from …”',
-    );
+    await tap(button('7 blanks left'));
     expect(document.activeElement).toBe(screen.getByRole('button', { name: /^Wait/, expanded: true }));
     expect(benchFor('never-raise').work.battles).toBe(0);
+  });
+
+  test.each([
+    [{ raise: 'no' }, 'General 3 switches from #2 07:00 to #1 06:00.'],
+    [{ accept: 'always' }, '06:00 is chosen.'],
+    [{ store: 'memory' }, /General \d is raided/],
+    [{ value: 'own' }, 'Officer 2 still proposes 07:00.'],
+    [{ value: 'first' }, 'Officer 3 adopts 06:00.'],
+  ])('the attack on %o stops at its decisive move, with its letters still on the board', async (changes, move) => {
+    // There is no worker here.
+    vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
+      this.result = { found: solve(challenge) };
+      return () => undefined;
+    });
+    fill(benchFor('workshop'), changes);
+    render(Workshop, { id: 'workshop' });
+    await tap(button('Face the red army'));
+    await tap(button('Skip to the result'));
+    expect(document.querySelector('.say').textContent).toMatch(move);
+    expect(document.querySelector('.envelope')).not.toBeNull();
+    button('Repair the plan');
   });
 
   test('a hint fills the open line, which is marked until the student rewrites it', async () => {

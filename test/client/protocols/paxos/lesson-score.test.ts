@@ -21,15 +21,13 @@ test('a score names the fewest so far, and why the delay worked', () => {
   const said = words(/^Score: 7$/, scored('promises', 1), 5);
   expect(said).toContain('Best so far: 5');
   expect(said).toContain('in the first 60 seconds');
-  expect(said).toContain(
-    'an officer needs 2 promises for the same number before sending an accept letter, and no officer got more than 1.',
-  );
+  expect(said).toContain('Proposing takes 2 promises for one number, and no officer got more than 1.');
 });
 
 test('the best score is said to be it', () => {
   const said = words(/^Score: 7$/, scored('votes', 1), 7);
   expect(said).toContain('That’s your best so far.');
-  expect(said).toContain('2 generals have to accept under the same number, and no more than 1 did.');
+  expect(said).toContain('2 generals must accept under one number, and no more than 1 did.');
 });
 
 test.each([

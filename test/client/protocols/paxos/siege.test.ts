@@ -1,74 +1,78 @@
 /** The course's attack on the finished Paxos. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import Siege from '../../../../client/protocols/paxos/course/Siege.svelte';
+import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { tabMemory } from '../../../../client/platform/browser/storage.ts';
+import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { FIRST_TRACK, standingOf } from '../../../../shared/learning/course/course.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
+// There is no worker here.
+beforeEach(() => void vi.spyOn(Search.prototype, 'start').mockReturnValue(() => undefined));
 afterEach(() => {
   cleanup();
   progress.clear();
   sessionStorage.clear();
 });
 
+const open = () => render(kit.Impossible, { kit });
 const textOf = (selector) => document.querySelector(selector).textContent;
-async function click(button) {
-  await fireEvent.click(button);
-  await new Promise((resolve) => setTimeout(resolve));
-}
-async function press(...names) {
-  for (const name of names) await click(screen.getAllByRole('button', { name })[0]);
+const press = (name) => fireEvent.click(screen.getByRole('button', { name }));
+async function play(moves) {
+  for (const move of moves.split(' ')) await fireEvent.click(document.querySelector(`[data-move=${move}]`));
 }
 
-test('Paxos holds against the red army, and falls to one broken rule', async () => {
-  render(Siege);
-  await press('Attack this plan', 'Deliver');
-  expect(textOf('.say')).toContain('accepting #2 also promised #2');
-  await press('Lose', 'Deliver', 'Deliver', 'Deliver');
-  expect(progress.isDone('paxos')).toBe(false);
-  await press('Deliver');
-  expect(textOf('[data-round="3"] th')).toContain('07:00');
-  expect(progress.isDone('paxos')).toBe(true);
-  await press('Cheat');
-  for (let letter = 0; letter < 2; letter += 1)
-    await click(
-      [...document.querySelectorAll('[data-letter]')].find((one) => /accept\s#3,\s08:00/.test(one.textContent)),
-    );
-  expect(textOf('.say')).toContain('Use a reported time');
+test('the reveal is three rules under the puzzles’ board, and nothing else', () => {
+  open();
+  const rules = [...document.querySelectorAll('.say li')].map(({ textContent }) => textContent);
+  expect(rules).toHaveLength(3);
+  expect(rules.join(' ').split(' ').length).toBeLessThan(30);
+  expect([document.querySelector('.say p'), document.querySelectorAll('.puzzle').length]).toEqual([null, 1]);
 });
 
-test('a student who only stalls can give up', async () => {
-  render(Siege);
-  await press('Attack this plan', 'Lose', 'Give up');
-  expect([progress.isDone('paxos'), textOf('.say')]).toEqual([true, expect.stringContaining('Nobody can')]);
+test('Paxos holds against the red army, and falls to one broken rule', async () => {
+  open();
+  await press('Attack this plan');
+  await play('d13');
+  expect(textOf('.say')).toContain('Accepting #2 also promised #2');
+  await play('r02 d31 c31');
+  expect(progress.isDone('paxos')).toBe(false);
+  await play('d32');
+  expect([progress.isDone('paxos'), textOf('[data-seat=P3]')]).toEqual([true, expect.stringContaining('#3 07:00')]);
+  await press('Cheat');
+  await play('d31 d32 d31 d32');
+  expect(textOf('.say')).toContain('proposed its own anyway');
 });
 
 test('a reload keeps the attack, and Undo goes back no further than its start', async () => {
-  render(Siege);
+  open();
   await press('Attack this plan');
-  const start = textOf('.list');
-  await press('Copy', 'Deliver');
-  const left = textOf('.list');
+  const start = textOf('[data-seat=A1]');
+  await play('d31');
+  const left = textOf('[data-seat=A1]');
   cleanup();
-  render(Siege);
-  expect(textOf('.list')).toBe(left);
-  await press('Undo', 'Undo', 'Undo');
-  expect([textOf('.list'), left === start]).toEqual([start, false]);
+  open();
+  expect(textOf('[data-seat=A1]')).toBe(left);
+  for (let count = 0; count < 3; count += 1) await press('Undo');
+  expect([textOf('[data-seat=A1]'), left === start]).toEqual([start, false]);
 });
 
-test.each(seedsFrom(1, 30))('whatever the red army does, every later proposal is 07:00: seed %i', async (seed) => {
+test('a place that 0.7.0 kept opens at the reveal', () => {
+  tabMemory.remember('place:paxos', JSON.stringify({ events: [{ type: 'sent' }], marks: [40], hasBegun: true }));
+  open();
+  expect(screen.getByRole('heading').textContent).toContain('add up to Paxos');
+});
+
+test.each(seedsFrom(1, 30))('whatever the red army does, the next proposal is 07:00: seed %i', async (seed) => {
   const dice = new Dice(`${seed}`);
-  render(Siege);
+  open();
   await press('Attack this plan');
-  for (let move = 0; move < 40; move += 1) {
-    const all = [...document.querySelectorAll('.list button')];
-    const deliveries = all.filter((one) => one.textContent.includes('Deliver'));
-    await click(dice.pick(deliveries.length > 0 && dice.below(3) > 0 ? deliveries : all));
-    expect(document.querySelector('.wrong, .conflict, .fault-text')).toBeNull();
-    expect(textOf('.list')).not.toMatch(/accept\s#(?!1,)\d+,\s(?!07:00)/);
-  }
+  for (let move = 0; move < 200 && !progress.isDone('paxos'); move += 1)
+    await fireEvent.click(dice.pick([...document.querySelectorAll('button[data-move]')]));
+  const proposals = [...textOf('.puzzle').matchAll(/proposes\s*#(\d+) (\S{5})/g)].filter(([, n]) => n > 2);
+  expect(proposals.map(([, , time]) => time)).toEqual(['07:00']);
 });
 
 test('a student who finished the track before it was a core item doesn’t owe it', () => {

@@ -92,6 +92,35 @@ test('the server judges the puzzles, designs and exam of a chapter, for one colu
   expect((await row()).marks).toEqual([{ participation: 100, understanding: 75 + 25 * right }]);
 });
 
+test('homework with the exam, which has left the core path, is set and marked as in 0.7.0', async () => {
+  const stored = {
+    kind: 'course',
+    items: ['memory-only', 'workshop'],
+    concepts: [
+      'majorities',
+      'promising',
+      'accepting',
+      'reporting',
+      'choosing',
+      'chosen',
+      'knowing',
+      'unreliable',
+      'progress',
+    ],
+  };
+  expect(courseTask(ALL_PROTOCOLS, ['memory-only', 'exam', 'workshop'])).toEqual(stored);
+  await begin(stored);
+  await work({ type: 'solve', puzzle: 'memory-only', moves: shortestSolution(ALL_PROTOCOLS, 'memory-only') });
+  await work({ type: 'design', item: 'workshop', design: '' });
+  let quiz;
+  for (const _ of stored.concepts) quiz = await answer(0);
+  // A wrong answer costs a third, and the exam weighs as one of the three tasks.
+  const exam = Math.max(0, quiz.right - (9 - quiz.right) / 3) / 9;
+  const [{ participation, understanding }] = (await row()).marks;
+  expect(participation).toBe(100);
+  expect(Math.abs(understanding - (100 * (2 + exam)) / 3)).toBeLessThan(1);
+});
+
 test('the puzzles of Raft’s chapters are judged and marked', async () => {
   const task = courseTask(
     ALL_PROTOCOLS,

@@ -76,7 +76,7 @@ test('Continue leads to the first gap in the core path, then to optional items, 
     started: true,
     done: 0,
   });
-  expect(standingOf(FIRST_TRACK, (id) => id !== 'two-armies' && id !== 'exam').next?.id).toBe('exam');
+  expect(standingOf(FIRST_TRACK, (id) => id !== 'two-armies' && id !== 'workshop').next?.id).toBe('workshop');
   expect(standingOf(FIRST_TRACK, (id) => id !== 'duel')).toMatchObject({
     next: { id: 'duel' },
     done: CORE.length,

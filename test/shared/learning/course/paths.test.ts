@@ -45,9 +45,9 @@ describe('Next', () => {
   test('closes two-phase commit, and then offers Paxos where the student left it', () => {
     const closed = { finished: { kind: 'core', track: { id: 'two-phase-commit' } }, again: null };
     expect(after('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
-    expect(after('side-by-side', doneOf(...COMMIT, ...coreBefore('exam'))).next.id).toBe('exam');
+    expect(after('side-by-side', doneOf(...COMMIT, ...coreBefore('workshop'))).next.id).toBe('workshop');
     expect(after('side-by-side', doneOf(...COMMIT, ...CORE, 'last-seat')).next.id).toBe('quiet-term');
-    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('one-acceptance');
+    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('replicated-log');
     expect(after('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
   });
 
@@ -65,14 +65,14 @@ describe('Next', () => {
       ['one-reply', 'choosing'],
       ['first-report', 'promises'],
       ['who-knows', 'knowing'],
-      ['exam', 'systems'],
+      ['memory-only', 'systems'],
       ['workshop', 'all'],
     ]);
     expect(steps.flatMap(({ id, scene }) => (scene === null ? [] : [[id, scene.id]]))).toEqual([
       ['no-promise', 'one-after-another'],
       ['first-report', 'crossing'],
     ]);
-    expect(steps.at(-1).next.id).toBe('one-acceptance');
+    expect(steps.at(-1).next.id).toBe('replicated-log');
   });
 
   test('doesn’t call a chapter finished while its last lesson is failed', () => {

@@ -46,24 +46,25 @@
   ondrop={drop}
 />
 
-<div class="slip stack-2">
+<div class="card pad-4 stack-2">
   <label class="zone" class:over>
     <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
     <Icon name="slip" />
-    <strong>{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
+    <strong class="heading-4">{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
     <span class="muted">{m.own_lesson_drop_hint()}</span>
   </label>
   <details>
     <summary class="tap-line">{m.own_lesson_paste()}</summary>
     <form class="stack-2" onsubmit={takeText}>
       <textarea
+        class="code-text"
         bind:value={text}
         rows="5"
         spellcheck="false"
         aria-label={m.own_lesson_paste_label()}
         aria-invalid={empty}
         aria-describedby={empty ? 'paste-empty' : null}></textarea>
-      {#if empty}<p id="paste-empty" class="small" role="alert">{m.own_lesson_paste_empty()}</p>{/if}
+      {#if empty}<p id="paste-empty" class="small fault-text" role="alert">{m.own_lesson_paste_empty()}</p>{/if}
       <button class="button primary">{m.library_paste_keep()}</button>
     </form>
   </details>
@@ -71,9 +72,6 @@
 </div>
 
 <style>
-  .slip {
-    padding: 1rem 1.1rem;
-  }
   .zone {
     display: grid;
     justify-items: center;
@@ -102,26 +100,11 @@
     height: 2.25rem;
     color: var(--ink-2);
   }
-  strong {
-    font: 700 var(--text-4) / 1.3 var(--font-display);
-  }
   summary {
     font-weight: 600;
     text-decoration: underline;
     text-decoration-thickness: 1px;
     text-underline-offset: 4px;
     cursor: pointer;
-  }
-  textarea {
-    width: 100%;
-    padding: var(--s-2);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--sunk);
-    font: 1rem / 1.4 var(--font-mono);
-    resize: vertical;
-  }
-  [role='alert'] {
-    color: var(--violation);
   }
 </style>

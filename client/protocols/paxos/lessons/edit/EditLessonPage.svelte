@@ -28,9 +28,3 @@
     </article>
   {/if}
 </Page>
-
-<style>
-  article {
-    max-width: 90rem;
-  }
-</style>

@@ -111,7 +111,7 @@
     top: var(--s-4);
     min-width: 0;
   }
-  @media (max-width: 900px) {
+  @media not all and (min-width: 62rem) {
     .desk {
       grid-template: 'faults' auto 'form' auto 'text' auto / minmax(0, 1fr);
     }

@@ -5,12 +5,4 @@
   let { own }: { own: OwnLessons } = $props();
 </script>
 
-{#if !own.lasting}<p role="alert">{m.own_lesson_not_lasting()}</p>{/if}
-
-<style>
-  p {
-    padding: var(--s-3) var(--s-4);
-    background: var(--away-soft);
-    border-left: 4px solid var(--away);
-  }
-</style>
+{#if !own.lasting}<p class="callout" role="alert">{m.own_lesson_not_lasting()}</p>{/if}

@@ -67,7 +67,7 @@
 
 <Page title={m.own_lessons_title()}>
   {#snippet bar()}<a class="button plain" href={withBase('/lessons')}>{m.course_title()}</a>{/snippet}
-  <div class="page page-body stack-5">
+  <div class="page-body medium stack-5">
     <header class="stack-2">
       <h1 class="heading-6">{m.own_lessons_title()}</h1>
       <p class="readable muted large">{m.own_lessons_words()}</p>
@@ -105,7 +105,7 @@
       <ul class="stack-4">
         {#each own.all as lesson (lesson.key)}
           <li class="card stack-2">
-            <h3><a href={withBase(`/lessons/edit/${lesson.key}`)}>{nameOf(lesson)}</a></h3>
+            <h3 class="heading-4 breaks"><a href={withBase(`/lessons/edit/${lesson.key}`)}>{nameOf(lesson)}</a></h3>
             <p class="small quiet">{standing(lesson)}&ensp;{changed(lesson)}</p>
             <p class="wrap-2">
               <button
@@ -133,9 +133,6 @@
 </Page>
 
 <style>
-  .page {
-    max-width: 70rem;
-  }
   .ways {
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
     align-items: start;
@@ -146,10 +143,6 @@
   li {
     align-content: start;
     padding: var(--s-3) var(--s-4) var(--s-4);
-  }
-  h3 {
-    font: 700 var(--text-4) / 1.25 var(--font-display);
-    overflow-wrap: anywhere;
   }
   h3 a {
     color: inherit;

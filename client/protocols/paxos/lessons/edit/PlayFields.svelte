@@ -19,7 +19,7 @@
 </script>
 
 <section class="stack-4" aria-labelledby="play-heading">
-  <h2 id="play-heading">{m.own_lesson_play()}</h2>
+  <h2 class="heading-5" id="play-heading">{m.own_lesson_play()}</h2>
   <TicksField {editing} path="seats" legend={m.lesson_as()} options={roles} words={(role) => roleWords(role, cast)} />
   {#if chosen.length > 1}
     <SelectField
@@ -39,9 +39,3 @@
     words={(kind: Outcome) => goalWords({ kind })}
   />
 </section>
-
-<style>
-  h2 {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
-  }
-</style>

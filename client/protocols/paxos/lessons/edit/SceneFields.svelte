@@ -25,7 +25,7 @@
 </script>
 
 <section class="stack-4" aria-labelledby="scene-heading">
-  <h2 id="scene-heading">{m.own_scene()}</h2>
+  <h2 class="heading-5" id="scene-heading">{m.own_scene()}</h2>
   <ListOf
     {editing}
     path="scene.officers"
@@ -68,9 +68,3 @@
     <FlagField {editing} path="letters" value="announcements" label={m.own_scene_announcements()} />
   </div>
 </section>
-
-<style>
-  h2 {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
-  }
-</style>

@@ -23,7 +23,7 @@
 </script>
 
 <section class="stack-4" aria-labelledby="story-heading">
-  <h2 id="story-heading">{m.own_lesson_texts()}</h2>
+  <h2 class="heading-5" id="story-heading">{m.own_lesson_texts()}</h2>
   <div class="row stack-4">
     <PlainField {editing} path="id" label={m.own_lesson_id()} parse={plainText} />
     <PlainField {editing} path="minutes" label={m.own_lesson_minutes()} unit={1} />
@@ -61,9 +61,6 @@
 </section>
 
 <style>
-  h2 {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
-  }
   .row {
     grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
   }

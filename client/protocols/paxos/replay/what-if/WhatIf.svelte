@@ -15,16 +15,10 @@
   import { letterLabel } from '../../words/letters.ts';
   import words from '../../words/words.ts';
   import MoveForm from './MoveForm.svelte';
-  import { insteadOf, letterRows, redArmyRow, seatRows, type Row } from './rows.ts';
+  import { insteadOf, letterRows, seatRows, type Row } from './rows.ts';
 
   /** What can happen at the playhead. The likely moves take one press, and a form writes any other. */
-  interface Props {
-    analysis: Analysis;
-    position: Position;
-    /** The players move by themselves, and the reader has only the red army's powers. */
-    isRedArmy?: boolean;
-  }
-  let { analysis, position, isRedArmy = false }: Props = $props();
+  let { analysis, position }: { analysis: Analysis; position: Position } = $props();
 
   const id = $props.id();
   const cast = castHere();
@@ -91,11 +85,7 @@
 {/snippet}
 
 <div class="moves" bind:this={root}>
-  {#if isRedArmy}
-    {#if analysis.seat !== null}{@render row(redArmyRow(board, analysis.seat))}{/if}
-    {#each letters as one (one.key)}{@render row(one)}{/each}
-    {#each seats.filter((seat) => seat !== analysis.seat) as seat (seat)}{@render row(redArmyRow(board, seat))}{/each}
-  {:else if analysis.seat !== null}
+  {#if analysis.seat !== null}
     {#key [board, analysis.seat]}<MoveForm {analysis} {board} seat={analysis.seat} />{/key}
   {:else}
     {#if event && instead}

@@ -7,7 +7,6 @@ import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/c
 import { letterSentBy, type GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { boardAfter, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-import { newRound } from '../../../../../shared/protocols/paxos/replay/correct-players.ts';
 import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
@@ -85,23 +84,13 @@ export function letterRows(board: Board): readonly Row[] {
   return [...arrived, ...underWay].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-function recoveryRow(seat: Seat): Row {
-  return { key: seat, seat, choices: [{ label: m.if_recover(), action: { type: 'recover', seat } }] };
-}
-
 /** The officers, and any seat that a raid has taken down. */
 export function seatRows(board: Board, seats: readonly Seat[]): readonly Row[] {
   return seats.flatMap((seat): Row[] => {
-    if (viewAt(board, seat).down) return [recoveryRow(seat)];
+    if (viewAt(board, seat).down)
+      return [{ key: seat, seat, choices: [{ label: m.if_recover(), action: { type: 'recover', seat } }] }];
     return isProposer(seat) ? [{ key: seat, seat, choices: choicesOf(board, seat, officerMoves(board, seat)) }] : [];
   });
-}
-
-/** What the red army can do to a seat that keeps the rules: make an officer time out, raid the camp, or let it recover. */
-export function redArmyRow(board: Board, seat: Seat): Row {
-  if (viewAt(board, seat).down) return recoveryRow(seat);
-  const rounds = isProposer(seat) ? choicesOf(board, seat, [newRound(board, seat)]) : [];
-  return { key: seat, seat, choices: [...rounds, { label: m.puzzle_raid(), action: { type: 'raid', seat } }] };
 }
 
 /** What could have happened in place of an event. Its choices are made just before that event. */

@@ -1,0 +1,105 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { startOf, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+  import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
+  import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+  import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+  import { round, SIEGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
+  import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
+  import { Attempt } from '../../../learning/puzzles/attempt.svelte.ts';
+  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import Screen from '../../../learning/puzzles/Screen.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+
+  /** Names the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
+  let { kit: puzzleKit }: { kit: Kit<Types> } = $props();
+
+  const QUIET: Challenge = { ...SIEGE, cast: { generals: 3, officers: 1 } };
+  const CHEAT: Challenge = { ...SIEGE, plan: { ...SIEGE.plan, pick: 'own' } };
+
+  /** General 3 never saw a prepare for #2, and refuses #1 all the same. */
+  const showsRaise = ({ last }: Position): boolean =>
+    last?.move.general === 3 && last.reply?.kind === 'reject' && last.reply.promised === 2;
+  const kit = untrack((): Kit<Types> => ({
+    ...puzzleKit,
+    remark: (_, position) => (showsRaise(position) ? m.siege_raise() : null),
+  }));
+  const fair = new Attempt(kit, SIEGE);
+  const cheat = new Attempt(kit, CHEAT);
+
+  let stage = $state<'reveal' | 'fair' | 'cheat'>('reveal');
+  /** An officer has heard from a majority, and so had to adopt the chosen time. */
+  const hasHeld = $derived(fair.position.last?.proposed !== undefined);
+
+  keepPlace('paxos', {
+    read: () => ({ stage, fair: fair.moveIds, cheat: cheat.moveIds }),
+    restore(place) {
+      stage = place.stage;
+      fair.moves = movesNamed(SIEGE, place.fair, startOf(SIEGE));
+      cheat.moves = movesNamed(CHEAT, place.cheat, startOf(CHEAT));
+    },
+    isAtEnd: () => hasHeld,
+  });
+  $effect(() => {
+    if (hasHeld) progress.finish('paxos');
+  });
+</script>
+
+{#if stage === 'reveal'}
+  <Screen
+    heading={m.siege_heading()}
+    isFitted
+    board={{ scene: kit.sceneOf(QUIET, positionsOf(QUIET, round(1, 1, 2, 1, 2, 3))) }}
+  >
+    <ol class="large stack-1">
+      {#each [m.siege_ask, m.siege_propose, m.siege_choose] as rule (rule)}<li>{rule()}</li>{/each}
+    </ol>
+    {#snippet actions()}
+      <button class="button primary" onclick={() => (stage = 'fair')}>{m.puzzle_begin()}</button>
+    {/snippet}
+  </Screen>
+{:else if stage === 'cheat'}
+  <AttackScreen
+    attempt={cheat}
+    task={m.puzzle_paxos_task()}
+    intro={m.siege_cheat()}
+    won={{ heading: m.siege_broken(), faulty: 'pick', words: m.workshop_why_own() }}
+    onleave={() => (stage = 'fair')}
+  >
+    {#snippet onward()}<NextInCourse after="paxos" />{/snippet}
+  </AttackScreen>
+{:else if hasHeld}
+  <Screen
+    heading={m.puzzle_paxos_earned()}
+    board={{ scene: kit.sceneOf(SIEGE, fair.positions) }}
+    code={{ plan: kit.planOf(SIEGE), active: ['pick'] }}
+  >
+    <p>{m.puzzle_paxos_takeaway()}</p>
+    {#snippet actions()}
+      <button class="button" onclick={() => fair.undo()}>{m.puzzle_undo()}</button>
+      <button class="button" onclick={() => (stage = 'cheat')}>{m.siege_cheat_button()}</button>
+      <NextInCourse after="paxos" />
+    {/snippet}
+  </Screen>
+{:else}
+  <AttackScreen
+    attempt={fair}
+    task={m.puzzle_paxos_task()}
+    intro={m.puzzle_paxos_brief()}
+    won={{ heading: '', faulty: 'pick', words: '' }}
+  >
+    <!-- No hint can help, and no win follows. -->
+    {#snippet unaided()}{/snippet}
+    {#snippet onward()}{/snippet}
+  </AttackScreen>
+{/if}
+
+<style>
+  ol {
+    padding-inline-start: 1.4em;
+    list-style: decimal;
+  }
+</style>
