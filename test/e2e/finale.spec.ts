@@ -64,6 +64,7 @@ test('on a small phone, an attack stops at its decisive move, on a board that ha
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   const draft = { ...Object.fromEntries(Object.entries(CHOICES).map(([line, [right]]) => [line, right])), raise: 'no' };
   const work = JSON.stringify({ ...blankWork(), draft });
   await page.addInitScript((text) => localStorage.setItem('workshop:workshop', text), work);
@@ -94,7 +95,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
 
   await page.reload();
   await press(/^Report/, /and its number$/, /exactly n$/, /^keep your promise/, /^put it all/, /^a majority/);
-  await press('Face the red army', 'Skip to the result');
+  await press('Face the red army');
   await expect(page.getByText('Two officers both used #1')).toBeVisible();
   await press('Repair the plan', 'Hint');
   await expect(page.getByRole('button', { name: /never reused.*From a hint/ })).toBeFocused();

@@ -89,7 +89,6 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
 
   await page.goto(`${home}sandbox?off=promise`);
   await button(page, 'Face the red army').click();
-  await button(page, 'Skip to the result').click();
   await expect(page.getByText('accepted an older proposal behind its back')).toBeVisible();
 });
 
@@ -190,7 +189,6 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await friend.goto(link);
   await expect(friend.getByText('You raid general 1, who forgets')).toBeVisible();
   await button(friend, 'Search').click();
-  await button(friend, 'Skip to the result').click();
   await expect(friend.getByText('A raided general forgot')).toBeVisible();
 
   await friend.goto(`${link}.zz`);

@@ -32,7 +32,7 @@ test('the played pages lead on to puzzles, and in the workshop a design of Raft 
   await press('Vote for');
   for (const choice of 'once up-to-date 2 2 any refuse term conflict matching disk'.split(' '))
     await page.locator(`[data-choice="${choice}"]`).click();
-  await press('Face the red army', 'Skip to the result');
+  await press('Face the red army');
   await expect(page.getByText('by counting its copies')).toBeVisible();
   await press('Repair the plan', 'Hint', 'Face the red army');
   await expect(page.getByRole('progressbar')).toBeVisible();

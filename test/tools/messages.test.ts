@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { PUZZLES as PAXOS_PUZZLES } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { readMessages } from '../../messages/catalogue.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode } from '../../shared/engine/game/record-error.ts';
@@ -191,6 +192,20 @@ const FAMILIES: readonly string[] = [
   ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ puzzles = [] }) => puzzles)
     .map((id) => `puzzle_${underscored(id)}_title`),
+  ...Object.entries(PAXOS_PUZZLES).flatMap(([id, { goal, flaw, isImpossible }]) => [
+    ...[
+      ...['brief', 'earned', 'takeaway'],
+      goal.kind !== 'stall' && 'task',
+      !isImpossible && 'hint',
+      flaw && 'why',
+      // In these two, the student discovers the repair.
+      flaw && !['no-report', 'no-promise'].includes(id) && 'question',
+      id === 'first-report' && 'head_start',
+    ].flatMap((part) => (part ? [`puzzle_${underscored(id)}_${part}`] : [])),
+    ...(flaw?.repairs ?? [])
+      .filter((fix) => ![flaw.right, 'count_letters', 'one_number'].includes(fix))
+      .map((fix) => `puzzle_fix_${fix}_verdict`),
+  ]),
   ...raft.puzzles.flatMap((id) => [
     ...['task', 'brief', 'hint', 'why', 'question', 'earned', 'takeaway'].map(
       (part) => `raft_puzzle_${underscored(id)}_${part}`,

@@ -109,7 +109,6 @@
   }
   /* A value shows once its message has arrived. */
   .value {
-    font-size: var(--text-4);
     animation: appear var(--t-move) var(--t-seal) backwards;
   }
   @keyframes appear {

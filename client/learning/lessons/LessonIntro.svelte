@@ -70,7 +70,7 @@
       display: block;
       max-width: none;
       padding: 0;
-      font-size: 10pt;
+      font-size: var(--text-1);
     }
     .story {
       margin: 3mm 0;
@@ -78,7 +78,7 @@
     .story p {
       margin: 0 3mm;
       padding: 1.5mm 0;
-      font-size: 10pt;
+      font-size: var(--text-1);
       line-height: 1.4;
     }
   }

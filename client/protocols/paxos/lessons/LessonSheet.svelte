@@ -64,11 +64,11 @@
 
 <style>
   section {
-    font-size: 10pt;
+    font-size: var(--text-1);
   }
   h2 {
     margin: 5mm 0 2mm;
-    font: 700 13pt / 1.2 var(--font-display);
+    font: 600 var(--text-3) / 1.2 var(--font-display);
   }
   .letters {
     break-before: page;
@@ -76,7 +76,7 @@
   }
   .idea {
     margin-bottom: 2mm;
-    font: 700 12pt / 1.3 var(--font-display);
+    font: 600 var(--text-2) / 1.3 var(--font-display);
   }
   ul {
     display: grid;
@@ -112,7 +112,7 @@
     break-inside: avoid;
   }
   .kind {
-    font: 700 12pt / 1.2 var(--font-display);
+    font: 600 var(--text-2) / 1.2 var(--font-display);
   }
   .letter p:not(.kind) {
     display: flex;

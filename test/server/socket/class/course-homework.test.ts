@@ -113,7 +113,7 @@ test('homework with the exam, which has left the core path, is set and marked as
   await work({ type: 'solve', puzzle: 'memory-only', moves: shortestSolution(ALL_PROTOCOLS, 'memory-only') });
   await work({ type: 'design', item: 'workshop', design: '' });
   let quiz;
-  for (const _ of stored.concepts) quiz = await answer(0);
+  for (let asked = 0; asked < 9; asked += 1) quiz = await answer(0);
   // A wrong answer costs a third, and the exam weighs as one of the three tasks.
   const exam = Math.max(0, quiz.right - (9 - quiz.right) / 3) / 9;
   const [{ participation, understanding }] = (await row()).marks;
