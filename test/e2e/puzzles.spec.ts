@@ -56,7 +56,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
     await page.goto(`${home}puzzles/${id}`);
     if (puzzle.isImpossible) {
       await button(page, 'Attack this plan').click();
-      for (let letter = 0; letter < 6; letter += 1) await button(page, 'Deliver').first().click();
+      await move(page, 'd31 d32');
       await expect(page.getByText('07:00 again!')).toBeVisible();
       continue;
     }
@@ -89,8 +89,7 @@ test('offline, puzzles are solved on par and repaired, and an attack opens in th
 
   await page.goto(`${home}sandbox?off=promise`);
   await button(page, 'Face the red army').click();
-  await button(page, 'Skip to the result').click();
-  await expect(page.getByText(/^\s*orders \d\d:00/).first()).toBeAttached();
+  await expect(page.getByText('accepted an older proposal behind its back')).toBeVisible();
 });
 
 test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, hints and wrong repairs @picture @ci', async ({
@@ -190,7 +189,6 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await friend.goto(link);
   await expect(friend.getByText('You raid general 1, who forgets')).toBeVisible();
   await button(friend, 'Search').click();
-  await button(friend, 'Skip to the result').click();
   await expect(friend.getByText('A raided general forgot')).toBeVisible();
 
   await friend.goto(`${link}.zz`);
@@ -214,7 +212,7 @@ test('the stale accept and the attack on Paxos have room', async ({ page }) => {
   await lookAround(page, 'stale-accept');
   await page.goto('/puzzles/paxos');
   await page.locator('.actions .primary').click();
-  await page.locator('[data-letter]').first().click();
+  await move(page, 'd13');
   await expect(page.locator('.say')).toContainText('#2');
   await lookAround(page, 'siege');
 });

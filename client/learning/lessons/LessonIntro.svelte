@@ -26,7 +26,7 @@
   const protocols = offeredProtocols();
 </script>
 
-<article class="page-body">
+<article class="page-body readable stack-4">
   <header>
     {@render heading()}
     <p class="line-2 screen-only">
@@ -47,10 +47,7 @@
 
 <style>
   article {
-    display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-4);
-    max-width: 40rem;
   }
   header {
     display: flex;
@@ -73,7 +70,7 @@
       display: block;
       max-width: none;
       padding: 0;
-      font-size: 10pt;
+      font-size: var(--text-1);
     }
     .story {
       margin: 3mm 0;
@@ -81,7 +78,7 @@
     .story p {
       margin: 0 3mm;
       padding: 1.5mm 0;
-      font-size: 10pt;
+      font-size: var(--text-1);
       line-height: 1.4;
     }
   }

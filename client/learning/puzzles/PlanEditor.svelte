@@ -131,7 +131,7 @@
   }
   /* The margins keep an opened line clear of a sticky header and a sticky row of buttons. */
   .control {
-    scroll-margin-block: calc(var(--above, 0px) + var(--s-2)) 4rem;
+    scroll-margin-block: var(--s-2) 4rem;
   }
   .many :global(li) {
     border-top: 1px solid var(--edge);

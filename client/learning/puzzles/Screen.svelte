@@ -79,10 +79,10 @@
   }
 
   /** Brings this text out from under the buttons. Scrolling is the last resort, because it cuts off the rule. */
-  export async function reveal(text: HTMLElement): Promise<void> {
+  export async function reveal(text: HTMLElement, isSteady = false): Promise<void> {
     const covered = text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
     if (covered <= 0) return;
-    if (maySqueeze && !isSqueezed) {
+    if (maySqueeze && !isSteady && !isSqueezed) {
       isSqueezed = true;
       await tick();
       return reveal(text);

@@ -13,6 +13,7 @@ import Comeback from './Comeback.svelte';
 import { highlight, newsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
+import Siege from './Siege.svelte';
 import StaleAccept from './StaleAccept.svelte';
 import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
@@ -78,7 +79,7 @@ const kit: Kit<Types> = {
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => INTERLUDES[repair as RepairId],
   discoveryOf: (repair) => DISCOVERIES[repair as RepairId],
-  impossible: () => import('../course/Siege.svelte'),
+  Impossible: Siege,
 };
 
 export default kit;
