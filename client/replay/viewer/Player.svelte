@@ -73,12 +73,14 @@
     font-size: var(--caption, var(--text-3));
   }
   /* On a phone held sideways, the caption goes beside the board. */
-  @media (max-height: 500px) and (min-width: 38rem) {
-    .player {
-      grid-template: 'picture helm' minmax(0, 1fr) / minmax(0, 1fr) 19rem;
-    }
-    .helm {
-      border-top: 0;
+  @media (max-height: 500px) {
+    @media not all and (max-width: 36rem) {
+      .player {
+        grid-template: 'picture helm' minmax(0, 1fr) / minmax(0, 1fr) 19rem;
+      }
+      .helm {
+        border-top: 0;
+      }
     }
   }
   @media print {

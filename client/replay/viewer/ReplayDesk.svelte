@@ -319,16 +319,18 @@
     }
   }
   /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
-  @media screen and (max-height: 500px) and (orientation: landscape) {
-    .desk {
-      grid-template:
-        'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr)
-        20rem;
-    }
-    .picture {
-      position: sticky;
-      top: 0;
-      height: max(19rem, var(--screen));
+  @media screen and (max-height: 500px) {
+    @media not all and (max-width: 36rem) {
+      .desk {
+        grid-template:
+          'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr)
+          20rem;
+      }
+      .picture {
+        position: sticky;
+        top: 0;
+        height: max(19rem, var(--screen));
+      }
     }
   }
   @media screen and (min-width: 62rem) {

@@ -1,4 +1,4 @@
-/** Dawn (SPEC.md, "The battle"): each army's last order counts. */
+/** Dawn (SPEC.md, "The attack"): each army's last order counts. */
 import type { Violation } from '../finding.ts';
 import type { Referee } from '../referee.ts';
 import { severityOf } from '../rules.ts';

@@ -493,7 +493,7 @@ describe('the export dialog', () => {
     await press('Export grades');
     await tick('Moodle');
     screen.getByText('Left out because they aren’t on the roster: Bob, Cy');
-    screen.getByText(/Set “Map from” and “Map to” to “ID number”.*“New grade item”/);
+    screen.getByText(/set both “Map from” and “Map to” to “ID number”.*“New grade item”/);
     await tick('Meeting 2');
     answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
     expect(await download()).toEqual([

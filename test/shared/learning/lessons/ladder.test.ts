@@ -54,7 +54,7 @@ describe('what a lesson says', () => {
     knows: /^- \*\*X knows v\*\*/m,
     told: /^- \*\*X was told v\*\*/m,
     duty: /^## Duty$/m,
-    battle: /^## The battle$/m,
+    battle: /^## The attack$/m,
     blame: /^## Blame$/m,
     choosable: /\*\*choosable\*\* is the set of values/,
   };
