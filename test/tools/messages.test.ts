@@ -16,6 +16,11 @@ import { puzzles as raftPuzzles } from '../../shared/protocols/raft/puzzles.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { tableOf } from '../../shared/engine/room/settings.ts';
 import { RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
+import { TRICKS } from '../../shared/engine/room/battle-set.ts';
+import { CHAPTERS, ITEMS } from '../../shared/learning/course/course.ts';
+import { COMMIT_DEFINITIONS, DEFINITIONS } from '../../shared/learning/lessons/lesson.ts';
+import { FEATS } from '../../shared/protocols/paxos/account/feats.ts';
+import { DEEDS } from '../../shared/protocols/paxos/march/deeds.ts';
 import type { OwnRefusal } from '../../client/platform/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
 import { unionMembers } from '../support/union-members.ts';
@@ -162,8 +167,41 @@ const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(ou
   },
 );
 
+const COMMIT = 'shared/protocols/two-phase-commit';
+const GOALS = [...unionMembers('shared/learning/lessons/lesson.ts', 'Goal', 'kind'), 'budget'];
+const PLAN_FAULTS = unionMembers('shared/class/plan-file.ts', 'PlanFault', 'code');
+const COMMIT_LETTERS = unionMembers(`${COMMIT}/letters.ts`, 'LetterKind');
+const COMMIT_OUTCOMES = unionMembers(`${COMMIT}/referee.ts`, 'Outcome');
+
+/** The ids that can stand for the star in each key. */
+const IDS: Readonly<Record<string, readonly string[]>> = {
+  'course_chapter_*': CHAPTERS.map(({ id }) => id),
+  'course_item_*': ITEMS.flatMap(({ kind, id }) => (kind === 'lesson' || kind === 'puzzle' ? [] : id)),
+  'def_*': [...DEFINITIONS, ...COMMIT_DEFINITIONS].flatMap((id) => [id, `${id}_means`]),
+  'lesson_goal_*': GOALS,
+  'goal_*_missed': GOALS,
+  'plan_fault_*': PLAN_FAULTS.filter((code) => !REFUSALS.includes(code)),
+  'trick_*': TRICKS.flatMap((trick) => [trick, `${trick}_words`]),
+  'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'Blow'),
+  'feat_*': FEATS,
+  'dawn_battle_*': ['astray', 'unknown', 'unheard', 'unused', 'most', 'unproven'],
+  'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'Deed', 'type'),
+  'march_deed_*': DEEDS,
+  'tpc_means_*': COMMIT_LETTERS,
+  'tpc_hint_*': COMMIT_LETTERS,
+  'tpc_state_*': unionMembers(`${COMMIT}/letters.ts`, 'NotebookState'),
+  'tpc_outcome_*': COMMIT_OUTCOMES,
+  'tpc_headline_*': COMMIT_OUTCOMES,
+  'tpc_prompt_*': unionMembers('client/protocols/two-phase-commit/desk/turn.ts', 'Task'),
+  'tpc_dawn_credit_*': unionMembers(`${COMMIT}/account.ts`, 'Deed', 'type'),
+  'tpc_question_ask_*': unionMembers(`${COMMIT}/questions/question.ts`, 'Prompt', 'form'),
+  'tpc_question_why_*': unionMembers(`${COMMIT}/questions/question.ts`, 'Reason', 'code'),
+  'tpc_question_belief_*': unionMembers(`${COMMIT}/concepts.ts`, 'Misconception'),
+};
+
 /** Messages that code reaches by an id. */
 const FAMILIES: readonly string[] = [
+  ...Object.entries(IDS).flatMap(([key, ids]) => ids.map((id) => key.replace('*', underscored(id)))),
   ...[
     ...Object.entries(RAFT_FAULTS).flatMap(([kind, [rule, clause]]) => [
       `fault_${kind}`,

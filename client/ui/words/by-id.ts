@@ -5,8 +5,14 @@ import { listed } from './text.ts';
 
 type Params = Readonly<Record<string, string | number>>;
 
-/** A key has underscores where its id has hyphens. Undefined if there is no such message. */
-export function messageFor(name: string, params: Params = {}): string | undefined {
+type KeyOf<Name> = Name extends `${infer Head}-${infer Tail}` ? `${Head}_${KeyOf<Tail>}` : Name;
+
+/** A key has underscores where its id has hyphens. The result may be undefined unless every id of the type has a message. */
+export function messageFor<Name extends string>(
+  name: Name,
+  params?: object,
+): KeyOf<Name> extends keyof typeof m ? string : string | undefined;
+export function messageFor(name: string, params: object = {}): string | undefined {
   const key = name.replaceAll('-', '_');
   return key in m ? m[key as 'title'](params) : undefined;
 }

@@ -3,10 +3,10 @@ import type { Reached } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal, Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { saidIn } from './lesson-texts.ts';
-import { goalWords } from './lessons.ts';
+import { factsOfGoal, goalWords } from './lessons.ts';
 import type { Headline } from './protocol-words.ts';
 import { capitalised } from './text.ts';
-import { ruleWords } from './by-id.ts';
+import { messageFor } from './by-id.ts';
 
 interface Played {
   readonly lesson: Pick<Lesson, 'headline'>;
@@ -37,37 +37,6 @@ function failureWords(missed: readonly Goal['kind'][]): string | null {
 /** Names a goal, or says how it was missed if the player made a move to judge. */
 export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
   if (reached !== false || !acted) return capitalised(goalWords(goal));
-  switch (goal.kind) {
-    case 'chosen':
-      return m.goal_chosen_missed({ value: goal.value });
-    case 'break':
-      return m.goal_break_missed({ name: ruleWords(goal.rule) });
-    case 'delay': {
-      const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
-      if (budget === undefined) return m.goal_delay_missed({ seconds });
-      return m.goal_budget_missed({ seconds, budget });
-    }
-    case 'consensus':
-      return m.goal_consensus_missed();
-    case 'committed':
-      return m.tpc_goal_committed_missed();
-    case 'blocked':
-      return m.tpc_goal_blocked_missed();
-    case 'unbroken':
-      return m.tpc_goal_unbroken_missed();
-    case 'undecided':
-      return m.goal_undecided_missed();
-    case 'broken':
-      return m.goal_broken_missed();
-    case 'victory':
-      return m.goal_victory_missed();
-    case 'clean':
-      return m.goal_clean_missed();
-    case 'decide':
-      return m.goal_decide_missed();
-    case 'answer':
-      return m.goal_answer_missed();
-    case 'know':
-      return m.goal_know_missed();
-  }
+  const facts = factsOfGoal(goal);
+  return messageFor(`goal_${facts.kind}_missed`, facts);
 }

@@ -7,7 +7,7 @@ import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-mov
 import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Reader, Story } from '../../../replay/viewer/story.ts';
-import { ruleWords } from '../../../ui/words/by-id.ts';
+import { messageFor, ruleWords } from '../../../ui/words/by-id.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 import { mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
@@ -57,14 +57,7 @@ function strikeWords({ strike }: Dawn, { who }: Telling): string {
   if (strike === null) return '';
   const { blow, n, officer, general, seq } = strike;
   const about = { n, officer: who(officer, seq), general: general === null ? '' : who(general, seq) };
-  return {
-    late: m.strike_late,
-    'copied-promise': m.strike_copied_promise,
-    'copied-proposal': m.strike_copied_proposal,
-    'lost-prepare': m.strike_lost_prepare,
-    'lost-acceptance': m.strike_lost_acceptance,
-    raid: general === null ? m.strike_raid : m.strike_raid_both,
-  }[blow](about);
+  return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
 function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string {
@@ -172,15 +165,4 @@ export function answerWords(whatIf: WhatIf): string {
   return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);
 }
 
-export const featWords = ({ type, n, value }: Feat): string =>
-  ({
-    weighed: m.feat_weighed,
-    refused: m.feat_refused,
-    reported: m.feat_reported,
-    adopted: m.feat_adopted,
-    replaced: m.feat_replaced,
-    won: m.feat_won,
-    accepted: m.feat_accepted,
-    promised: m.feat_promised,
-    asked: m.feat_asked,
-  })[type]({ n, value });
+export const featWords = (feat: Feat): string => messageFor(`feat_${feat.type}`, feat);

@@ -2,12 +2,12 @@
 import { acceptorOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Deed } from '../../../../shared/protocols/paxos/account/credits.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Fact, type Reader, type Story } from '../../../replay/viewer/story.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { generalsWords, pairSign } from '../words/letters.ts';
@@ -58,7 +58,7 @@ export function storyOf(account: Account, reader: Reader): Story {
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
     battle: isFought ? battleOf(account, won && !account.isParted) : null,
-    credits: telling.credits(account.deeds, deedWords),
+    credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),
     facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
     upset: ending === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
@@ -145,14 +145,7 @@ function causeWords(telling: Telling, isFought: boolean): readonly string[] {
       return [victoryWords(value, telling), ...cause];
     default: {
       if (isParted) return [...attacks, ...cause];
-      const battle = {
-        astray: m.dawn_battle_astray,
-        unknown: m.dawn_battle_unknown,
-        unheard: m.dawn_battle_unheard,
-        unused: m.dawn_battle_unused,
-        most: m.dawn_battle_most,
-        unproven: m.dawn_battle_unproven,
-      }[ending]({ value });
+      const battle = messageFor(`dawn_battle_${ending}`, { value });
       // Without the record, only the verdict's facts can explain the result.
       return [battle, ...(cause.length > 0 ? [...cause, ...attacks] : shortfalls(telling).slice(0, 2))];
     }
@@ -319,28 +312,5 @@ function insightWords(insight: Insight, cast: NamedCast): string {
       return insight.by.length === 0 ? m.insight_no_answers() : m.insight_answers({ generals: generals(insight.by) });
     case 'general':
       return m.insight_general();
-  }
-}
-
-function deedWords(deed: Deed): string {
-  switch (deed.type) {
-    case 'promised':
-      return m.dawn_credit_promised();
-    case 'reported':
-      return m.dawn_credit_reported(deed);
-    case 'proposed':
-      return m.dawn_credit_proposed(deed);
-    case 'adopted':
-      return m.dawn_credit_adopted(deed);
-    case 'gave-up':
-      return m.dawn_credit_gave_up(deed);
-    case 'accepted':
-      return m.dawn_credit_accepted();
-    case 'vouched':
-      return m.dawn_credit_vouched();
-    case 'proved':
-      return m.dawn_credit_proved();
-    case 'announced':
-      return m.dawn_credit_announced();
   }
 }

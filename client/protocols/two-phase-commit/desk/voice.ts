@@ -3,6 +3,7 @@ import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Letter, NotebookState, SentKind } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { silent, type Task } from './turn.ts';
@@ -14,21 +15,8 @@ export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): st
   return header.ready === false ? m.tpc_prompt_vote_unready() : m.tpc_prompt_vote_ready();
 }
 
-export function movePrompt(view: PlayerView, task: Task): string {
-  switch (task) {
-    case 'prepare':
-      return m.tpc_prompt_prepare();
-    case 'decide':
-      return m.tpc_prompt_decide();
-    case 'tell':
-      return view.duty.decision === null ? m.tpc_prompt_decide() : m.tpc_prompt_tell();
-    case 'obey':
-      return m.tpc_prompt_obey();
-    case 'time-out':
-      return m.tpc_prompt_time_out();
-    case 'wait':
-      return m.tpc_prompt_wait();
-  }
+export function movePrompt({ duty }: PlayerView, task: Task): string {
+  return task === 'tell' && duty.decision === null ? m.tpc_prompt_decide() : messageFor(`tpc_prompt_${task}`);
 }
 
 export function waitPrompt({ seat, duty, sent }: PlayerView): string {

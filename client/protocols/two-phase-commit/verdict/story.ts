@@ -1,13 +1,14 @@
 /** Puts the account of a game of two-phase commit into words. Each call reads the current language, so callers redraw. */
 import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
-import type { Account, Deed, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
+import type { Account, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Beat, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
@@ -17,28 +18,12 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
     .filter((seat) => isAcceptor(seat) && account.decided[seat]?.value === decision)
     .map((seat) => ({ seat, seq: account.decided[seat]?.seq ?? Infinity }));
 
-const HEADLINES = {
-  committed: m.tpc_headline_committed,
-  aborted: m.tpc_headline_aborted,
-  blocked: m.tpc_headline_blocked,
-  undecided: m.tpc_headline_undecided,
-  broken: m.tpc_headline_broken,
-} as const;
-
-const DEEDS: Readonly<Record<Deed['type'], () => string>> = {
-  yes: m.tpc_dawn_credit_yes,
-  veto: m.tpc_dawn_credit_veto,
-  commit: m.tpc_dawn_credit_commit,
-  abort: m.tpc_dawn_credit_abort,
-  relayed: m.tpc_dawn_credit_relayed,
-};
-
 /** The armies succeed whenever they all decide alike, even to go home. */
 export function storyOf(account: Account, reader: Reader): Story {
   const { outcome, won, decided } = account;
   const voice = voiceOf<Letter>(account, reader, ({ kind }) => kind);
   const isPartial = won && !account.stars.together;
-  const words = isPartial ? m.tpc_dawn_head_most() : HEADLINES[outcome]();
+  const words = isPartial ? m.tpc_dawn_head_most() : messageFor(`tpc_headline_${outcome}`);
   const waiting = generalsWho(account, undefined);
   const lines = seatsIn(account).map((seat) => {
     const own = decided[seat];
@@ -56,7 +41,7 @@ export function storyOf(account: Account, reader: Reader): Story {
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, voice) })),
     charge: chargeWords(account, voice),
     battle: battleOf(account),
-    credits: voice.credits(account.deeds, ({ type }) => DEEDS[type]()),
+    credits: voice.credits(account.deeds, ({ type }) => messageFor(`tpc_dawn_credit_${type}`)),
     facts: [{ label: m.tpc_decisions(), lines }],
     insight: reader.seat ? insightWords(account, reader.seat) : null,
     upset: outcome === 'broken' ? 'broken' : null,

@@ -1,12 +1,13 @@
 /** Puts the account of a night into words. Each fort is told by Paxos's own story. Each call reads the current language. */
 import { armyOf } from '../../../../../shared/engine/game/seats.ts';
 import type { FortAccount, NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { DEEDS, type NightDeed } from '../../../../../shared/protocols/paxos/march/deeds.ts';
+import { DEEDS } from '../../../../../shared/protocols/paxos/march/deeds.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
 import { seatingAt, type Move } from '../../../../../shared/engine/replay/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Charge, Credit, Reader, Story } from '../../../../replay/viewer/story.ts';
 import { moverOf } from '../../../../replay/viewer/voice.ts';
+import { messageFor } from '../../../../ui/words/by-id.ts';
 import { storyOf as paxosStoryOf } from '../../judge/story.ts';
 import { tileOf, type Tile } from '../tiles.ts';
 import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
@@ -188,7 +189,7 @@ function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): re
       const phrases = DEEDS.flatMap((type) => {
         const deeds = (notable.length > 0 ? notable : own).filter((deed) => deed.type === type);
         const forts = voice.forts(deeds.flatMap(({ fort }) => fort ?? []));
-        return deeds.length === 0 ? [] : [deedWords(type, { forts, count: deeds.length })];
+        return deeds.length === 0 ? [] : [messageFor(`march_deed_${type}`, { forts, count: deeds.length })];
       });
       return {
         seat,
@@ -198,20 +199,4 @@ function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): re
       };
     })
     .sort((a, b) => Number(b.isOwn) - Number(a.isOwn));
-}
-
-function deedWords(type: NightDeed['type'], about: { readonly forts: string; readonly count: number }): string {
-  return {
-    betrayed: m.march_deed_betrayed,
-    delayed: m.march_deed_delayed,
-    unmasked: m.march_deed_unmasked,
-    citadel: m.march_deed_citadel,
-    took: m.march_deed_took,
-    rescued: m.march_deed_rescued,
-    led: m.march_deed_led,
-    saved: m.march_deed_saved,
-    voted: m.march_deed_voted,
-    refused: m.march_deed_refused,
-    served: m.march_deed_served,
-  }[type](about);
 }
