@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { configure } from '@testing-library/svelte';
 import { afterAll, afterEach, vi } from 'vitest';
+import { pseudocode } from '../../../client/platform/browser/pseudocode.svelte.ts';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import '../../../client/platform/i18n/preloaded.ts';
 import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
@@ -16,6 +17,7 @@ configure({ asyncUtilTimeout: PATIENCE_MS });
 // Reset the shared page before the file is imported. A `beforeAll` would be too late for messages in tables of cases.
 // A page holds its credentials in memory too.
 for (const { forget } of [roomCredentials, classCredentials]) for (const code of ['K7Q4MX', 'C22222']) forget(code);
+pseudocode.shown = false;
 localStorage.clear();
 sessionStorage.clear();
 progress.clear();
