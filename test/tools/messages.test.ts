@@ -180,7 +180,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'def_*': [...DEFINITIONS, ...COMMIT_DEFINITIONS].flatMap((id) => [id, `${id}_means`]),
   'lesson_goal_*': GOALS,
   'goal_*_missed': GOALS,
-  'plan_fault_*': PLAN_FAULTS.filter((code) => !REFUSALS.includes(code)),
+  'plan_fault_*': PLAN_FAULTS.filter((code) => !['no-rooms', 'no-battles', 'other-puzzle'].includes(code)),
   'trick_*': TRICKS.flatMap((trick) => [trick, `${trick}_words`]),
   'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'Blow'),
   'feat_*': FEATS,

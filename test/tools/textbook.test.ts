@@ -21,7 +21,7 @@ test.each(['[genral]', '[general', '[a|b|c]', '[a [general]|b]'])('refuses the m
 
 /** Messages that keep the story's words: they are about the story, or they span two vocabularies or protocols. */
 const ABOUT_THE_STORY =
-  /^(title$|page_title$|map_label$|term_|glossary_|compare_|terms_(?!phase_)|(tpc_)?(slide|notes)_(problem|roles|purpose|ticket|end)_|tpc_wall_(officer|general|notebook|raid|attack|home)$|raft_wall_general$|course_item_replicated_log$|fort_unheard$|replicas_|log_|flaw_(wrong_way|reply_unfit)$)/;
+  /^(title$|page_title$|map_label$|term_|glossary_|def_(coordinator|participant)|compare_|terms_(?!phase_)|(tpc_)?(slide|notes)_(problem|roles|purpose|ticket|end)_|tpc_wall_(officer|general|notebook|raid|attack|home)$|raft_wall_general$|course_item_replicated_log$|fort_unheard$|replicas_|log_|flaw_(wrong_way|reply_unfit)$)/;
 
 const STORY = {
   en: /\b(generals?|officers?|letters?|messengers?|notebooks?|red army|armies|valleys?|attack(s|ed|ing)|attack (at|time|alone|together)|captured?|raid(s|ed)?|rain|dawn)\b/i,

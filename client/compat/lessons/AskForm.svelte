@@ -4,35 +4,26 @@
   import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SeatName from '../../ui/parts/SeatName.svelte';
-  import { askWords } from './script-words.ts';
+  import { answerWords, askWords } from './script-words.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
   let { ask, armies, onanswer }: { ask: Ask; armies: number; onanswer: (answer: Answer) => void } = $props();
 
   let known = $state.raw<readonly Seat[]>([]);
 
-  const answers = $derived<readonly (readonly [words: string, answer: Answer])[]>([
-    ...(ask === 'known' ? [] : ([[m.class_yes(), true] as const, [m.class_no(), false] as const] as const)),
+  const answers = $derived([
+    ...(ask === 'known' ? [] : [true, false]),
     // No "cannot tell" here: players know what they themselves know, and that a last letter is never confirmed.
-    ...(ask === 'you-know' || ask === 'sure' ? [] : ([[m.question_unknown(), null]] as const)),
+    ...(ask === 'you-know' || ask === 'sure' ? [] : [null]),
   ]);
-
-  function tick(seat: Seat, knows: boolean): void {
-    const others = known.filter((one) => one !== seat);
-    known = knows ? [...others, seat] : others;
-  }
 </script>
 
 <div class="stack-2" role="group" aria-label={askWords(ask)}>
   {#if ask === 'known'}
-    <div class="seats">
+    <div class="wrap-0-3">
       {#each seatsOf(armies) as seat (seat)}
         <label class="option">
-          <input
-            type="checkbox"
-            checked={known.includes(seat)}
-            onchange={({ currentTarget }) => tick(seat, currentTarget.checked)}
-          /><SeatName who={seat} />
+          <input class="small-tick-box" type="checkbox" value={seat} bind:group={known} /><SeatName who={seat} />
         </label>
       {/each}
     </div>
@@ -40,19 +31,7 @@
       {known.length === 0 ? m.class_nobody() : m.lesson_ask_send()}
     </button>
   {/if}
-  {#each answers as [words, answer] (words)}
-    <button class="button capital" type="button" onclick={() => onanswer(answer)}>{words}</button>
+  {#each answers as answer (answer)}
+    <button class="button capital" type="button" onclick={() => onanswer(answer)}>{answerWords(answer)}</button>
   {/each}
 </div>
-
-<style>
-  .seats {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--s-4);
-  }
-  input {
-    width: 1.25rem;
-    height: 1.25rem;
-  }
-</style>

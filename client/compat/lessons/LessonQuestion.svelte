@@ -6,16 +6,17 @@
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import AskSheet from '../../ui/parts/AskSheet.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
-  import { isRight, hasCome, type Answer } from '../../../shared/compat/lessons/questions.ts';
+  import { isRight, hasCome, keyOf, type Answer } from '../../../shared/compat/lessons/questions.ts';
   import { answers, type Answered } from './answers.ts';
-  import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
   import { isAlone, lessonAt } from '../../game/model/room-view.ts';
-  import { askWords } from './script-words.ts';
+  import { askWords, gradeWords } from './script-words.ts';
   import type { PlayerGame } from '../../protocols/paxos/player-game.ts';
   import { positionOf } from '../../../shared/protocols/paxos/questions/knowledge.ts';
   import { pictureOfPosition } from '../../protocols/paxos/questions/picture.ts';
+  import { reasonWords } from '../../protocols/paxos/questions/words.ts';
   import PositionBoard from '../../learning/questions/PositionBoard.svelte';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
@@ -70,6 +71,7 @@
     stopped = -1;
   }
 
+  /** The grade uses only the letters that this player has read. */
   function answer(given: Answer): void {
     if (question === null || game === null) return;
     const right = isRight(game.view, question.ask, given);
@@ -92,8 +94,18 @@
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />
         {/if}
         <!-- Screen readers announce a status only if its element exists before its text appears. -->
-        <div class="no-gap" role="status">
-          {#if graded !== null}<AnswerGrade view={game.view} answered={graded} />{/if}
+        <div class="no-gap stack-1" role="status">
+          {#if graded !== null}
+            {@const key = keyOf(game.view, graded.ask)}
+            <p class="row-2 heading-4">
+              <span class="row-2" class:fault-text={!graded.right}>
+                <Icon name={graded.right ? 'check' : 'warn'} />
+              </span>
+              {gradeWords(graded, key.answer)}
+            </p>
+            <p>{reasonWords(key.reason, view.armies)}</p>
+            {#if graded.ask === 'known'}<p>{m.lesson_why_known()}</p>{/if}
+          {/if}
         </div>
         {#if graded !== null}
           <button class="button primary" onclick={() => (graded = null)}>{m.lesson_ask_go_on()}</button>

@@ -1,28 +1,36 @@
 /** A version-1 lesson's questions and scripted moves, in the reader's language. */
-import type { LetterMatch } from '../../../shared/engine/game/network.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { Ask } from '../../../shared/compat/lessons/format.ts';
+import type { Answer } from '../../../shared/compat/lessons/questions.ts';
 import type { LetterKind } from '../../../shared/protocols/paxos/letters.ts';
 import type { NotebookChange } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { Answered, CueAction } from '../../../shared/compat/lessons/script.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../ui/words/seats.ts';
-import { listed } from '../../ui/words/text.ts';
+import { capitalised, listed } from '../../ui/words/text.ts';
 import { kindWords } from '../../protocols/paxos/words/letters.ts';
 
-export function askWords(ask: Ask): string {
-  switch (ask) {
-    case 'chosen':
-      return m.class_ask_chosen();
-    case 'open':
-      return m.question_ask_is_open();
-    case 'known':
-      return m.class_ask_known();
-    case 'you-know':
-      return m.lesson_ask_you_know();
-    case 'sure':
-      return m.lesson_ask_sure();
-  }
+const QUESTIONS = {
+  chosen: m.class_ask_chosen,
+  open: m.question_ask_is_open,
+  known: m.class_ask_known,
+  'you-know': m.lesson_ask_you_know,
+  sure: m.lesson_ask_sure,
+};
+
+export const askWords = (ask: Ask): string => QUESTIONS[ask]();
+
+export function answerWords(answer: Answer): string {
+  if (answer === null) return m.question_unknown();
+  if (typeof answer === 'boolean') return answer ? m.class_yes() : m.class_no();
+  return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
+}
+
+/** `key` is the right answer. To the question of who knows, it says whether the player does. */
+export function gradeWords({ ask, right }: { ask: Ask; right: boolean }, key: Answer): string {
+  if (right) return m.question_right();
+  if (ask === 'known') return key === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();
+  return m.question_wrong({ answer: capitalised(answerWords(key)) });
 }
 
 export function cueActionWords(action: CueAction): string {
@@ -40,13 +48,7 @@ export function cueActionWords(action: CueAction): string {
     case 'write':
       return m.lesson_do_write({ entry: entryWords(action.entry) });
     case 'answer': {
-      // The letter is always addressed to this player, so the recipient is omitted.
-      const { from, kind, n } = action.letter;
-      const letter = letterOf({
-        ...(from === undefined ? {} : { from }),
-        ...(kind === undefined ? {} : { kind }),
-        ...(n === undefined ? {} : { n }),
-      });
+      const letter = letterOf(action.letter);
       if (action.reply !== null) return m.lesson_do_answer({ letter, reply: kindWords(action.reply.kind) });
       const entry = entryWords(action.entry);
       return entry === '' ? m.lesson_do_ignore({ letter }) : m.lesson_do_note({ letter, entry });
@@ -54,17 +56,14 @@ export function cueActionWords(action: CueAction): string {
   }
 }
 
-function letterOf({ from, to, kind, n }: Omit<LetterMatch, 'nth'> | Answered): string {
+/** The letter is always addressed to this player, so the recipient is omitted. */
+function letterOf({ from, kind, n }: Answered): string {
   const number = n === undefined ? m.lesson_letter() : m.lesson_letter_number({ n });
   const letter =
     kind === undefined
       ? number
-      : m.lesson_letter_kind({ kind: [kindWords(kind as LetterKind), n].filter(isSaid).join(' ') });
-  if (from !== undefined && to !== undefined) {
-    return m.lesson_letter_way({ letter, from: seatLabel(from), to: seatLabel(to) });
-  }
-  if (from !== undefined) return m.lesson_letter_from({ letter, from: seatLabel(from) });
-  return to === undefined ? letter : m.lesson_letter_to({ letter, to: seatLabel(to) });
+      : m.lesson_letter_kind({ kind: [kindWords(kind as LetterKind), n ?? []].flat().join(' ') });
+  return from === undefined ? letter : m.lesson_letter_from({ letter, from: seatLabel(from) });
 }
 
 function entryWords({ promised, accepted }: NotebookChange): string {
@@ -80,8 +79,6 @@ function entryWords({ promised, accepted }: NotebookChange): string {
   ];
   return parts.join(m.list_comma());
 }
-
-const isSaid = (part: string | number | undefined): boolean => part !== undefined;
 
 function seatsWords(seats: readonly Seat[]): string {
   if (seats.length > 1 && seats.every(isAcceptor)) {

@@ -3,7 +3,7 @@ import type { PlayerCommand } from '../../../shared/protocols/paxos/play/command
 import type { ScriptView } from '../../../shared/compat/lessons/script.ts';
 import { matches } from '../../../shared/engine/game/network.ts';
 import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
-import { samePair, type Letter, type Pair, type Request } from '../../../shared/protocols/paxos/letters.ts';
+import { samePair, voteIn, type Pair, type Request } from '../../../shared/protocols/paxos/letters.ts';
 import type { PartView } from '../../../shared/engine/room/hosting.ts';
 import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { hintsOn } from '../../../shared/protocols/paxos/play/help.ts';
@@ -63,9 +63,7 @@ export function actOf(given: PartView | null, view: PlayerView): PlayerCommand |
 
 /** Ids of the letters that report exactly this pair. */
 function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
-  const says = (letter: Letter): boolean =>
-    letter.kind === 'accepted' ? samePair(letter, pair) : letter.kind === 'promise' && samePair(letter.accepted, pair);
-  return [...received.values()].flatMap(({ letter }) => (says(letter) ? [letter.id] : []));
+  return [...received.values()].flatMap(({ letter }) => (samePair(voteIn(letter), pair) ? [letter.id] : []));
 }
 
 /** True if an officer may only follow the part: cues remain, or the part says to rest afterwards. */

@@ -13,7 +13,7 @@
   <ul class="credits stack-1" aria-label={m.dawn_credits()}>
     {#each credits as { seat, who, words, isOwn }, i (i)}
       <li class="row-2">
-        <Badge {seat} />
+        <Badge {seat} size="1.75rem" />
         <p class="breaks small">
           {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
           {:else}<b>{cast.sentence(who)}</b> {m.dawn_sentence({ words })}{/if}
@@ -24,10 +24,6 @@
 {/if}
 
 <style>
-  .credits :global(.badge) {
-    width: 1.75rem;
-    height: 1.75rem;
-  }
   p {
     line-height: 1.2;
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { untrack } from 'svelte';
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
@@ -7,14 +7,14 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayOf, type Standing } from '../../replay/viewer/replay-part.ts';
   import type { Story } from '../../replay/viewer/story.ts';
   import type { OwnBoard } from './GameEnding.svelte';
-  import { FilmClock } from './film-clock.svelte.ts';
   import FilmFrame from './FilmFrame.svelte';
-  import { frameAt, heldFrame } from './timeline.ts';
+  import { frameAt, heldFrame, TICK_MS } from './timeline.ts';
 
   /**
    * Plays a finished game's dawn: the fog lifts, its turning points play, and the armies charge. It fills its container,
@@ -34,20 +34,19 @@
     /** The class is about to be asked for this seat's move. The referee's marks are left out, and so is an officer's count of replies. */
     secret?: Seat | null;
     onend?: () => void;
-    /** A control at the end of the top bar. */
-    children?: Snippet;
   }
-  let { setting, index, story, since = 0, board, held, secret = null, onend, children }: Props = $props();
+  let { setting, index, story, since = 0, board, held, secret = null, onend }: Props = $props();
 
   const cast = castHere();
-  const clock = new FilmClock(untrack(() => since));
-  const { elapsed } = $derived(clock);
+  let began = performance.now() - untrack(() => since);
+  const clock = new Ticking(() => performance.now() - began, TICK_MS);
+  const elapsed = $derived(clock.now);
   let waited = $state(0);
   $effect(() => {
     if (index === undefined) waited = elapsed;
   });
   $effect.pre(() => {
-    if (held !== undefined) clock.restart();
+    if (held !== undefined) [began, clock.now] = [performance.now(), 0];
   });
 
   const frame = $derived.by(() => {
@@ -90,7 +89,7 @@
   }
 </script>
 
-<FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} control={children}>
+<FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} {onend}>
   {#if board}{@render board(seq, battle, scene === 'charge')}{:else}
     <GameBoard
       {setting}
@@ -106,7 +105,7 @@
   {#snippet caption()}
     {#if beat}
       <span class="faces">
-        {#each new Set(beat.seats) as seat (seat)}<Badge {seat} />{/each}
+        {#each new Set(beat.seats) as seat (seat)}<Badge {seat} size="2.25rem" />{/each}
       </span>
     {/if}
     <span class="breaks">{words}</span>
@@ -118,9 +117,5 @@
     display: flex;
     justify-content: center;
     gap: var(--s-2);
-  }
-  .faces :global(.badge) {
-    width: 2.25rem;
-    height: 2.25rem;
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
+  import { keyOf } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -13,28 +14,44 @@
     tone?: string | undefined;
     /** The caption is changing faster than a screen reader speaks. */
     hurried?: boolean;
-    /** At the end of the bar. */
-    control?: Snippet | undefined;
+    /** Set on a player's own screen, where the film covers the page until it ends or is skipped. */
+    onend?: (() => void) | undefined;
     caption: Snippet;
     children: Snippet;
   }
-  let { steps, step, tone, hurried = false, control, caption, children }: Props = $props();
+  let { steps, step, tone, hurried = false, onend, caption, children }: Props = $props();
+
+  let frame: HTMLElement;
+  // The film has the focus, and not its button, so that a key meant for the desk doesn't skip it.
+  onMount(() => onend && frame.focus({ preventScroll: true }));
+
+  /** A control behind the film must not have the focus unseen. */
+  function reveal({ target }: FocusEvent): void {
+    if (target instanceof Node && !frame.contains(target) && !target.contains(frame)) onend?.();
+  }
 </script>
 
-<section class="film" aria-label={m.dawn_film()}>
+<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && onend?.()} onfocusin={reveal} />
+
+<section
+  class={['film no-outline', onend && 'cover screen-only']}
+  aria-label={m.dawn_film()}
+  tabindex="-1"
+  bind:this={frame}
+>
   <div class="bar">
     <p class="row-2 heading-4"><Icon name="dawn" />{m.dawn_film()}</p>
     <span class="pips" aria-hidden="true">
       {#each { length: steps }, i (i)}<i class:lit={i <= step}></i>{/each}
     </span>
-    {@render control?.()}
+    {#if onend}<button class="button plain" onclick={onend}>{m.puzzle_film_skip()}</button>{/if}
   </div>
   <div class="stage">
     {@render children()}
     {#if step < 0}<div class="fog" aria-hidden="true"><i></i><i></i></div>{/if}
   </div>
   <div class={['caption', tone]} aria-live={hurried ? 'off' : 'polite'}>
-    {#key step}<p>{@render caption()}</p>{/key}
+    {#key step}<p class="stack-1">{@render caption()}</p>{/key}
   </div>
 </section>
 
@@ -44,6 +61,16 @@
     grid-template: 'bar' auto 'stage' minmax(0, 1fr) 'caption' auto / minmax(0, 1fr);
     height: 100%;
     background: var(--paper);
+  }
+  /* On a wide screen, the night fills both sides. */
+  .cover {
+    position: fixed;
+    z-index: 10;
+    inset: 0;
+    padding-inline: max(0px, 50% - 32rem);
+    background:
+      linear-gradient(var(--paper), var(--paper)) content-box,
+      var(--valley-deep);
   }
   .bar {
     display: flex;
@@ -124,8 +151,6 @@
     text-align: center;
   }
   .caption p {
-    display: grid;
-    gap: var(--s-1);
     animation: rise var(--t-seal) var(--ease);
   }
   .chosen {

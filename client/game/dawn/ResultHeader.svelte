@@ -1,10 +1,9 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
 
-  let { headline, children }: { headline: Headline; children?: Snippet } = $props();
+  let { headline }: { headline: Headline } = $props();
 
   const { words, lang, won, tone, idea } = $derived(headline);
 </script>
@@ -24,7 +23,6 @@
         <Icon name={tone === 'flawed' ? 'warn' : won ? 'check' : 'close'} />
       </span>{/if}
     <h2 class="heading-5 breaks" {lang}>{words}</h2>
-    {@render children?.()}
   </header>
   {@render taught()}
 {/if}

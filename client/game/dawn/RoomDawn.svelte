@@ -24,7 +24,6 @@
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import DawnFilm from './DawnFilm.svelte';
-  import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
   import { asRed, type Story } from '../../replay/viewer/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
@@ -149,20 +148,8 @@
 
 {#if filming}
   {@const onend = () => void showResult()}
-  <FullScreenDawn {onend}>
-    {#snippet film(skip: Snippet)}
-      {#if road}<road.Film story={told} {since} {onend} children={skip} />
-      {:else}<DawnFilm
-          setting={header}
-          {index}
-          story={told}
-          board={finished ? board : undefined}
-          {since}
-          {onend}
-          children={skip}
-        />{/if}
-    {/snippet}
-  </FullScreenDawn>
+  {#if road}<road.Film story={told} {since} {onend} />
+  {:else}<DawnFilm setting={header} {index} story={told} board={finished ? board : undefined} {since} {onend} />{/if}
 {/if}
 <!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
 <div hidden={filming}>

@@ -14,7 +14,7 @@
 
 <ul class:perfect={count === all.length} aria-label={m.dawn_stars({ count, most: all.length })}>
   {#each all as { earned, label, miss }, i (i)}
-    <li>
+    <li class="row-2">
       <Star {earned} order={i} />
       <p class="breaks">
         {#if earned}<b>{label}</b>{:else}<span class="muted">{cast.sentence(miss)}</span>{/if}
@@ -32,9 +32,6 @@
     overflow-x: clip;
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
     line-height: 1.25;
   }
   b {

@@ -4,6 +4,9 @@ import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
 
+/** How often a film reads its clock. */
+export const TICK_MS = 50;
+
 export type Frame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
   | { readonly scene: 'beat'; readonly beat: number };

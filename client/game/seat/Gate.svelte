@@ -17,7 +17,7 @@
   const oldest = $derived(letters.find(({ look }) => look === 'old'));
   const places = new Places(
     () => letters.filter((one) => one.look === 'blank' || (one.onpress && (one.look !== 'old' || one === oldest))),
-    () => shown,
+    shown,
   );
   const piled = $derived(letters.filter((one) => one.look !== 'blank' && !places.items.includes(one)).length);
   const used = $derived(places.items.findLastIndex(Boolean) + 1);

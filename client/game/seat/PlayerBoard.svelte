@@ -25,17 +25,17 @@
   import type { Words } from '../../ui/words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
   import { BRIEFING_MS } from './Briefing.svelte';
-  import Countdown from './Countdown.svelte';
   import type { DeskProps } from './desk-props.ts';
   import type { Drawer } from './Drawers.svelte';
   import History from './History.svelte';
   import type { Inbox } from './inbox.svelte.ts';
-  import LessonStory from './LessonStory.svelte';
   import OwnNotes from './OwnNotes.svelte';
   import SeatScreen from './SeatScreen.svelte';
   import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
   import { comingHome } from './walkers.ts';
+  import { lessonChapterTitle } from '../../ui/words/course.ts';
+  import { aimWords } from '../../ui/words/lessons.ts';
   import { nightBriefing } from '../../ui/words/nights.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
@@ -105,11 +105,10 @@
   const { play, past = null, lesson = null, room = null, retry } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
 
-  /** Only a night of a campaign has a briefing, which goes with time. */
-  const night = untrack(() => past === null && !retry && play.header.campaign !== undefined)
-    ? new Ticking(() => desk.now())
-    : null;
-  const isBriefing = $derived(night !== null && night.now < BRIEFING_MS && play.view.sent.length === 0);
+  const clock = new Ticking(() => desk.now());
+  /** Only a night of a campaign has a briefing, which goes with time. Its bar has the countdown to dawn. */
+  const isNight = untrack(() => past === null && !retry && play.header.campaign !== undefined);
+  const isBriefing = $derived(isNight && clock.now < BRIEFING_MS && play.view.sent.length === 0);
 
   const arrivals = $derived([...play.view.received.values()].reduce((sum, one) => sum + one.arrivals, 0));
   /** Older letters come from catching up with the log, in milliseconds of game time. */
@@ -228,7 +227,17 @@
   </div>
 {/snippet}
 {#snippet moves()}{@render more(() => void screen?.backToDesk())}{/snippet}
-{#snippet story()}{#if lesson !== null}<LessonStory {lesson} />{/if}{/snippet}
+{#snippet story()}
+  {#if lesson !== null}
+    {@const chapter = lessonChapterTitle(lesson.id)}
+    {#if chapter !== ''}<p class="eyebrow">{chapter}</p>{/if}
+    <h3 class="heading-4"><Said text={lesson.title} /></h3>
+    <ul class="stack-1">
+      {#each lesson.goals as goal, i (i)}<li class="item-line"><Icon name="attack" />{aimWords(goal)}</li>{/each}
+    </ul>
+    {#each lesson.before as paragraph, i (i)}<p class="large"><Said text={paragraph} /></p>{/each}
+  {/if}
+{/snippet}
 
 <SeatScreen
   {desk}
@@ -251,7 +260,7 @@
     {#if past === null}<Arrivals {play} {words} />{/if}
     {#if retry}{@render retry.top()}
     {:else if task !== null}
-      <p class="task small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
+      <p class="task row-2 small bold"><Icon name="attack" /><span class="hidden">{m.task_label()}</span> {task}</p>
     {/if}
   {/snippet}
   {#snippet line()}
@@ -275,10 +284,11 @@
     {:else}{prompt}{/if}
   {/snippet}
   {#snippet beside()}
-    {#if isLive && !retry && night === null && play.view.ends !== null}<Countdown
-        ends={play.view.ends}
-        now={desk.now}
-      />{/if}
+    {#if isLive && !retry && !isNight && play.view.ends !== null}
+      <span role="timer">
+        {m.room_seconds({ seconds: Math.max(0, Math.ceil((play.view.ends - clock.now) / 1000)) })}
+      </span>
+    {/if}
     {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
       <button class="button plain" type="button" onclick={() => hint(help)}>
         {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
@@ -294,15 +304,11 @@
     font-weight: 400;
   }
   .task {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
     padding: 2px var(--s-4);
     background: var(--sunk);
     line-height: 1.2;
   }
   .button {
     padding: 0 var(--s-2);
-    text-decoration: underline;
   }
 </style>

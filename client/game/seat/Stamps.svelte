@@ -32,8 +32,8 @@
 {#key layout}
   <div class={{ changed: isChanged, tight: offers.length > 2 }}>
     <Row {label} {step} bare>
-      {#each offers as { key, shortcut, ...stamp }, i (key)}
-        <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? (shortcut ?? `${i + 1}`) : undefined} />
+      {#each offers as { key, ...stamp }, i (key)}
+        <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? `${i + 1}` : undefined} />
       {/each}
     </Row>
   </div>

@@ -8,8 +8,6 @@ export interface Offer extends Face {
   readonly label?: string | undefined;
   readonly hinted?: boolean | undefined;
   readonly disabled?: boolean;
-  /** Its key on a laptop. By default, that is its place in the row. */
-  readonly shortcut?: string | undefined;
   /** `due` keeps the stamp solid in a row that lies ahead. */
   readonly class?: string;
   readonly onpress: () => void;

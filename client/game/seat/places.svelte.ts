@@ -16,17 +16,14 @@ export class Places<Item extends Keyed> {
   #keys: (string | null)[] = [];
   #rests = $state(0);
 
-  /**
-   * Create it during component initialisation. `placesFor` says how many places there may be for a number of items. Items
-   * wait in order for a free one, and a place that has been used is never taken away.
-   */
-  constructor(read: () => readonly Item[], placesFor: (count: number) => number) {
+  /** Create it during component initialisation. Items wait in order for one of the `most` places to be free. */
+  constructor(read: () => readonly Item[], most: number) {
     this.items = $derived.by(() => {
       void this.#rests;
       const all = read();
       const waiting = all.map(({ key }) => key).filter((key) => !this.#keys.includes(key));
       const kept = this.#keys.map((key) => key ?? waiting.shift() ?? null);
-      this.#keys = [...kept, ...waiting].slice(0, Math.max(kept.length, placesFor(all.length)));
+      this.#keys = [...kept, ...waiting].slice(0, most);
       return this.#keys.map((key) => all.find((item) => item.key === key) ?? null);
     });
     const vacated = $derived(this.items.flatMap((item, i) => (item === null ? (this.#keys[i] ?? []) : [])).join());

@@ -28,7 +28,7 @@
   <legend class="legend">{m.lobby_wishes()}</legend>
   <div class="fields wrap-2">
     {#each proposersOf(draft.settings.armies) as officer, i (officer)}
-      <label>
+      <label class="line-1">
         <Emblem army={armyOf(officer)} />
         <input
           aria-label={m.lobby_wish_of({ who: seatLabel(officer) })}
@@ -45,11 +45,6 @@
 </fieldset>
 
 <style>
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--s-1);
-  }
   input {
     width: 4.75rem;
     min-height: var(--touch);

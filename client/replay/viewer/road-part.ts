@@ -20,7 +20,7 @@ export interface RoadPart {
   /** The first fort where agreement broke, or else the one that the army is waiting for, or the last one once all have fallen. */
   fortToWatch(referee: Referee): number;
   /** Dawn's film and result. They are given the story that the protocol's `replay` tells. */
-  readonly Film: Component<{ story: Story; since: number; onend: () => void; children: Snippet }>;
+  readonly Film: Component<{ story: Story; since: number; onend: () => void }>;
   readonly Ending: Component<{
     story: Story;
     onopen?: ((fort: number) => void) | undefined;

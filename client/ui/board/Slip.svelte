@@ -24,12 +24,13 @@
   aria-label={m.board_letter_from({ who: sender ?? cast.label(from), letter: kind })}
 >
   <p class="sender" data-cuts>
-    {#if sender === undefined}<Badge seat={from} />{/if}<b
+    {#if sender === undefined}<Badge seat={from} size="calc(1.5rem + var(--grow))" />{/if}<b
+      class="one-line"
       class:capital={sender !== undefined || cast.player(from) === null}
     >
       {sender ?? cast.label(from)}
     </b>
-    <span class="kind muted">{kind}</span>
+    <span class="kind muted one-line">{kind}</span>
   </p>
   <p class="words">{words}</p>
   {@render children?.()}
@@ -55,19 +56,9 @@
     gap: var(--s-1);
     font-size: var(--text-1);
   }
-  .sender > :global(.badge) {
-    width: calc(1.5rem + var(--grow));
-    height: calc(1.5rem + var(--grow));
-  }
   .kind {
     flex: 0 1000 auto;
     margin-left: auto;
-  }
-  .sender b,
-  .kind {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .words {
     flex: 1;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MediaQuery } from 'svelte/reactivity';
+  import { prefersReducedMotion } from 'svelte/motion';
 
   /** What the viewer can see from their own camp: rain over the valley, a flood on their road, or a raid's fire. */
   let { kind }: { kind: 'rain' | 'flood' | 'fire' } = $props();
@@ -16,7 +16,6 @@
   };
 
   const uid = $props.id();
-  const moves = new MediaQuery('prefers-reduced-motion: no-preference');
 
   function flip({ style }: HTMLElement): () => void {
     let frame = 0;
@@ -25,7 +24,7 @@
   }
 </script>
 
-<div class={kind} aria-hidden="true" {@attach moves.current && flip}>
+<div class={kind} aria-hidden="true" {@attach !prefersReducedMotion.current && flip}>
   <svg>
     {#if kind === 'rain'}
       <pattern id={uid} width="90" height="90" patternUnits="userSpaceOnUse">

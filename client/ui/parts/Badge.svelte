@@ -3,13 +3,19 @@
   import { castHere } from './cast.ts';
 
   /** A general's shield or an officer's round seal, in the army's colour and with its emblem. A lone officer has a pen. */
-  let { seat }: { seat: Seat } = $props();
+  let { seat, size }: { seat: Seat; size?: string } = $props();
 
   const cast = castHere();
   const army = $derived(cast.army(seat));
 </script>
 
-<svg class="badge a{army}" aria-hidden="true" style:--emblem-ink="var(--army-{army}, var(--ink-2))">
+<svg
+  class="badge a{army}"
+  aria-hidden="true"
+  style:width={size}
+  style:height={size}
+  style:--emblem-ink="var(--army-{army}, var(--ink-2))"
+>
   <use href="#{isAcceptor(seat) ? 'shield' : 'seal'}" />
   <use class="face" href={army > 0 ? `#emblem-${army}` : '#i-write'} x="16%" y="13%" width="68%" height="68%" />
 </svg>

@@ -1,11 +1,11 @@
-/** A value that is read again four times a second, while the component that created it is mounted. */
+/** A value that is read again, by default four times a second, while the component that created it is mounted. */
 export class Ticking {
   now = $state(0);
 
-  constructor(read: () => number) {
+  constructor(read: () => number, everyMs = 250) {
     this.now = read();
     $effect(() => {
-      const timer = setInterval(() => (this.now = read()), 250);
+      const timer = setInterval(() => (this.now = read()), everyMs);
       return () => clearInterval(timer);
     });
   }

@@ -24,7 +24,8 @@ export function itemKind({ kind }: Item): string {
   return KIND_NAMES[kind]();
 }
 
-export const pageTitle = (id: Exclude<Item, { kind: 'lesson' | 'puzzle' }>['id']): string => messageFor(`course_item_${id}`);
+export const pageTitle = (id: Exclude<Item, { kind: 'lesson' | 'puzzle' }>['id']): string =>
+  messageFor(`course_item_${id}`);
 
 export function itemTitle(item: Item): string {
   if (item.kind === 'lesson') return localized(outlineOf(item.id).title);

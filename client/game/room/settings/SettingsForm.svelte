@@ -26,7 +26,7 @@
   /** A campaign and the story set their own level of help. */
   const isPlotted = $derived(draft.campaign !== null || draft.settings.story !== undefined);
   const level = $derived(
-    isPlotted ? [] : [m.lobby_level_set({ level: messageFor(`lobby_level_${draft.settings.level}`) ?? '' })],
+    isPlotted ? [] : [m.lobby_level_set({ level: messageFor(`lobby_level_${draft.settings.level}`) })],
   );
 </script>
 

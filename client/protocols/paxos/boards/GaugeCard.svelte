@@ -20,7 +20,7 @@
   }
 </script>
 
-<section class="card" aria-labelledby="{uid}-heading">
+<section class="card pad-4 stack-2" aria-labelledby="{uid}-heading">
   <h2 class="heading-4" id="{uid}-heading">{m.board_gauge()}</h2>
   <ul class="stack-1">
     {#each values as value (value)}
@@ -35,12 +35,6 @@
 </section>
 
 <style>
-  section {
-    padding: var(--s-3) var(--s-4);
-  }
-  h2 {
-    padding-bottom: var(--s-2);
-  }
   li {
     padding: var(--s-1) var(--s-3);
     border-left: 6px solid var(--line);

@@ -119,14 +119,14 @@
           {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
             <th role="rowheader" scope="row" class:broke>
-              <span class="whose" class:hidden={mini} data-cuts>
+              <span class="whose one-line" class:hidden={mini} data-cuts>
                 {ballotLabel(n)}
                 {#if officer !== null}
-                  {#if nameOf(officer) === null}<Badge seat={officer} />{/if}
+                  {#if nameOf(officer) === null}<Badge seat={officer} size="1rem" />{/if}
                   <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
                 {:else if live && you !== null && !isAcceptor(you)}{m.rounds_rival()}{/if}
               </span>
-              <b aria-hidden={value === null}>{value ?? '--:--'}</b>
+              <b class="one-line" aria-hidden={value === null}>{value ?? '--:--'}</b>
             </th>
             {#each row.cells as cell (cell.general)}
               <td role="cell">
@@ -223,22 +223,14 @@
     text-align: start;
   }
   .whose {
-    overflow: hidden;
     font-size: var(--text-1);
     font-weight: 400;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .whose :global(.badge) {
-    width: 1rem;
-    height: 1rem;
     vertical-align: -0.2rem;
   }
   th b {
-    overflow: hidden;
     font: 600 var(--text-4) / 1.1 var(--font-display);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   td {
     position: relative;

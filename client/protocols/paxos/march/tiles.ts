@@ -2,6 +2,7 @@
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import { ownerOf, type Table } from '../../../../shared/protocols/paxos/march/header.ts';
 import { runOf, type FortStatus, type MarchReferee } from '../../../../shared/protocols/paxos/march/referee.ts';
+import { gapIn, type MarchView, type Page } from '../../../../shared/protocols/paxos/march/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../ui/parts/drawings.ts';
 import { fortName } from '../words/forts.ts';
@@ -31,6 +32,14 @@ export interface Tile {
 /** Puts a star after each fort that is one of the night's goals. The army has won those among its first `run` forts. */
 export function withStars(tiles: readonly Tile[], goals: readonly number[], run: number): readonly Tile[] {
   return tiles.map((tile, i) => (goals.includes(i + 1) ? { ...tile, star: i < run ? 'won' : 'goal' } : tile));
+}
+
+/** How many forts the army has passed, as far as this player has heard. */
+export const runIn = (view: MarchView): number => (gapIn(view)?.fort ?? view.pages.length + 1) - 1;
+
+/** A fort whose order a player has heard of. `who` names the officer who gave it. */
+export function fallenTile(name: string, { by, value }: NonNullable<Page['order']>, who: string): Tile {
+  return { name, note: value, label: m.march_tile_fallen({ who, value }), look: 'fallen', army: armyOf(by) };
 }
 
 const LOOKS = { taken: 'fallen', split: 'lost', routed: 'lost', chosen: 'chosen', open: 'standing' } as const;

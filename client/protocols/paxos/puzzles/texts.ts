@@ -8,15 +8,15 @@ import { goalWords } from './words.ts';
 
 /** Only a puzzle with a choice of repairs has a `question`, and one without a win has no `hint`. */
 export function puzzleWords(id: PuzzleId): PuzzleWords {
-  const takeaway = messageFor(`puzzle_${id}_takeaway`) ?? '';
+  const takeaway = messageFor(`puzzle_${id}_takeaway`);
   return {
-    brief: messageFor(`puzzle_${id}_brief`) ?? '',
+    brief: messageFor(`puzzle_${id}_brief`),
     headStart: messageFor(`puzzle_${id}_head_start`),
     hint: messageFor(`puzzle_${id}_hint`) ?? '',
     // With nothing to repair, the win itself leads to the takeaway.
     why: messageFor(`puzzle_${id}_why`) ?? takeaway,
     question: messageFor(`puzzle_${id}_question`) ?? '',
-    earned: messageFor(`puzzle_${id}_earned`) ?? '',
+    earned: messageFor(`puzzle_${id}_earned`),
     takeaway,
   };
 }

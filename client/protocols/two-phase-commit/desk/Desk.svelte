@@ -21,7 +21,6 @@
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
-  import Knowledge from './Knowledge.svelte';
   import Panels from '../../../game/seat/Panels.svelte';
   import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
   import Row from '../../../game/seat/Row.svelte';
@@ -81,7 +80,6 @@
   const stamps = $derived(directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
   const mayFinish = $derived(Boolean(desk.ondawn) && !directed && task === null && play.view.sent.length > 0);
   const situation = $derived([letter?.id, task, play.view.notebook.state, allStamps.states, allStamps.kinds].join(' '));
-  const knowledge = $derived(knowledgeWords(play.view, cast));
 
   /** What has been written for the open letter. It counts once the reply is stamped. */
   const written = $derived(allStamps.states.find((state) => state === drafts.get(`${letter?.id} state`)) ?? null);
@@ -186,7 +184,14 @@
 >
   <Panels>
     {#if letter === null}
-      <Knowledge {...knowledge} />
+      <dl class="stack-1">
+        {#each knowledgeWords(play.view, cast) as [heading, text] (heading)}
+          <div>
+            <dt class="eyebrow">{heading}</dt>
+            <dd>{text}</dd>
+          </div>
+        {/each}
+      </dl>
     {:else}
       {#key letter.id}<Slip from={letter.from} kind={letter.kind} words={meansWords(letter.kind)} />{/key}
     {/if}
@@ -250,6 +255,12 @@
 </PlayerBoard>
 
 <style>
+  dl {
+    align-content: center;
+  }
+  dd {
+    line-height: 1.3;
+  }
   /* Short labels leave room for three entries side by side on a phone. */
   .rows {
     --label-width: 2.6rem;

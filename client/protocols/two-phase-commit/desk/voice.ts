@@ -1,6 +1,7 @@
 /** What the desk says to a player. Each call reads the current language, so callers redraw. */
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Letter, NotebookState, SentKind } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { isInDoubt } from '../../../../shared/protocols/two-phase-commit/rules.ts';
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { messageFor } from '../../../ui/words/by-id.ts';
@@ -32,17 +33,14 @@ export function waitPrompt({ seat, duty, sent }: PlayerView): string {
 export function knowledgeWords(
   view: PlayerView,
   { label }: Cast,
-): { readonly known: string; readonly unknown: string } {
+): readonly (readonly [heading: string, text: string])[] {
   const { seat, duty, sent } = view;
-  if (isAcceptor(seat)) {
-    const isInDoubt = duty.promised && duty.decision === null;
-    return isInDoubt
-      ? { known: m.tpc_known_promised(), unknown: m.tpc_unknown_decision() }
-      : { known: '', unknown: '' };
-  }
-  if (duty.decision !== null) return { known: '', unknown: m.tpc_unknown_told() };
+  const unknown = (text: string) => [m.wait_unknown(), text] as const;
+  if (isAcceptor(seat))
+    return isInDoubt(duty) ? [[m.wait_known(), m.tpc_known_promised()], unknown(m.tpc_unknown_decision())] : [];
+  if (duty.decision !== null) return [unknown(m.tpc_unknown_told())];
   const unheard = sent.length === 0 ? [] : silent(view);
-  return { known: '', unknown: unheard.length === 0 ? '' : m.tpc_unknown_votes({ who: listed(unheard.map(label)) }) };
+  return unheard.length === 0 ? [] : [unknown(m.tpc_unknown_votes({ who: listed(unheard.map(label)) }))];
 }
 
 /** What an entry means to the player who writes it. */

@@ -12,8 +12,8 @@
 
 <div class="stack-2">
   <p>{m.question_games()}</p>
-  <table>
-    <thead>
+  <table class="plain-table">
+    <thead class="bold">
       <tr>
         <td></td>
         <th scope="col">{m.question_game_yes()}</th>
@@ -33,18 +33,3 @@
   </table>
   <p class="muted small">{m.tpc_question_games_key()}</p>
 </div>
-
-<style>
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-2);
-    line-height: 1.3;
-  }
-  th,
-  td {
-    padding: 0.2rem var(--s-1);
-    border-bottom: 1px solid var(--edge);
-    text-align: start;
-  }
-</style>

@@ -6,6 +6,7 @@
   import ResultHeader from '../../../../game/dawn/ResultHeader.svelte';
   import TeamStars from '../../../../game/dawn/TeamStars.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
+  import Badge from '../../../../ui/parts/Badge.svelte';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import Road from '../Road.svelte';
   import { withStars } from '../tiles.ts';
@@ -13,7 +14,6 @@
   import LongLetters from './LongLetters.svelte';
   import NearMiss from './NearMiss.svelte';
   import type { NightStory } from './story.ts';
-  import Unmasking from './Unmasking.svelte';
   import { sentenceGap, sentences } from '../../../../ui/words/text.ts';
 
   /** The result of a night: how far the army got, why it stopped, and who did what. */
@@ -42,7 +42,15 @@
   }
 </script>
 
-{#if treason}<div class="treason"><Unmasking story={treason} /></div>{/if}
+{#if treason}
+  <section class="treason card stack-2 breaks" class:won={treason.won}>
+    <h2 class="heading-4 row-2"><Badge seat={treason.seat} />{treason.title}</h2>
+    {#each treason.acts as { icon, words }, i (i)}<p class="row-2 small"><Icon name={icon} />{words}</p>{/each}
+    <p class="small">{treason.trial}</p>
+    <p><b>{treason.result}</b></p>
+    <p class="muted small">{treason.lesson}</p>
+  </section>
+{/if}
 <EndingColumns>
   {#if isLast}{@render children?.()}{/if}
   <div class="stack-3">
@@ -96,7 +104,10 @@
 <style>
   .treason {
     margin-bottom: var(--s-4);
+    padding: var(--s-3);
+    line-height: 1.3;
   }
+  .won,
   .mistakes {
     padding-left: var(--s-3);
     border-left: 4px solid var(--violation);

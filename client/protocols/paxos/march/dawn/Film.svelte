@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { untrack } from 'svelte';
   import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
-  import { FilmClock } from '../../../../game/dawn/film-clock.svelte.ts';
+  import { TICK_MS } from '../../../../game/dawn/timeline.ts';
   import FilmFrame from '../../../../game/dawn/FilmFrame.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import { castHere } from '../../../../ui/parts/cast.ts';
+  import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
   import Road from '../Road.svelte';
   import { withStars, type Tile } from '../tiles.ts';
   import type { NightStory } from './story.ts';
@@ -18,16 +19,15 @@
     /** How many milliseconds ago the film began for everyone else. */
     since: number;
     onend: () => void;
-    /** A control at the end of the top bar. */
-    children: Snippet;
   }
-  let { story, since, onend, children }: Props = $props();
+  let { story, since, onend }: Props = $props();
 
   const cast = castHere();
-  const clock = new FilmClock(untrack(() => since));
+  const began = performance.now() - untrack(() => since);
+  const clock = new Ticking(() => performance.now() - began, TICK_MS);
 
   const { treason } = $derived(story);
-  const { scene, run } = $derived(frameAt(clock.elapsed, story.taken, treason !== null));
+  const { scene, run } = $derived(frameAt(clock.now, story.taken, treason !== null));
   $effect(() => {
     if (scene === 'over') untrack(onend);
   });
@@ -53,7 +53,7 @@
   step={scene === 'fog' ? -1 : halted ? run : run - 1}
   tone={scene === 'reveal' ? 'captured' : undefined}
   hurried={scene === 'march'}
-  control={children}
+  {onend}
 >
   <div class="picture" class:long={tiles.length > 4} aria-hidden="true">
     <div class="sky" class:unmasking>
@@ -61,7 +61,7 @@
         <div class={['suspects', scene]}>
           {#each proposersOf(story.armies) as seat, i (seat)}
             <p class:guilty={scene === 'reveal' && seat === treason.seat} style:--turn={i}>
-              <Badge {seat} /><span class="one-line" data-cuts>{cast.sentence(cast.label(seat))}</span>
+              <Badge {seat} size="3.5rem" /><span class="one-line" data-cuts>{cast.sentence(cast.label(seat))}</span>
             </p>
           {/each}
         </div>
@@ -144,10 +144,6 @@
     border-radius: var(--r-control);
     font-weight: 700;
     transition: all 0.3s var(--ease);
-  }
-  .suspects :global(.badge) {
-    width: 3.5rem;
-    height: 3.5rem;
   }
   .suspects.suspense p {
     animation: fidget 0.35s calc(var(--turn) * -0.23s) infinite alternate;

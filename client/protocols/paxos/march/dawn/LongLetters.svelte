@@ -26,7 +26,7 @@
 
 <section class="card" aria-label={m.march_post_long()}>
   {#if explains}
-    <div class="lesson stack-2">
+    <div class="on-valley stack-2">
       <h3 class="heading-4">{story?.leaders ? m.march_multi_done() : m.march_multi_idea()}</h3>
       <p>{m.march_multi_names()}</p>
       <p class="small"><b>{m.march_multi_why()}</b>{sentenceGap()}{m.march_multi_why_words()}</p>
@@ -69,10 +69,6 @@
   section > div {
     align-content: start;
     padding: var(--s-3);
-  }
-  .lesson {
-    background: var(--valley);
-    color: var(--on-valley);
   }
   .postage {
     display: grid;

@@ -16,7 +16,7 @@
       <li class="row-2 ruled">
         <span class="generals">
           {#each story.generals as seat (seat)}<span class:absent={!generals.includes(seat)}>
-              <Badge {seat} />
+              <Badge {seat} size="1.375rem" />
             </span>{/each}
         </span>
         <p class="breaks">
@@ -37,13 +37,9 @@
     border-radius: var(--r-control);
     line-height: 1.3;
   }
-  .generals {
+  .generals,
+  .generals > span {
     display: flex;
-  }
-  .generals :global(.badge) {
-    display: block;
-    width: 1.375rem;
-    height: 1.375rem;
   }
   .absent {
     opacity: 0.15;

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { armyOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
+  import type { Seat } from '../../../../../shared/engine/game/seats.ts';
   import type { SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
   import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { gapIn, newView, viewEvent, type Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { newView, viewEvent, type Page } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../../ui/parts/cast.ts';
   import Road from '../Road.svelte';
-  import { withStars, type Tile } from '../tiles.ts';
+  import { fallenTile, runIn, withStars, type Tile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
   import { sentenceGap } from '../../../../ui/words/text.ts';
 
@@ -23,19 +23,12 @@
     for (const event of log.events) viewEvent(folded, event);
     return folded;
   });
-  const run = $derived((gapIn(view)?.fort ?? view.pages.length + 1) - 1);
+  const run = $derived(runIn(view));
 
   function tileOf({ fort, order }: Page): Tile {
     const name = fortName(log.header.march, fort);
-    if (order === null) return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };
-    const { value, by } = order;
-    return {
-      name,
-      note: value,
-      label: m.march_tile_fallen({ who: cast.seat(by), value }),
-      look: 'fallen',
-      army: armyOf(by),
-    };
+    if (order !== null) return fallenTile(name, order, cast.seat(order.by));
+    return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };
   }
 </script>
 

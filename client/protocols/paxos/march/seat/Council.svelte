@@ -11,7 +11,7 @@
 
 <div class="council">
   {@render road()}
-  <header>
+  <header class="on-valley">
     <h2 class="heading-5 no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
       {m.march_vote_title()}
     </h2>
@@ -32,10 +32,6 @@
   .vote {
     padding: var(--s-2) max(var(--s-3), 50% - 32rem);
     line-height: 1.3;
-  }
-  header {
-    background: var(--valley);
-    color: var(--on-valley);
   }
   @media (min-width: 62rem) {
     header,

@@ -1,23 +1,22 @@
 <script lang="ts">
-  import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
+  import type { Page } from '../../../../../shared/protocols/paxos/march/view.ts';
   import type { Offer } from '../../../../game/seat/offer.ts';
   import { held } from '../../../../game/seat/places.svelte.ts';
   import Stamps from '../../../../game/seat/Stamps.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { Proof } from '../../desk/letters.ts';
+  import { proofsIn, timesIn } from '../../desk/letters.ts';
   import { ballotLabel } from '../../words/letters.ts';
   import type { MarchOfficer } from './officer.svelte.ts';
   import type { OfficerStep } from './open-step.svelte.ts';
-  import Steps from './Steps.svelte';
 
   /** An officer's desk at a fort: the stamps of one step, above all the steps in order. */
   interface Props {
-    view: () => PlayerView;
+    page: Page;
     officer: MarchOfficer;
     /** The step that the letters call for. Null while the officer has to wait. */
     due: OfficerStep | null;
   }
-  let { view, officer, due }: Props = $props();
+  let { page, officer, due }: Props = $props();
 
   /** The forts have the keys A to L. */
   const STEPS = [
@@ -27,56 +26,57 @@
   ] as const;
   const nameOf = (step: OfficerStep): string => STEPS.find((one) => one.step === step)?.name() ?? '';
 
-  const { choices, turn } = $derived(officer);
+  const { turn } = $derived(officer);
   const numbers = held(
     () => turn.layout,
-    () => choices.numbers,
+    () => officer.numbers,
   );
 
   function asking(n: number): readonly Offer[] {
     const label = m.desk_ask_label({ n });
-    if (choices.reaches !== undefined)
-      return choices.reaches.map(({ title, ask }) => ({
+    if (officer.reaches.length > 0)
+      return officer.reaches.map(({ title, covers }) => ({
         key: `ask ${n} ${title}`,
         title,
         detail: label,
-        onpress: () => ask(n),
+        onpress: () => officer.ask(n, covers),
       }));
     const title = numbers.value.length === 1 ? label : ballotLabel(n);
-    const detail = view().proposer.prepared.has(n) ? m.desk_used() : '';
-    return [{ key: `ask ${n}`, title, detail, label, onpress: () => choices.ask(n) }];
+    const detail = page.view.proposer.prepared.has(n) ? m.desk_used() : '';
+    return [{ key: `ask ${n}`, title, detail, label, onpress: () => officer.ask(n) }];
   }
 
-  const proposing = (time: string): Offer => ({
-    key: `propose ${time}`,
-    title: m.desk_propose_label({ time }),
-    detail: time === choices.proposed ? m.desk_resend() : time === view().header.wish ? m.desk_yours() : '',
-    label: m.desk_propose_label({ time }),
-    onpress: () => choices.propose(time),
-  });
-
-  const proving = (proof: Proof): Offer => ({
-    key: `prove ${proof.value}`,
-    title: m.desk_attack(proof),
-    onpress: () => choices.prove(proof),
-  });
+  function stampsOf(step: OfficerStep): readonly Offer[] {
+    if (step === 'ask') return numbers.value.flatMap(asking);
+    const { ballot, view } = page;
+    const proposal = ballot?.value ? { n: ballot.n, value: ballot.value } : null;
+    if (step === 'attack')
+      return proofsIn(officer.replies, proposal).map((proof) => ({
+        key: `prove ${proof.value}`,
+        title: m.desk_attack(proof),
+        onpress: () => officer.attack(proof),
+      }));
+    if (ballot === null) return [];
+    return (proposal ? [proposal.value] : timesIn(view, officer.replies)).map((time) => ({
+      key: `propose ${time}`,
+      title: m.desk_propose_label({ time }),
+      detail: proposal ? m.desk_resend() : time === view.header.wish ? m.desk_yours() : '',
+      label: m.desk_propose_label({ time }),
+      onpress: () => officer.propose(time),
+    }));
+  }
 
   /** An open step that isn't due gains a stamp for the one that is. */
   function leadingTo(step: OfficerStep): Offer {
-    const isAgain = step === 'ask' && view().proposer.highest > 0;
+    const isAgain = step === 'ask' && page.view.proposer.highest > 0;
     const title = isAgain ? m.desk_ask_again() : m.desk_go_to({ step: nameOf(step) });
     return { key: isAgain ? 'again' : `open ${step}`, title, class: 'due', onpress: () => turn.open(step) };
   }
 
-  const offers = $derived([
-    ...(turn.step === 'ask' ? numbers.value.flatMap(asking) : []),
-    ...(turn.step === 'propose' ? choices.times.map(proposing) : []),
-    ...(turn.step === 'attack' ? choices.proofs.map(proving) : []),
-    ...(due !== null && due !== turn.step ? [leadingTo(due)] : []),
-  ]);
+  const offers = $derived([...stampsOf(turn.step), ...(due !== null && due !== turn.step ? [leadingTo(due)] : [])]);
   /** The march is an exam, so stamps recede only while no reply has come at all. */
   const isEarly = $derived.by(() => {
-    const { header, received, sent } = view();
+    const { header, received, sent } = page.view;
     if (due === turn.step || turn.step === 'ask') return false;
     return (
       header.level !== 'exam' || (due === null && [...received.values()].every(({ after }) => after < sent.length))
@@ -89,7 +89,22 @@
     <p class="muted small">{turn.step === 'propose' ? m.desk_ask_first() : m.desk_propose_first()}</p>
   {:else}<Stamps label={nameOf(turn.step)} {offers} step={isEarly ? 'ahead' : undefined} />{/if}
 {/key}
-<Steps steps={STEPS} open={turn.step} {due} onopen={turn.open} />
+<!-- Each step can be opened at any time, so that a mistake stays possible. -->
+<ol class="small" aria-label={m.desk_steps()}>
+  {#each STEPS as { step, name, key } (step)}
+    <li class:due={step === due && step !== turn.step}>
+      <button
+        class="bare-button"
+        type="button"
+        aria-current={step === turn.step ? 'true' : undefined}
+        aria-keyshortcuts={key}
+        onclick={() => turn.open(step)}
+      >
+        <i aria-hidden="true"></i>{name()}
+      </button>
+    </li>
+  {/each}
+</ol>
 
 <style>
   p {
@@ -97,5 +112,66 @@
     place-content: center;
     height: 3.25rem;
     text-align: center;
+  }
+  ol {
+    position: relative;
+    /* A step never changes its meaning, so it needn't wait for the desk to settle. */
+    z-index: 1;
+    display: grid;
+    grid-auto-columns: minmax(min-content, 1fr);
+    grid-auto-flow: column;
+    margin-bottom: calc(-1 * var(--s-1));
+    counter-reset: step;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 3px;
+    width: 100%;
+    padding: 2px 0;
+    border-top: 3px solid var(--edge);
+    color: var(--ink-2);
+    white-space: nowrap;
+    counter-increment: step;
+    min-height: var(--touch);
+    outline-offset: -3px;
+  }
+  i {
+    flex: none;
+    width: 1.0625rem;
+    border: 1px solid;
+    border-radius: 50%;
+    font: 700 var(--text-1) / 0.9375rem var(--font-body);
+    text-align: center;
+  }
+  i::before {
+    content: counter(step);
+  }
+  [aria-current] {
+    border-color: var(--action);
+    color: var(--ink);
+  }
+  [aria-current] i {
+    border-color: var(--action);
+    background: var(--action);
+    color: var(--on-action);
+  }
+  .due button {
+    text-decoration: underline 2px;
+    color: var(--ink);
+  }
+  .due i {
+    animation: beckon var(--t-mark) 4;
+  }
+  @keyframes beckon {
+    50% {
+      transform: scale(1.4);
+    }
+  }
+  @media (min-width: 62rem) {
+    ol {
+      font-size: var(--text-2);
+    }
   }
 </style>

@@ -29,7 +29,7 @@
   import { faceOf } from '../../words/letters.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import Road from '../Road.svelte';
-  import { withStars } from '../tiles.ts';
+  import { runIn, withStars } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
   import Accusation from './Accusation.svelte';
   import { AtDesk } from './at-desk.svelte.ts';
@@ -39,17 +39,7 @@
   import Horse from './Horse.svelte';
   import LongLetter from './LongLetter.svelte';
   import { MarchOfficer } from './officer.svelte.ts';
-  import {
-    hasTakenPart,
-    isNewKind,
-    newsOf,
-    nextFort,
-    OVERDUE_MS,
-    promptAt,
-    runIn,
-    tilesOf,
-    walkersOf,
-  } from './reading.ts';
+  import { hasTakenPart, isNewKind, newsOf, nextFort, OVERDUE_MS, promptAt, tilesOf, walkersOf } from './reading.ts';
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
@@ -390,7 +380,7 @@
     {:else if isAmbusher}<Ambush {at} />
     {:else if page.order !== null}<p class="idle taken muted">{cast.sentence(atFort(tiles, at.fort).label)}</p>
     {:else if officer !== null}
-      <OfficerDesk view={() => page.view} {officer} due={isClosed ? null : officer.due} />
+      <OfficerDesk {page} {officer} due={isClosed ? null : officer.due} />
     {/if}
   </SeatScreen>
 {/if}

@@ -13,7 +13,7 @@ import {
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { Pin } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
-import { pinOf, proofsIn, timesIn, type Proof } from '../../desk/letters.ts';
+import { pinOf, type Proof } from '../../desk/letters.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { OpenStep, type OfficerStep } from './open-step.svelte.ts';
 import { fortName } from '../../words/forts.ts';
@@ -21,17 +21,10 @@ import type { AtDesk } from './at-desk.svelte.ts';
 import { stageAt, type Stage } from './reading.ts';
 import { sentences } from '../../../../ui/words/text.ts';
 
-/** What an officer can choose from at each step, and how the choice is sent. */
-interface Choices {
-  readonly numbers: readonly number[];
-  readonly ask: (n: number) => void;
-  /** The forts that one prepare may cover. Each has a stamp for every number. */
-  readonly reaches: readonly { readonly title: string; readonly ask: (n: number) => void }[] | undefined;
-  readonly times: readonly string[];
-  readonly proposed: string | undefined;
-  readonly propose: (time: string) => void;
-  readonly proofs: readonly Proof[];
-  readonly prove: (proof: Proof) => void;
+/** The forts that one prepare may cover, besides the open one. */
+interface Reach {
+  readonly title: string;
+  readonly covers: (page: Page) => boolean;
 }
 
 const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
@@ -56,34 +49,19 @@ export class MarchOfficer {
 
   readonly flooded = $derived.by(() => floodedAt(this.#at.play.view, this.#at.now));
 
-  readonly choices = $derived.by((): Choices => {
-    const { ballot, view } = this.#page;
-    const {
-      pages,
-      header: { armies, march },
-    } = this.#at.play.view;
-    const isLong = hasLongLetters(march);
-    const [n, replies] = [Math.max(...(isLong ? pages : [this.#page]).map(newNumber)), this.#replies];
-    const proposal = ballot?.value ? { n: ballot.n, value: ballot.value } : null;
-    return {
-      // A player who has heard of a high promise can skip some numbers.
-      numbers: this.#isPlain || isLong ? [n] : [n, n + armies, n + 3 * armies],
-      ask: (number) => this.#ask(number, () => false),
-      reaches: isLong ? this.#reaches : undefined,
-      proposed: proposal?.value,
-      times: ballot === null ? [] : proposal ? [proposal.value] : timesIn(view, replies),
-      propose: (time) => this.#propose(time),
-      proofs: proofsIn(replies, proposal),
-      prove: (proof) => this.#attack(proof),
-    };
+  /** The numbers that the officer may ask with. */
+  readonly numbers = $derived.by((): readonly number[] => {
+    const { pages, header } = this.#at.play.view;
+    const isLong = hasLongLetters(header.march);
+    const n = Math.max(...(isLong ? pages : [this.#page]).map(newNumber));
+    // A player who has heard of a high promise can skip some numbers.
+    return this.#isPlain || isLong ? [n] : [n, n + header.armies, n + 3 * header.armies];
   });
 
   constructor(at: AtDesk) {
     this.#at = at;
-    const {
-      header: { armies },
-      seat,
-    } = at.play;
+    const { seat } = at.play;
+    const { armies } = at.play.header;
     // Each officer begins with another majority, which spreads the work.
     this.#to = acceptorsOf(armies).filter((one) => (armyOf(one) + armies - armyOf(seat)) % armies < quorumOf(armies));
     this.turn = new OpenStep(
@@ -101,25 +79,23 @@ export class MarchOfficer {
     return this.#at.play.header.march.night === 'first' && this.#page.ballot === null;
   }
 
-  get #reaches(): Choices['reaches'] {
-    const {
-      play: { header, seat },
-      fort,
-    } = this.#at;
-    const owner = ownerOf(header, fort);
+  /** Empty on a night without long letters. */
+  get reaches(): readonly Reach[] {
+    const { header, seat } = this.#at.play;
+    if (!hasLongLetters(header.march)) return [];
+    const owner = ownerOf(header, this.#at.fort);
     return [
-      { title: m.march_reach_fort({ fort: fortName(header.march, fort) }), ask: (n) => this.#ask(n, () => false) },
+      { title: m.march_reach_fort({ fort: fortName(header.march, this.#at.fort) }), covers: () => false },
       {
         title: owner === seat ? m.march_reach_own() : m.march_reach_their(),
-        ask: (n) =>
-          this.#ask(n, (page) => ownerOf(header, page.fort) === owner && (owner !== seat || this.#isStuck(page))),
+        covers: (page) => ownerOf(header, page.fort) === owner && (owner !== seat || this.#isStuck(page)),
       },
-      { title: m.march_reach_road(), ask: (n) => this.#ask(n, () => true) },
+      { title: m.march_reach_road(), covers: () => true },
     ];
   }
 
   /** The replies to the last request, in the order in which the generals first answered. */
-  get #replies(): readonly Reply[] {
+  get replies(): readonly Reply[] {
     const { ballot } = this.#page;
     return [...(ballot?.replies.values() ?? [])].filter(({ kind }) => kind !== 'promise' || ballot?.value === null);
   }
@@ -128,14 +104,11 @@ export class MarchOfficer {
   pinsOf(general: Acceptor, who: string, isClosed: boolean): readonly Pin[] {
     const { play, fort, now } = this.#at;
     const { ballot, view } = this.#page;
-    const letter = this.#replies.find(({ from }) => from === general);
+    const letter = this.replies.find(({ from }) => from === general);
     const reply = letter && pinOf(letter, who);
     if (this.turn.step === 'ask' && !this.#isPlain && !isClosed) {
       const picked = this.#to.includes(general);
-      const { title, detail } = reply ?? {
-        title: picked ? m.march_asked() : m.march_skip(),
-        detail: '',
-      };
+      const { title, detail } = reply ?? { title: picked ? m.march_asked() : m.march_skip(), detail: '' };
       const onpress = (): void => {
         this.#at.submission.dismiss();
         this.#to = picked ? this.#to.filter((one) => one !== general) : [...this.#to, general];
@@ -180,9 +153,9 @@ export class MarchOfficer {
     return stage === 'refused' || (!page.ballot?.value && stage !== 'propose');
   }
 
-  #ask(n: number, covers: (page: Page) => boolean): void {
+  ask(n: number, covers?: Reach['covers']): void {
     const pages = this.#at.play.view.pages.filter(
-      (page) => page === this.#page || (page.order === null && covers(page)),
+      (page) => page === this.#page || (page.order === null && covers?.(page)),
     );
     const [to, { flooded }] = [this.#to, this];
     const isWasted = to.some((one) => one === flooded) && to.length <= quorumOf(this.#at.play.header.armies);
@@ -200,7 +173,7 @@ export class MarchOfficer {
   }
 
   /** A proposal goes to the first majority that promised, unless a road has flooded since. Any other general is one tap away, on their hill. */
-  #propose(time: string): void {
+  propose(time: string): void {
     const { ballot, view } = this.#page;
     const quorum = quorumOf(view.header.armies);
     const willing = [...(ballot?.replies.values() ?? [])].flatMap(({ kind, from }) => (kind === 'reject' ? [] : from));
@@ -212,7 +185,7 @@ export class MarchOfficer {
     if (ballot.value !== null || !this.#holdsBack(move, willing.length, m.march_need_promises)) this.#send(move);
   }
 
-  #attack(proof: Proof): void {
+  attack(proof: Proof): void {
     const { submission, fort } = this.#at;
     const missing = this.#page.ballot?.value ? m.march_need_acceptances : m.march_need_proposal;
     const move = { type: 'attack', fort, ...proof } as const;

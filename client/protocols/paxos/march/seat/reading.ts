@@ -27,7 +27,7 @@ import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import { uncapitalised } from '../../../../ui/words/text.ts';
 import type { OfficerStep } from './open-step.svelte.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
-import type { Tile } from '../tiles.ts';
+import { fallenTile, runIn, type Tile } from '../tiles.ts';
 import { fortName } from '../../words/forts.ts';
 import { sayWords } from '../words.ts';
 import type { StandIn } from './stand-ins.ts';
@@ -53,20 +53,17 @@ const SPEECH_MS = 20_000;
 
 type Face = Pick<Tile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
 
-function faceOf(view: MarchView, page: Page, now: number): Face {
-  const { seat, header, pending } = view;
-  const { fort, signal } = page;
+function faceOf(view: MarchView, page: Page, holder: Seat | null, now: number): Face {
+  const { seat, pending } = view;
   if (isAcceptor(seat)) {
-    const count = pending.filter((one) => one.fort === fort && !isVanguards(one.letter.id)).length;
+    const count = pending.filter((one) => one.fort === page.fort && !isVanguards(one.letter.id)).length;
     if (count > 0) return { note: String(count), icon: 'slip', label: m.march_tile_letters({ count }), ready: true };
     const { promised } = page.view.notebook;
     return { note: promised === 0 ? '' : ballotLabel(promised), ready: false };
   }
   const stage = stageAt(view, page, now);
-  if (stage === 'ask') {
-    const holder = signal?.say === 'mine' ? signal.by : ownerOf(header, fort);
+  if (stage === 'ask')
     return { note: holder === null ? m.march_tile_race() : holder === seat ? m.march_tile_yours() : '', ready: false };
-  }
   const notes = {
     propose: m.march_tile_propose,
     attack: m.march_tile_attack,
@@ -80,9 +77,6 @@ function faceOf(view: MarchView, page: Page, now: number): Face {
     ready: stage !== 'wait',
   };
 }
-
-/** How many forts the army has passed, as far as this player has heard. */
-export const runIn = (view: MarchView): number => (gapIn(view)?.fort ?? view.pages.length + 1) - 1;
 
 /** Whether this player has been through every step since this game time: to an attack, or a general's report and acceptance. */
 export function hasTakenPart({ seat, sent, received, pages }: MarchView, since: number): boolean {
@@ -147,18 +141,9 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: 
   return view.pages.map((page) => {
     const { fort, order, signal } = page;
     const name = fortName(view.header.march, fort);
-    if (order !== null) {
-      const { by, value } = order;
-      return {
-        name,
-        note: value,
-        label: m.march_tile_fallen({ who: standIn(by, order.at) ?? label(by), value }),
-        look: 'fallen',
-        army: armyOf(by),
-      };
-    }
-    const face = faceOf(view, page, now);
+    if (order !== null) return fallenTile(name, order, standIn(order.by, order.at) ?? label(order.by));
     const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
+    const face = faceOf(view, page, holder, now);
     const said =
       signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : sayWords(signal.say));
     const speech = said && now - signal.at < SPEECH_MS ? said : undefined;
