@@ -1,8 +1,10 @@
 /** What the desk says to a player. Each call reads the current language, so callers redraw. */
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Letter, NotebookState, SentKind } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { isInDoubt } from '../../../../shared/protocols/two-phase-commit/rules.ts';
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { silent, type Task } from './turn.ts';
@@ -14,21 +16,8 @@ export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): st
   return header.ready === false ? m.tpc_prompt_vote_unready() : m.tpc_prompt_vote_ready();
 }
 
-export function movePrompt(view: PlayerView, task: Task): string {
-  switch (task) {
-    case 'prepare':
-      return m.tpc_prompt_prepare();
-    case 'decide':
-      return m.tpc_prompt_decide();
-    case 'tell':
-      return view.duty.decision === null ? m.tpc_prompt_decide() : m.tpc_prompt_tell();
-    case 'obey':
-      return m.tpc_prompt_obey();
-    case 'time-out':
-      return m.tpc_prompt_time_out();
-    case 'wait':
-      return m.tpc_prompt_wait();
-  }
+export function movePrompt({ duty }: PlayerView, task: Task): string {
+  return task === 'tell' && duty.decision === null ? m.tpc_prompt_decide() : messageFor(`tpc_prompt_${task}`);
 }
 
 export function waitPrompt({ seat, duty, sent }: PlayerView): string {
@@ -44,17 +33,14 @@ export function waitPrompt({ seat, duty, sent }: PlayerView): string {
 export function knowledgeWords(
   view: PlayerView,
   { label }: Cast,
-): { readonly known: string; readonly unknown: string } {
+): readonly (readonly [heading: string, text: string])[] {
   const { seat, duty, sent } = view;
-  if (isAcceptor(seat)) {
-    const isInDoubt = duty.promised && duty.decision === null;
-    return isInDoubt
-      ? { known: m.tpc_known_promised(), unknown: m.tpc_unknown_decision() }
-      : { known: '', unknown: '' };
-  }
-  if (duty.decision !== null) return { known: '', unknown: m.tpc_unknown_told() };
+  const unknown = (text: string) => [m.wait_unknown(), text] as const;
+  if (isAcceptor(seat))
+    return isInDoubt(duty) ? [[m.wait_known(), m.tpc_known_promised()], unknown(m.tpc_unknown_decision())] : [];
+  if (duty.decision !== null) return [unknown(m.tpc_unknown_told())];
   const unheard = sent.length === 0 ? [] : silent(view);
-  return { known: '', unknown: unheard.length === 0 ? '' : m.tpc_unknown_votes({ who: listed(unheard.map(label)) }) };
+  return unheard.length === 0 ? [] : [unknown(m.tpc_unknown_votes({ who: listed(unheard.map(label)) }))];
 }
 
 /** What an entry means to the player who writes it. */
