@@ -457,7 +457,7 @@ describe('a mistake', () => {
   test('is charged once if an officer counts a copy and announces it, and the copy is named', () => {
     const moves = `${CHOSEN}deliver A1 accepted 1\ndeliver again A1 accepted 1\nP1 claims 1 06:00\nP1 announce 06:00 -> A2 A3`;
     expect(tell(scene(moves)).charges).toMatchObject([
-      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('one acceptance arrived twice') },
+      { rule: 'O7', sequels: ['O8'], words: expect.stringContaining('One acceptance arrived twice') },
     ]);
     expect(tell(scene(moves), { isOpen: false }).charges).toHaveLength(1);
   });

@@ -187,7 +187,7 @@ describe('the lobby', () => {
 
   test.each([
     ['a battle', 'A1', battleSettings(paxos.outline), 'general 1', /below your promise/],
-    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest-numbered.*announce/],
+    ['the story', 'P2', storySettings(paxos.outline, 'crossing'), 'officer 2', /highest number.*announce/],
     ['the march', 'P2', campaignSettings(march), 'officer 2', /Pick a fort/],
     ['two-phase commit', 'A1', battleSettings(twoPhaseCommit.outline), 'general 1', /write “prepared”/],
   ])(

@@ -160,7 +160,7 @@ test('the glossary has an entry for each term that the course teaches, and expla
   );
   expect(names).toEqual(expect.arrayContaining(['Multi-Paxos', 'Spanner', 'ZooKeeper']));
   const { container } = render(GlossaryPage);
-  const headings = [...container.querySelectorAll('.name')].map(({ textContent }) => textContent).join('\n');
+  const headings = [...container.querySelectorAll('.heading-3')].map(({ textContent }) => textContent).join('\n');
   for (const name of ['Raft', 'etcd', 'Multi-Paxos', 'Zab', 'Flexible Paxos']) expect(headings).toContain(name);
   // The log's orders have capitals too.
   const orders = Object.entries(en).flatMap(([key, text]) => (key.startsWith('log_order_') ? [text] : []));

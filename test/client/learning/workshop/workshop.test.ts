@@ -253,7 +253,7 @@ describe('the page', () => {
     expect(document.activeElement.textContent).toBe('You have built Paxos');
     expect(screen.queryByText(/Lamport/)).toBeNull();
     await tap(button('Your plan'));
-    screen.getByText(/Lamport’s “Paxos Made Simple”.*highest-numbered acceptance/);
+    screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);
     await tap(button('Start over'));
     expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
   });
