@@ -2,11 +2,10 @@
   import { plainText } from '../../shared/engine/room/typed-text.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../shared/wire/altered-links.ts';
-  import Page from '../ui/parts/Page.svelte';
-  import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';
   import OpenAssignment from '../class/student/OpenAssignment.svelte';
   import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
+  import NotFoundPage from './NotFoundPage.svelte';
 
   /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */
   const code = $derived(codeFrom(String(route.params.code ?? '')));
@@ -14,9 +13,7 @@
 </script>
 
 {#if code === null || !Number.isInteger(number) || number < 1}
-  <Page title={m.assignment_none()}>
-    <RoomNote heading={m.assignment_none()} words={m.refusal_unknown_assignment()} />
-  </Page>
+  <NotFoundPage heading={m.assignment_none()} words={m.refusal_unknown_assignment()} />
 {:else}
   {#key `${code}/${number}`}
     <StudentIdentity {code}>

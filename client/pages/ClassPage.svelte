@@ -4,14 +4,13 @@
   import type { OpenHomework } from '../../shared/wire/class-view.ts';
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
-  import Page from '../ui/parts/Page.svelte';
-  import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';
   import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { inClass, prefetchAfterJoining } from './after-joining.ts';
   import Joined from './Joined.svelte';
+  import NotFoundPage from './NotFoundPage.svelte';
 
   const protocols = playableProtocols();
   const prefetch = (): void => prefetchAfterJoining('class', protocols);
@@ -20,9 +19,7 @@
 </script>
 
 {#if code === null}
-  <Page title={m.class_none()}>
-    <RoomNote heading={m.class_none()} words={m.class_none_words()} />
-  </Page>
+  <NotFoundPage heading={m.class_none()} words={m.class_none_words()} />
 {:else}
   {#key code}
     <StudentIdentity {code}>

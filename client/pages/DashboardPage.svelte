@@ -3,13 +3,12 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
-  import Page from '../ui/parts/Page.svelte';
-  import RoomNote from '../ui/parts/RoomNote.svelte';
   import { goToDesk, route } from '../platform/browser/navigation.ts';
   import { preferTiedToken, recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
+  import NotFoundPage from './NotFoundPage.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
 
@@ -46,9 +45,7 @@
 <svelte:window onstorage={lookAgain} />
 
 {#if code === null}
-  <Page title={m.desk_none_title()}>
-    <RoomNote heading={m.desk_none()} words={m.desk_none_words()} />
-  </Page>
+  <NotFoundPage title={m.desk_none_title()} heading={m.desk_none()} words={m.desk_none_words()} />
 {:else}
   {#key code}
     <InstructorLink {code} onadopted={lookAgain}>

@@ -105,7 +105,7 @@
   <section class="hero" aria-labelledby="pitch">
     <Valley still={!wide.current} />
     <h1 id="pitch">{m.home_heading()}</h1>
-    <div class="pitch">
+    <div class="pitch stack-3">
       <p class="lead muted">{m.home_lead()}</p>
       {#if !isRoad}{@render ways()}{/if}
     </div>
@@ -151,13 +151,11 @@
     {#if asksName}
       <TextField
         id="host-name"
+        kind="name"
         label={m.home_open_name()}
         bind:value={name}
         error={nameMissing ? m.join_name_missing() : null}
-        maxlength={100}
-        autocomplete="nickname"
         enterkeyhint="go"
-        dir="auto"
       />
     {/if}
     {#if HAS_SERVER}
@@ -209,8 +207,6 @@
     overflow-wrap: anywhere;
   }
   .pitch {
-    display: grid;
-    gap: var(--s-3);
     padding: var(--s-3) 4vw var(--s-1);
   }
   .lead {

@@ -32,15 +32,12 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import { startOf } from '../platform/net/debrief-follow.svelte.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import LimitWarnings from '../class/dashboard/LimitWarnings.svelte';
   import { forgetOwnClass, isLinkSaved } from '../platform/net/instructor-credentials.ts';
   import { isTiedHere } from '../platform/net/campus-account.ts';
   import { keptUntil, noteClass } from '../platform/net/class-notes.ts';
   import NoLink from '../class/dashboard/NoLink.svelte';
-  import ClaimList from '../class/dashboard/students/ClaimList.svelte';
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
-  import WaitingAccounts from '../class/dashboard/students/WaitingAccounts.svelte';
   import type { Filter } from '../class/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
   import { gameWords } from '../class/dashboard/games/session-words.ts';
@@ -54,6 +51,7 @@
   import MeetingSummary from '../class/dashboard/term/MeetingSummary.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
   import type { ShownMeeting } from '../../shared/wire/meeting-view.ts';
+  import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
 
   interface Props {
     place: Credential;
@@ -104,10 +102,6 @@
   function lead(session: string, room: string | null, from?: DebriefPlace): void {
     debriefOf(room)?.begin(startOf(session, from));
     address.lead(session);
-  }
-
-  function leadClass(session: string, from?: DebriefPlace): void {
-    lead(session, null, from);
   }
 
   function editPlan(): void {
@@ -200,12 +194,10 @@
         </Later>
       {/if}
       <DamagedRecords {model} damaged={view.damaged ?? []} />
-      <LimitWarnings warnings={view.warnings} />
       {#if view.keeping.endsBeforeStart && keptDays !== undefined}
         <Notice icon="warn">{m.material_too_early({ day: fullDayWords(keptUntil(keptDays)) })}</Notice>
       {/if}
-      <ClaimList {model} {view} />
-      <WaitingAccounts {model} {view} />
+      <DashboardNotices {model} {view} />
       <RecordNotices {model} {view} onreview={review} />
       <div
         class={['panel no-outline', !isPresenting && 'padded']}
@@ -252,7 +244,7 @@
             {view}
             opened={address.meeting}
             onopen={(key) => address.openMeeting(key)}
-            onlead={leadClass}
+            onlead={(session: string, from?: DebriefPlace) => lead(session, null, from)}
             onteach={() => address.showStep()}
             onresults={(assignment: number) => (address.column = homeworkColumn(assignment))}
           />

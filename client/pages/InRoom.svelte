@@ -18,7 +18,7 @@
   import { goToAssignment, searchOf, showInRoom } from '../platform/browser/navigation.ts';
   import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
-  import { RoomModel } from '../game/model/room-model.svelte.ts';
+  import { RoomModel, type Trouble } from '../game/model/room-model.svelte.ts';
   import { courseItemIn } from '../game/model/room-view.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import RoomPages from './RoomPages.svelte';
@@ -37,6 +37,15 @@
   const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
   /** The game whose debrief the host presents from this page. */
   const presented = $derived(view?.you.host === true ? searchOf('debrief') : null);
+
+  function troubleWords(why: Trouble): readonly [heading: string, words: string] {
+    if (model.elsewhere) return [m.class_elsewhere(), m.room_elsewhere_words()];
+    if (why === 'removed') return [m.room_removed(), m.room_removed_words()];
+    return [
+      isAlone(place.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(place.code) }),
+      refusalWords(why),
+    ];
+  }
 
   /** An attempt belongs to one person, so anybody else starts from the assignment's page. */
   function switchMember(): void {
@@ -78,22 +87,10 @@
     {/if}
   {/snippet}
   {#if trouble !== null}
-    {#if model.elsewhere}
-      <RoomNote heading={m.class_elsewhere()} words={m.room_elsewhere_words()}>
-        <button class="button" onclick={onlost}>{m.room_join_anew()}</button>
-      </RoomNote>
-    {:else if trouble === 'removed'}
-      <RoomNote heading={m.room_removed()} words={m.room_removed_words()}>
-        <button class="button primary" onclick={onlost}>{m.room_join_anew()}</button>
-      </RoomNote>
-    {:else}
-      <RoomNote
-        heading={isAlone(place.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(place.code) })}
-        words={refusalWords(trouble)}
-      >
-        <button class="button primary" onclick={onlost}>{m.room_join_anew()}</button>
-      </RoomNote>
-    {/if}
+    {@const [heading, words] = troubleWords(trouble)}
+    <RoomNote {heading} {words}>
+      <button class="button" class:primary={!model.elsewhere} onclick={onlost}>{m.room_join_anew()}</button>
+    </RoomNote>
   {:else if presented !== null}
     <Later part={() => import('./LeadDebrief.svelte')}>
       {#snippet children(LeadDebrief)}

@@ -2,10 +2,9 @@
   import { BASE } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { terms } from '../platform/i18n/terms.svelte.ts';
-  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
-  import { settingOf, openRecord } from '../replay/viewer/open-session.ts';
+  import { openRecord } from '../replay/viewer/open-session.ts';
   import OpenSession from './OpenSession.svelte';
   const protocols = playableProtocols();
 
@@ -33,7 +32,7 @@
   {#if trial}
     <LabStory {trial} />
   {:else}
-    <WithViewer of={settingOf(session)}><OpenSession id={null} name={m.lab_replay()} {session} /></WithViewer>
+    <OpenSession id={null} name={m.lab_replay()} {session} />
   {/if}
 {:catch}
   <ReplayNote title={m.lab_replay()}><p role="alert">{m.lab_replay_missing()}</p></ReplayNote>

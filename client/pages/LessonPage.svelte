@@ -56,7 +56,7 @@
               <Icon name="check" />{m.lesson_done()}
             </span>{/if}
         {/snippet}
-        <div class="start screen-only">
+        <div class="start wrap-2-4 screen-only">
           <RoleChoice of={lesson} seats={lesson.seats} bind:role={() => role, choose} />
           <StartButton {lesson} {role}>{m.lesson_start()}</StartButton>
         </div>
@@ -75,10 +75,7 @@
   .start {
     position: sticky;
     bottom: 0;
-    display: flex;
-    flex-wrap: wrap;
     align-items: center;
-    gap: var(--s-2) var(--s-4);
     margin: 0 calc(-1 * var(--s-4));
     padding: var(--s-3) var(--s-4);
     border-top: 1px solid var(--edge);

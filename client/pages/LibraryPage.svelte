@@ -21,6 +21,7 @@
   import { addressOf } from '../platform/net/recent-places.ts';
   import { backWords } from '../ui/words/places.ts';
   import ImportGames from './ImportGames.svelte';
+  import FileButton from '../class/material/FileButton.svelte';
 
   const protocols = playableProtocols();
 
@@ -67,12 +68,6 @@
   void loadClasses();
   if (awaitedGames().length > 0) void fetchAwaited(protocols).then(load, load);
 
-  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
-    void importer?.take([...(input.files ?? [])]);
-    // The same file may be chosen again after it was changed.
-    input.value = '';
-  }
-
   async function focusOn(id: string | undefined): Promise<void> {
     await tick();
     (document.getElementById(`game-${id}`) ?? heading)?.focus();
@@ -107,7 +102,7 @@
       <p class="wrap-2">
         {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
         {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_title()}</a>{/if}
-        <label class="button"><input class="hidden" type="file" multiple onchange={choose} />{m.library_add()}</label>
+        <FileButton multiple label={m.library_add()} onfile={(...files) => importer?.take(files)} />
         <a class="button" href={withBase('/board')}>{m.empty_board_link()}</a>
       </p>
     </header>
@@ -185,13 +180,3 @@
     <p class="hidden" role="status">{said()}</p>
   </div>
 </Page>
-
-<style>
-  label {
-    position: relative;
-  }
-  label:focus-within {
-    outline: 3px solid var(--focus);
-    outline-offset: 2px;
-  }
-</style>

@@ -4,7 +4,6 @@
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../replay/viewer/DownloadButton.svelte';
   import type { FullSession } from '../replay/viewer/open-session.ts';
-  import WithViewer from '../ui/parts/WithViewer.svelte';
   import OpenSession from './OpenSession.svelte';
   import { ARMIES } from './board/open-link.ts';
 
@@ -18,18 +17,16 @@
   provideOnScreen(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
 </script>
 
-<WithViewer of={record.header}>
-  <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
-    {#snippet share()}<ShareButton />{/snippet}
-    {#snippet beside()}
-      {#if isEmpty}
-        <label class="spread">
-          {m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
-            {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
-          </select>
-        </label>
-      {/if}
-      <DownloadButton />
-    {/snippet}
-  </OpenSession>
-</WithViewer>
+<OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>
+  {#snippet share()}<ShareButton />{/snippet}
+  {#snippet beside()}
+    {#if isEmpty}
+      <label class="spread">
+        {m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
+          {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    <DownloadButton />
+  {/snippet}
+</OpenSession>

@@ -12,8 +12,9 @@
   import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
-  import { stampsOf, type Session } from '../replay/viewer/open-session.ts';
+  import { stampsOf, type Session, settingOf } from '../replay/viewer/open-session.ts';
   import SessionDesk from './SessionDesk.svelte';
+  import WithViewer from '../ui/parts/WithViewer.svelte';
 
   interface Props {
     /** The session's id in the library. Null if it is not stored there. */
@@ -102,18 +103,20 @@
   <Soon>
     <h1 class="hidden">{m.replay_page({ name: title })}</h1>
     {#if note !== undefined}<p class="callout" role="note">{note}</p>{/if}
-    <ByFort {session} {fort} {names} {actions} onselect={select}>
-      {#snippet children(game)}<SessionDesk
-          {id}
-          session={game}
-          name={title}
-          {names}
-          blocked={blocked.filter(({ instance = null }) => instance === fort)}
-          {inClass}
-          share={sharing}
-          beside={menu}
-        />{/snippet}
-    </ByFort>
+    <WithViewer of={settingOf(session)}>
+      <ByFort {session} {fort} {names} {actions} onselect={select}>
+        {#snippet children(game)}<SessionDesk
+            {id}
+            session={game}
+            name={title}
+            {names}
+            blocked={blocked.filter(({ instance = null }) => instance === fort)}
+            {inClass}
+            share={sharing}
+            beside={menu}
+          />{/snippet}
+      </ByFort>
+    </WithViewer>
   </Soon>
 </Page>
 

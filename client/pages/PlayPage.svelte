@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { RoomView } from '../../shared/wire/room-view.ts';
   import { providePresence } from '../ui/board/absence.ts';
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import Later from '../ui/parts/Later.svelte';
@@ -9,10 +8,10 @@
   import RedTable from '../game/red-army/RedTable.svelte';
   import { namesAt } from '../ui/words/named-cast.ts';
   import { provideCast } from '../ui/parts/cast.ts';
-  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
 
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const { desk: Desk } = tableProtocol();
 

@@ -9,13 +9,12 @@
   import { titleOf } from '../replay/library/words.ts';
   import { route } from '../platform/browser/navigation.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
-  import { settingOf, openSession, type Session } from '../replay/viewer/open-session.ts';
+  import { openSession, type Session } from '../replay/viewer/open-session.ts';
   import { namesOn, seatOn } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
   import { deskOf, wayBackFromReplay } from '../replay/library/way-back.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import { provideOwnSeat } from '../ui/parts/cast.ts';
-  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { withBase } from '../platform/browser/base.ts';
   import OpenSession from './OpenSession.svelte';
@@ -80,23 +79,21 @@
   {:else if result.opened.ok}
     {@const { session } = result.opened}
     {#key result}
-      <WithViewer of={settingOf(session)}>
-        <OpenSession
-          id={result.id}
-          name={result.team?.title ?? titleOf(protocols, result.card)}
-          {session}
-          names={result.names}
-          blocked={result.team?.blocked}
-          back={wayBackFromReplay(result.card)}
-          note={result.note?.()}
-          inClass={result.card.origin === 'class'}
-        >
-          {#snippet share(fort)}<ShareButton card={result.card} {fort} />{/snippet}
-          {#snippet beside(fort)}
-            <DownloadButton stored={result} {session} {fort} />
-          {/snippet}
-        </OpenSession>
-      </WithViewer>
+      <OpenSession
+        id={result.id}
+        name={result.team?.title ?? titleOf(protocols, result.card)}
+        {session}
+        names={result.names}
+        blocked={result.team?.blocked}
+        back={wayBackFromReplay(result.card)}
+        note={result.note?.()}
+        inClass={result.card.origin === 'class'}
+      >
+        {#snippet share(fort)}<ShareButton card={result.card} {fort} />{/snippet}
+        {#snippet beside(fort)}
+          <DownloadButton stored={result} {session} {fort} />
+        {/snippet}
+      </OpenSession>
     {/key}
   {:else}
     <ReplayNote title={m.replay_title()}>

@@ -6,7 +6,6 @@
   import StallNotice from '../game/room/notices/StallNotice.svelte';
   import ForkNotice from '../game/room/notices/ForkNotice.svelte';
   import AdmissionNotice from '../game/room/notices/AdmissionNotice.svelte';
-  import HostGoneNotice from '../game/room/notices/HostGoneNotice.svelte';
   import TurnedAwayNotice from '../game/room/notices/TurnedAwayNotice.svelte';
   import Notice from '../game/room/notices/Notice.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
@@ -16,6 +15,7 @@
   import { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
   import { sentenceGap } from '../ui/words/text.ts';
+  import { hostName } from '../game/model/room-view.ts';
 
   interface Props {
     model: RoomModel;
@@ -44,7 +44,17 @@
   {#if playing && view?.game?.running === false}
     <Notice icon="pause">{m.room_paused()}</Notice>
   {/if}
-  {#if view}<HostGoneNotice {model} {view} />{/if}
+  <!-- A running night ends by itself, so its players aren't interrupted. -->
+  {#if view?.hostGone && (!playing || view.campaign === null || view.game?.running === false)}
+    <Notice icon="host">
+      {m.room_host_gone({ name: hostName(view) ?? m.room_nameless() })}
+      {#snippet action()}
+        <button class="button primary" onclick={() => void model.arrange({ type: 'take-over' })}>
+          {m.room_take_over()}
+        </button>
+      {/snippet}
+    </Notice>
+  {/if}
   {#if view?.turnedAway}<TurnedAwayNotice {model} {playing} />{/if}
   {#if playing && view?.battle && view.you.host && view.game?.running && untilDawn === null}
     <StallNotice {model} now={game.now} />
@@ -78,7 +88,11 @@
   {#if model.wasOvertaken}
     <Notice icon="wait" onclose={() => (model.wasOvertaken = false)}>{m.refusal_overtaken()}</Notice>
   {/if}
-  {#each view?.claims ?? [] as knock (knock.claim)}<AdmissionNotice {model} {knock} />{/each}
+  {#each view?.claims ?? [] as { claim, member, name } (claim)}
+    <AdmissionNotice onanswer={(admit) => model.answerKnock({ claim, admit })}>
+      {(member === null ? m.room_knocks : m.desk_claim)({ name: name ?? m.room_nameless() })}
+    </AdmissionNotice>
+  {/each}
   {@render children?.()}
   {#if view && view.you.tabs > 1}
     <Notice icon="tabs">

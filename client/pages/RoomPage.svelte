@@ -9,7 +9,6 @@
     roomCredentials,
     type Credential,
   } from '../platform/net/credentials.ts';
-  import Page from '../ui/parts/Page.svelte';
   import { route, searchOf, showInRoom } from '../platform/browser/navigation.ts';
   import { HAS_SERVER } from '../platform/browser/base.ts';
   import { isAlone } from '../platform/net/alone-room-code.ts';
@@ -17,8 +16,8 @@
   import { playableProtocols } from '../protocol.ts';
   import { inRoom, prefetchAfterJoining } from './after-joining.ts';
   import Joined from './Joined.svelte';
-  import RoomNote from '../ui/parts/RoomNote.svelte';
   import NeedsServerPage from './NeedsServerPage.svelte';
+  import NotFoundPage from './NotFoundPage.svelte';
 
   const protocols = playableProtocols();
   const prefetch = (): void => prefetchAfterJoining('room', protocols);
@@ -47,9 +46,7 @@
 </script>
 
 {#if code === null}
-  <Page title={m.room_none_title()}>
-    <RoomNote heading={m.room_none()} words={m.room_none_words()} />
-  </Page>
+  <NotFoundPage title={m.room_none_title()} heading={m.room_none()} words={m.room_none_words()} />
 {:else if !HAS_SERVER && !isAlone(code)}
   <NeedsServerPage />
 {:else if place === null}

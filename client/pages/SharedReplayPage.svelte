@@ -5,9 +5,8 @@
   import { openLink } from '../platform/net/replay-links.ts';
   import { hashWith } from '../replay/viewer/address.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
-  import { settingOf, openSession } from '../replay/viewer/open-session.ts';
+  import { openSession } from '../replay/viewer/open-session.ts';
   import { deadlineWords } from '../ui/words/dates.ts';
-  import WithViewer from '../ui/parts/WithViewer.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenSession from './OpenSession.svelte';
   const ADVICE: Partial<Record<string, () => string>> = {
@@ -50,13 +49,11 @@
 {:then result}
   {#if result.reply === undefined}
     {#key result}
-      <WithViewer of={settingOf(result.session)}>
-        <OpenSession id={null} name={result.name} session={result.session}>
-          {#snippet beside()}<p class="small quiet">
-              {m.shared_until({ time: deadlineWords(result.until) })}
-            </p>{/snippet}
-        </OpenSession>
-      </WithViewer>
+      <OpenSession id={null} name={result.name} session={result.session}>
+        {#snippet beside()}<p class="small quiet">
+            {m.shared_until({ time: deadlineWords(result.until) })}
+          </p>{/snippet}
+      </OpenSession>
     {/key}
   {:else}
     {@const advice = ADVICE[result.reply.code]}

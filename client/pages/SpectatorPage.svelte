@@ -1,15 +1,14 @@
 <script lang="ts">
-  import type { RoomView } from '../../shared/wire/room-view.ts';
   import NightTrack from '../game/room/NightTrack.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { wantsSeat } from '../platform/net/wanted-seat.ts';
   import LeaveButton from '../game/room/LeaveButton.svelte';
-  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
   import WatcherList from '../game/room/lobby/WatcherList.svelte';
 
   /** The spectator's view. It shows only that a game is running, and who plays. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const { campaign } = $derived(view);
   const isLate = $derived(campaign !== null && view.class === null && wantsSeat(view.code));

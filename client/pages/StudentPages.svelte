@@ -18,7 +18,6 @@
   import { classCredentials } from '../platform/net/student-credentials.ts';
   import RoomPages from './RoomPages.svelte';
   import type { ClassModel } from '../class/model/class-model.svelte.ts';
-  import HomeworkList from '../class/student/HomeworkList.svelte';
   import NewSeat from '../class/student/NewSeat.svelte';
   import NudgeNotice from '../class/student/NudgeNotice.svelte';
   import { stumbles } from '../../shared/wire/stumbles.ts';
@@ -194,7 +193,7 @@
     {#snippet own()}
       {#if room === undefined}
         {@render notices()}
-        <WaitingRoom {view} {onmarks}><HomeworkList {view} /></WaitingRoom>
+        <WaitingRoom {view} {onmarks} />
       {:else if isPaused}
         {@render notices()}
         <div class="waiting-note stack-4">

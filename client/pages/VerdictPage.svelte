@@ -3,7 +3,6 @@
   import type { Verdict } from '../../shared/engine/game/verdict.ts';
   import { TRICKS } from '../../shared/engine/room/battle-set.ts';
   import { pageProtocol } from '../protocol.ts';
-  import type { RoomView } from '../../shared/wire/room-view.ts';
   import { focusContent } from '../platform/browser/keep-focus.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import AttemptOver from '../class/student/AttemptOver.svelte';
@@ -19,7 +18,7 @@
   import { sessionFrom, type FullSession } from '../replay/viewer/open-session.ts';
   import type { Story } from '../replay/viewer/story.ts';
   import { playersOf } from '../replay/library/players-of.ts';
-  import type { RoomModel } from '../game/model/room-model.svelte.ts';
+  import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import AfterBattle from '../game/room/AfterBattle.svelte';
   import FirstNight from '../game/room/lobby/FirstNight.svelte';
   import GameChoice from '../game/room/settings/GameChoice.svelte';
@@ -38,9 +37,7 @@
   import WatcherList from '../game/room/lobby/WatcherList.svelte';
 
   /** Shows the dawn, the result and the next action. The full verdict and the downloads are in the replay. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     more?: boolean;
     /** Gets the result's headline once it is shown. */
     onresult?: (words: string) => void;

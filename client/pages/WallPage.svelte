@@ -2,13 +2,12 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
-  import Page from '../ui/parts/Page.svelte';
-  import RoomNote from '../ui/parts/RoomNote.svelte';
   import { route } from '../platform/browser/navigation.ts';
   import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
   import { projected } from '../class/dashboard/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
+  import NotFoundPage from './NotFoundPage.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
 
@@ -38,9 +37,11 @@
 <svelte:window onstorage={look} />
 
 {#snippet needsLink()}
-  <Page title={m.desk_wall_title({ code: formatCode(code ?? '') })}>
-    <RoomNote heading={m.desk_need_link()} words={m.desk_wall_no_link()} />
-  </Page>
+  <NotFoundPage
+    title={m.desk_wall_title({ code: formatCode(code ?? '') })}
+    heading={m.desk_need_link()}
+    words={m.desk_wall_no_link()}
+  />
 {/snippet}
 
 {#if code === null}

@@ -60,22 +60,17 @@
     <form class="card pad-4 stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
       <TextField
         id="code"
-        class="code"
+        kind="code"
         label={m.desk_code()}
         bind:value={typed}
         error={error?.at === 'code' ? error.words() : null}
-        autocomplete="off"
-        autocapitalize="characters"
-        spellcheck={false}
       />
       <TextField
         id="passphrase"
-        type="password"
+        kind="password"
         label={m.desk_passphrase_of_class()}
         bind:value={passphrase}
         error={error?.at === 'passphrase' ? error.words() : null}
-        maxlength={200}
-        autocomplete="off"
       />
       <button class="button" class:primary={code !== ''} aria-disabled={recovering}>{m.desk_recover()}</button>
       <p class="quiet small">{m.desk_recover_words()}</p>

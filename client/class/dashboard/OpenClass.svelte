@@ -46,15 +46,7 @@
 
 <form class="wrap-0-3" novalidate aria-label={label} onsubmit={(event) => void open(event)}>
   {#if asked}
-    <TextField
-      id="class-password"
-      type="password"
-      label={m.desk_password()}
-      bind:value={password}
-      error={wrong}
-      maxlength={200}
-      autocomplete="off"
-    />
+    <TextField id="class-password" kind="password" label={m.desk_password()} bind:value={password} error={wrong} />
   {/if}
   <button class="button" class:primary={!demo && !inDemo} data-early="class" aria-disabled={opening}>{label}</button>
   <p class="no-gap" role="status">

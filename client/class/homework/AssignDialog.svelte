@@ -13,8 +13,7 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/learning/lessons/schema.ts';
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -40,11 +39,10 @@
   import ConceptChoice from './ConceptChoice.svelte';
   import { StoredDraft as BrowserDraft } from '../../platform/browser/stored-draft.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
+  import TickBox from '../../ui/parts/TickBox.svelte';
 
   /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Makes it practice on these concepts, for the students who missed them. */
     diagnosis?: readonly Difficulty[] | undefined;
     /** The draft to edit or assign. */
@@ -262,7 +260,7 @@
         {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
       </p>
     {/if}
-    <label class="option"><input class="tick-box" type="checkbox" bind:checked={counts} />{m.book_counts()}</label>
+    <TickBox label={m.book_counts()} bind:checked={counts} />
     <Choice
       legend={m.assign_to()}
       options={[
@@ -278,33 +276,23 @@
       <div class="tick-columns" role="group" aria-label={m.assign_to_some()}>
         {#each everyone as student (student.record)}
           {@const others = chosen.filter((id) => id !== student.record)}
-          <label class="option breaks">
-            <input
-              class="tick-box"
-              type="checkbox"
-              checked={chosen.includes(student.record)}
-              onchange={({ currentTarget }) =>
-                (selected = currentTarget.checked ? [...others, student.record] : others)}
-            /><bdi>{recordLabel(student)}</bdi>
-          </label>
+          <TickBox
+            class="breaks"
+            checked={chosen.includes(student.record)}
+            onchange={(on) => (selected = on ? [...others, student.record] : others)}
+          >
+            <bdi>{recordLabel(student)}</bdi>
+          </TickBox>
         {:else}
           <p class="quiet full-row">{records.all === null ? m.keep_coming() : m.grades_nobody()}</p>
         {/each}
       </div>
     {/if}
-    {#if isForSome && isChecked && chosen.length === 0}<p class="fault-text" role="alert">
-        {m.assign_to_nobody()}
-      </p>{/if}
-    <TextField
-      id="{uid}-title"
-      label={m.assign_title()}
-      bind:value={title}
-      maxlength={LONGEST_TITLE}
-      autocomplete="off"
-    />
+    <Fault of={isForSome && isChecked && chosen.length === 0 ? m.assign_to_nobody : null} />
+    <TextField label={m.assign_title()} bind:value={title} maxlength={LONGEST_TITLE} />
     <MeetingSelect {view} value={meeting} onchange={(key: MeetingKey | null) => (meeting = key)} />
     <Fault of={error} />
-    <p class="send wrap-2">
+    <p class="dialog-foot wrap-2">
       <!-- Enter presses the first button, and must not publish a draft that is only being edited. -->
       {#each isForSome ? [true] : [leadsWithAssign, !leadsWithAssign] as assigns, i (assigns)}
         <button
@@ -325,16 +313,7 @@
 </Dialog>
 
 <style>
-  /* A long list of students must not hide the button. */
-  @media not all and (max-height: 500px) {
-    .send {
-      position: sticky;
-      bottom: calc(-1 * var(--s-4));
-      padding: var(--s-2) 0;
-      background: var(--raised);
-    }
-    form :global(input) {
-      scroll-margin-bottom: 5rem;
-    }
+  form :global(input) {
+    scroll-margin-bottom: 5rem;
   }
 </style>

@@ -4,6 +4,7 @@
   import { classProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { chapterTitle, itemKind, itemTitle } from '../../ui/words/course.ts';
+  import TickBox from '../../ui/parts/TickBox.svelte';
 
   /** Checkboxes for the course's chapters. A chosen chapter unfolds its items, with those of the core path ticked. */
   let { chosen = $bindable() }: { chosen: readonly string[] } = $props();
@@ -44,15 +45,9 @@
     {#if unfolded.includes(chapter.id)}
       <div class="items" role="group" aria-label={chapterTitle(chapter)}>
         {#each chapter.items as item (item)}
-          <label class="option">
-            <input
-              class="tick-box"
-              type="checkbox"
-              checked={isChosen(item)}
-              onchange={({ currentTarget }) => choose([item], currentTarget.checked)}
-            />
+          <TickBox checked={isChosen(item)} onchange={(on) => choose([item], on)}>
             <span>{itemTitle(item)} <span class="small muted">{itemKind(item)}</span></span>
-          </label>
+          </TickBox>
         {/each}
       </div>
     {/if}

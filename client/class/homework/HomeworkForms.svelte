@@ -4,15 +4,12 @@
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
   import { positionIn } from '../../../shared/class/state/meeting-list.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import AssignDialog from './AssignDialog.svelte';
 
   /** Opens the form for new homework or for a draft. It outlives the line that opened it, which a colleague may remove. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Called with its number, once the view has the homework that was assigned here. */
     onassigned?: (assignment: number) => void;
   }

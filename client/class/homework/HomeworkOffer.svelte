@@ -3,7 +3,7 @@
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
   import { questionSet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
+  import type { DraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
@@ -11,15 +11,13 @@
   import { listed } from '../../ui/words/text.ts';
   import { homeworkAfter, sectionsToMeet, usualDeadline } from '../meetings/term.ts';
   import { watchMeeting } from '../meetings/watch-meeting.svelte.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Its number. Another meeting needs a new component. */
     meeting: number;
     /** Assigning is the page's next step. */

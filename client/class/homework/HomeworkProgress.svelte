@@ -1,17 +1,17 @@
 <script lang="ts">
   import { homeworkColumn } from '../../../shared/class/marks/gradebook.ts';
   import { isOpen } from '../../../shared/class/state/assignments.ts';
-  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
+  import type { AssignmentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import { progressOf } from '../meetings/term.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
 
   /** How far the class has got with these assignments. Each title leads to its results. */
-  let { model, view, assigned }: { model: ClassModel; view: DeskView; assigned: readonly AssignmentView[] } = $props();
+  let { model, view, assigned }: DeskProps & { assigned: readonly AssignmentView[] } = $props();
 
   const fetched = new Fetched(
     () => model.request('gradebook', {}),

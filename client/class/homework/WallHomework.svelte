@@ -30,7 +30,8 @@
       {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
       <li>
         <QrCode text={link} label={m.desk_qr({ address: link })} />
-        <p class="title bold breaks" data-cuts>{homeworkTitle(one)}</p>
+        <!-- The page behind the code has the whole title. -->
+        <p class="few-lines bold breaks" style:--lines="4" data-cuts>{homeworkTitle(one)}</p>
         {#if one.until !== null}<p class="until">{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
       </li>
     {/each}
@@ -55,14 +56,6 @@
     grid-auto-flow: column;
     justify-content: center;
     gap: 3vw;
-  }
-  /* The page behind the code has the whole title. */
-  .title {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 4;
-    line-clamp: 4;
-    overflow: hidden;
   }
   .until {
     word-break: keep-all;

@@ -1,19 +1,16 @@
 <script lang="ts">
   import { digestOf } from '../../../shared/class/plan-edits.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { newId } from '../../platform/net/new-id.ts';
   import { sentences } from '../../ui/words/text.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
   import { periodForTerm } from '../meetings/term.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { ClassModel, DeskProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { fromWeek, hasUnit, nextWeek, unitMaterial } from './unit.ts';
 
   /** Adds the prepared unit's meetings and draft homework from a chosen week on, and stores games until its end. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** The current meeting is the last, and has only the plan that it came with. The first week that is added replaces it. */
     isSpare: boolean;
   }

@@ -20,6 +20,7 @@
   import { dayOf, firstDay, firstMeeting, isDay, noonOn, startingOn, suggestedDay } from '../meetings/dates.ts';
   import { openClassWith } from './new-class.ts';
   import SignInToTeach from './SignInToTeach.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
 
   /** Asks for a name, a start date and a passphrase, and opens a class with this material. */
   interface Props {
@@ -120,13 +121,7 @@
   <form class="stack-3" novalidate onsubmit={(event) => void create(event)}>
     <p><strong>{m.material_contents(contents)}</strong></p>
     <p class="muted">{m.material_new_words()}</p>
-    <TextField
-      id="{uid}-name"
-      label={m.material_name()}
-      bind:value={name}
-      maxlength={LONGEST_TOPIC}
-      autocomplete="off"
-    />
+    <TextField label={m.material_name()} bind:value={name} maxlength={LONGEST_TOPIC} />
     {#if first !== null}
       <div class="stack-1">
         <TextField
@@ -149,12 +144,11 @@
     <div class="stack-1">
       <TextField
         id="{uid}-passphrase"
-        type="password"
+        kind="password"
         label={m.material_passphrase({ least: LEAST_PASSPHRASE })}
         note="{uid}-secures"
         error={isChecked && isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
         bind:value={passphrase}
-        maxlength={200}
         autocomplete="new-password"
       />
       <p class="small quiet" id="{uid}-secures">{m.material_passphrase_words()}</p>
@@ -167,18 +161,9 @@
       </div>
     {/if}
     {#if password !== null}
-      <TextField
-        id="{uid}-password"
-        type="password"
-        label={m.desk_password()}
-        bind:value={password}
-        maxlength={200}
-        autocomplete="off"
-      />
+      <TextField id="{uid}-password" kind="password" label={m.desk_password()} bind:value={password} />
     {/if}
-    {#if refusal !== null}<p class="fault-text" role="alert">
-        {m.material_failed({ reason: refusalWords(refusal) })}
-      </p>{/if}
+    <Fault of={refusal && m.material_failed({ reason: refusalWords(refusal) })} />
     <p class="line-3">
       <button class="button primary" aria-disabled={progress !== null}>
         {isWarned && passphrase === '' ? m.material_create_unsecured() : m.material_create()}

@@ -2,14 +2,13 @@
   import { writeClassFile, type ClassFile } from '../../../shared/class/material/class-file.ts';
   import { MOST_MEETINGS } from '../../../shared/class/model/meetings.ts';
   import { FILE_LIMITS, sizeFault } from '../../../shared/files/text-file.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { keptUntil } from '../../platform/net/class-notes.ts';
   import { downloadPictures } from '../../platform/net/pictures.ts';
   import { fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { inLocalTime } from '../meetings/dates.ts';
   import LoadClassButton from './LoadClassButton.svelte';
   import NewClassDialog from './NewClassDialog.svelte';
@@ -17,7 +16,7 @@
   import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Says when the class expires, and copies its material to a new class or a file. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const uid = $props.id();
   const { whole: days, scheduled } = $derived(view.keeping);

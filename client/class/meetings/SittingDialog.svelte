@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { Section } from '../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
   /** Asks who is meeting when the instructor goes on without having said so. Their command follows the answer. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const uid = $props.id();
   let isSending = $state(false);

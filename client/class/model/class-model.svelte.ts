@@ -7,7 +7,7 @@ import type { ClassCommand, StudentCommand } from '../../../shared/class/model/c
 import { SCHEME } from '../../../shared/class/model/marks.ts';
 import { roundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
-import type { ClassView, SittingView } from '../../../shared/wire/class-view.ts';
+import type { ClassView, SittingView, DeskView } from '../../../shared/wire/class-view.ts';
 import { CLOSED, refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
@@ -43,6 +43,12 @@ const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
   ...(['slide', 'hold-wall', 'hold-nights', 'show-solution', 'show-attempt'] as const),
   ...(['discuss', 'show-shortlist', 'open-moment'] as const),
 ]);
+
+/** What the parts of an instructor's pages are given. The view may differ from the model's, as by the roster's names. */
+export interface DeskProps {
+  readonly model: ClassModel;
+  readonly view: DeskView;
+}
 
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);

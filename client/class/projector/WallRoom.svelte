@@ -46,7 +46,7 @@
 
 {#snippet camps(row: readonly SeatView[])}
   {#if showsNames && dawn === null}
-    <p class="camps">
+    <p class="camps equal-columns">
       {#each row as { seat, member, name } (seat)}
         <span>
           <Badge {seat} />
@@ -109,9 +109,6 @@
     white-space: nowrap;
   }
   .camps {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     height: 1.25em;
     padding: 0 0.2em;
   }

@@ -45,7 +45,7 @@
 {#snippet summary(heading: string, column: number)}
   {@const { answered, right } = scoreOf(cellsIn(rows, column))}
   {@const percent = Math.round((100 * right) / answered)}
-  <span class="title" data-cuts title={heading}>{heading}</span>
+  <span class="title few-lines" data-cuts title={heading}>{heading}</span>
   <Meter part={showsAnswers ? right : answered} whole={showsAnswers ? answered : rows.length} good={showsAnswers} />
   <b aria-hidden="true">{showsAnswers ? (answered === 0 ? '–' : `${percent}%`) : answered}</b>
   <span class="hidden">
@@ -232,12 +232,8 @@
     text-align: center;
   }
   .question .title {
-    display: -webkit-box;
-    overflow: hidden;
+    --lines: 3;
     line-height: 1.2;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 3;
-    line-clamp: 3;
   }
   .question b {
     color: var(--ink);

@@ -9,6 +9,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
+  import TickBox from '../../ui/parts/TickBox.svelte';
 
   /** Lets the instructor correct the key of their own question in an exit ticket or homework. */
   interface Props {
@@ -69,10 +70,7 @@
       {/each}
     </div>
     {#if before.some((id) => id !== key)}
-      <label class="option">
-        <input class="tick-box" type="checkbox" checked={keep} onchange={() => ([kept, outcome] = [!keep, null])} />
-        {m.own_question_keep()}
-      </label>
+      <TickBox label={m.own_question_keep()} checked={keep} onchange={() => ([kept, outcome] = [!keep, null])} />
     {/if}
     <p class="small" role="status">{statusWords()}</p>
     <p>

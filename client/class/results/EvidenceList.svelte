@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isOwn, type KeyedOwn } from '../../../shared/class/model/questions.ts';
+  import { isOwn, type KeyedOwn, rightOptions, type ClassQuestion } from '../../../shared/class/model/questions.ts';
   import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
   import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -8,9 +8,10 @@
   import { offeredProtocols } from '../../protocol.ts';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { outcomeWords } from '../../ui/words/marks.ts';
-  import { misconceptionWords, presenterOf } from '../../learning/questions/words.ts';
-  import AnswerEvidence from './AnswerEvidence.svelte';
+  import { misconceptionWords, presenterOf, optionSummary, questionSummary } from '../../learning/questions/words.ts';
   import MoveEvidence from './MoveEvidence.svelte';
+  import AnswerText from '../../learning/questions/AnswerText.svelte';
+  import QuestionCard from '../../learning/questions/QuestionCard.svelte';
 
   /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
   interface Props {
@@ -32,6 +33,10 @@
   >;
 </script>
 
+{#snippet answer(label: string, question: ClassQuestion, id: string)}
+  <br /><span class="muted">{label}</span>
+  <b><AnswerText of={question} text={optionSummary(protocols, question, id)} /></b>
+{/snippet}
 {#snippet list(some: readonly EvidenceView[])}
   <ol class="one-column stack-1">
     {#each some as { concept, outcome, misconception, source }, i (i)}
@@ -45,9 +50,20 @@
           {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
         {:else if source.answered !== null}
           {@const { question, option } = source.answered}
-          <AnswerEvidence {question} {option} isVote={source.kind === 'vote'}>
+          <details>
+            <summary class="unfolds breaks">
+              {source.kind === 'vote' ? m.marks_vote() : ''}
+              <AnswerText of={question} text={questionSummary(protocols, question)} />
+              {@render answer(m.marks_answered(), question, option)}
+              {#if !rightOptions(question).includes(option)}{@render answer(
+                  m.marks_right_answer(),
+                  question,
+                  question.key,
+                )}{/if}
+            </summary>
+            <QuestionCard {question} answer={option} onanswer={() => undefined} />
             {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
-          </AnswerEvidence>
+          </details>
         {:else if source.inGame && concept !== null}
           {@const words = presenterOf(protocols, concept)?.inGameWords?.(source.inGame.topic, source.inGame.option)}
           <p>{words?.question}<br /><span class="muted">{m.marks_answered()}</span> <b>{words?.answer}</b></p>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { rightOptions } from '../../../shared/class/model/questions.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -14,7 +13,7 @@
   import type { TicketResults } from './ticket-results.svelte.ts';
 
   /** How the class answered one column of the exit ticket. It is the most missed until the instructor picks another. */
-  let { model, view, results }: { model: ClassModel; view: DeskView; results: TicketResults } = $props();
+  let { model, view, results }: DeskProps & { results: TicketResults } = $props();
 
   const protocols = offeredProtocols();
   const uid = $props.id();

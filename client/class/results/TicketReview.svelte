@@ -1,12 +1,11 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import AnswerSwitches from './AnswerSwitches.svelte';
   import { watchTicket } from './ticket-results.svelte.ts';
   import TicketGrid from './TicketGrid.svelte';
 
   /** The exit ticket's grid on its own, for the wrap-up. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)
   const results = watchTicket(model, () => view);

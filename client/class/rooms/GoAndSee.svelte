@@ -1,10 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { listed } from '../../ui/words/text.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import { needingHelp, peopleOf, withoutOutcomes, type Person } from './people.ts';
   import { shownName } from './people-words.ts';
@@ -13,9 +12,7 @@
   import VisitDialog from './VisitDialog.svelte';
 
   /** The one list of who needs help. Pressing an entry shows what that student sees. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Opens the room with this code. */
     onroom: (code: string) => void;
     /** Given by a step that knows more about its students than the class's view does. */

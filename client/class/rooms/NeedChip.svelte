@@ -10,13 +10,14 @@
   const ms = $derived(trouble?.kind === 'covered' ? 0 : (trouble?.ms ?? 0));
 </script>
 
-<span class={['chip', need]}>{NEEDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}</span>
+<span class={['chip', need === 'mistaken' ? 'soft-bad' : need]}>
+  {NEEDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}
+</span>
 
 <style>
   .chip {
     min-height: var(--chip, 1.6rem);
     border: 1px solid transparent;
-    color: var(--ink);
   }
   .stuck {
     background: var(--focus);
@@ -30,9 +31,6 @@
   .offline {
     border: 1px dashed var(--line);
     background: var(--raised);
-  }
-  .mistaken {
-    background: var(--violation-soft);
-    color: var(--violation);
+    color: var(--ink);
   }
 </style>

@@ -9,7 +9,7 @@
   const kind = $derived(card.isWon ? 'won' : (card.summary?.outcome?.kind ?? 'undecided'));
 </script>
 
-<span class={['chip outcome', kind, { 'soft-good': kind === 'won' }]}>
+<span class={['chip outcome', kind, { 'soft-good': kind === 'won', 'soft-bad': kind === 'broken' }]}>
   {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
   {:else if kind === 'won'}<Icon name="check" />
   {:else if kind === 'broken'}<Icon name="warn" />
@@ -31,9 +31,5 @@
   }
   .chosen {
     background: var(--chosen-soft);
-  }
-  .broken {
-    background: var(--violation-soft);
-    color: var(--violation);
   }
 </style>

@@ -67,7 +67,7 @@
 </script>
 
 {#snippet camps(row: readonly Seat[], side: string)}
-  <div class="camps {side}">
+  <div class="camps equal-columns {side}">
     {#each seats.filter(({ seat }) => row.includes(seat)) as place (place.seat)}
       {@const person = people.find(({ seat, plays }) => plays && seat === place.seat)}
       <CardSeat {card} {place} {person} {size} {onpick} />
@@ -235,9 +235,6 @@
     padding: 0 var(--s-2) var(--s-1);
   }
   .camps {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     gap: 2px;
     padding: 0 var(--s-1);
   }

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { keyOf } from '../../platform/browser/keyboard.ts';
   import { measureTop } from '../../platform/browser/page-top.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { playedProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
@@ -14,15 +13,14 @@
   import PeopleList from './PeopleList.svelte';
   import { watchRooms } from './room-card-model.svelte.ts';
   import RoomMistakes from './RoomMistakes.svelte';
-  import RoomStatus from './RoomStatus.svelte';
   import RunControls from './RunControls.svelte';
   import VisitDialog from './VisitDialog.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import GoalMark from './GoalMark.svelte';
 
   /** One room in full, with its own controls. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** The room's code. Null closes it. */
     opened: string | null;
     /** Starts a debrief of a game with this room. */
@@ -77,7 +75,9 @@
 
 {#if card !== undefined}
   {@const room = card.model}
-  {@const slips = card.summary?.slips ?? []}
+  {@const { summary } = card}
+  {@const slips = summary?.slips ?? []}
+  {@const kind = summary?.outcome?.kind}
   <section
     class="stack-1 one-column"
     aria-label={m.board_room({ number: card.number })}
@@ -93,8 +93,22 @@
         {@render turn(-1, m.board_previous())}
         {@render turn(1, m.board_next())}
       {/if}
-      <div class="status">
-        <RoomStatus {card} />
+      <div class="status row-2">
+        <p class="line-1-2 breaks">
+          <!-- Each outcome has a shape of its own. -->
+          <b class="row-2" class:fault-text={kind === 'broken'}>
+            {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+            {:else if kind === 'broken'}<Icon name="warn" />
+            {:else if kind === 'stuck'}<Icon name="duel" />{/if}
+            {card.outcomeWords}
+          </b>
+          <GoalMark isMet={card.isGoalMet} />
+          {#if summary?.outcome && room.view !== null && (card.review === null || card.breachWords !== undefined)}<span
+              class="small muted"
+            >
+              {card.protocol.dashboard.rooms.lineWords(summary, room.view.armies, card.now)}
+            </span>{/if}
+        </p>
         {#key card}<RunControls cards={[card]} />{/key}
       </div>
     </header>
@@ -132,15 +146,12 @@
     padding-top: var(--s-2);
   }
   .status {
-    display: flex;
     flex: 1 1 20rem;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--s-2);
     min-height: 3rem;
     padding-left: var(--s-2);
   }
-  .status > :global(p) {
+  .status > p {
     flex: 1;
   }
 </style>

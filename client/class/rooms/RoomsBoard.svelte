@@ -2,11 +2,9 @@
   import { untrack, type Snippet } from 'svelte';
   import { grouped } from '../../../shared/class/collections.ts';
   import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { stepName } from '../../ui/words/by-id.ts';
-  import type { ClassModel } from '../model/class-model.svelte.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
   import { playedProtocols } from '../model/class-protocols.ts';
   import { hidden, hide } from '../model/hidden.svelte.ts';
   import type { RoomProgress } from './mission-progress.ts';
@@ -20,10 +18,7 @@
   import StepLayout from './StepLayout.svelte';
 
   /** A step with games: the controls for all rooms, a card for each, and who needs help. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
-    /** By default, the name of the step's kind. */
+  interface Props extends DeskProps {
     heading?: string | undefined;
     /** Given during missions, whose nights end by themselves. */
     progress?: readonly RoomProgress[];
@@ -55,7 +50,7 @@
   );
   /** Battles seat a student as soon as they connect. */
   const waiting = $derived(waitingIn(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined));
-  const { at, games, elapsed, steps } = $derived(view.agenda);
+  const { at, games, elapsed } = $derived(view.agenda);
   const nights = $derived(
     goesOn
       ? { held: view.agenda.nightsHeld, hold: (on: boolean) => void model.teach({ type: 'hold-nights', on }) }
@@ -91,20 +86,12 @@
   });
 </script>
 
-<StepLayout
-  {model}
-  {view}
-  {onroom}
-  {people}
-  {cards}
-  bind:picked
-  heading={heading ?? stepName(steps[at]?.kind ?? 'play')}
->
+<StepLayout {model} {view} {onroom} {people} {cards} {heading} bind:picked>
   {#snippet status()}
     {#each TALLIES as [kind, words] (kind)}
       {@const count = standings.filter((one) => one === kind).length}
       {#if count > 0}
-        <span class={['chip', kind === 'won' ? 'soft-good' : kind]}>
+        <span class={['chip', { 'soft-good': kind === 'won', 'soft-bad': kind === 'broken' }]}>
           {#if kind === 'won'}<Icon name="check" />{:else if kind === 'broken'}<Icon name="warn" />{/if}{words({
             count,
           })}
@@ -179,9 +166,5 @@
   .compact-cards {
     --tile: 7.5rem;
     gap: var(--s-1);
-  }
-  .broken {
-    background: var(--violation-soft);
-    color: var(--violation);
   }
 </style>

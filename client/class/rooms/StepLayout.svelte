@@ -3,10 +3,12 @@
   import { traitsAt } from '../../../shared/class/steps/traits.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';
+  import { stepName } from '../../ui/words/by-id.ts';
 
   /** A step on the dashboard: what the class is doing, and beside it who needs help. */
   interface Props extends ComponentProps<typeof GoAndSee> {
-    heading: string;
+    /** By default, the step's own title or the name of its kind. */
+    heading?: string | undefined;
     /** Chips beside the heading. */
     status?: Snippet;
     /** Buttons at the end of the heading's row. */
@@ -18,11 +20,12 @@
   let { heading, status, actions, aside, children, picked = $bindable(null), ...help }: Props = $props();
 
   const { model, view } = $derived(help);
+  const step = $derived(view.agenda.steps[view.agenda.at]);
 </script>
 
-<div class="step">
+<div class="step stack-2 one-column">
   <header class="line-2">
-    <h2 class="heading-5 breaks">{heading}</h2>
+    <h2 class="heading-5 breaks">{heading ?? (step?.title?.trim() || stepName(step?.kind ?? 'play'))}</h2>
     {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
     <div class="actions line-2">{@render actions?.()}</div>
   </header>
@@ -38,9 +41,7 @@
 
 <style>
   .step {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-2) var(--s-4);
+    column-gap: var(--s-4);
     align-items: start;
   }
   header {

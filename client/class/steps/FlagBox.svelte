@@ -1,4 +1,6 @@
 <script lang="ts" generics="Flag extends string, Step extends Partial<Record<Flag, true>>">
+  import TickBox from '../../ui/parts/TickBox.svelte';
+
   /** A tick box for a field of a step that is either true or missing. */
   interface Props {
     step: Step;
@@ -15,11 +17,4 @@
   }
 </script>
 
-<label class="option">
-  <input
-    class="tick-box"
-    type="checkbox"
-    checked={step[flag] === true}
-    onchange={({ currentTarget }) => toggle(currentTarget.checked)}
-  />{label}
-</label>
+<TickBox {label} checked={step[flag] === true} onchange={toggle} />

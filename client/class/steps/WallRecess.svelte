@@ -11,7 +11,7 @@
   const homework = $derived(projectedHomework(view));
 </script>
 
-<div class="wall">
+<div class="wall equal-columns">
   <div class="over on-valley">
     <h1>{m.class_over()}</h1>
     {#if homework.length > 0}
@@ -23,11 +23,6 @@
 </div>
 
 <style>
-  .wall {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-  }
   .wall > div {
     display: grid;
     align-content: center;

@@ -2,9 +2,9 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import WallCode from '../projector/WallCode.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
-  import JoinPanel from './arrive/JoinPanel.svelte';
   import WhoIsHere from './arrive/WhoIsHere.svelte';
   import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import CodePlate from '../../game/room/joining/CodePlate.svelte';
 
   export const info: StepInfo<'arrive'> = {
     about: m.plan_about_arrive,
@@ -22,11 +22,11 @@
 
 <script lang="ts">
   /** An arrival in a meeting that has begun. Before that, the dashboard shows `NewMeeting` instead. */
-  let { model, view, step, onroom, notes }: DashboardProps<'arrive'> = $props();
+  let { model, view, onroom, notes }: DashboardProps<'arrive'> = $props();
 </script>
 
-<StepLayout {model} {view} heading={step.title ?? m.plan_arrive()} {onroom} aside={notes}>
-  <JoinPanel {view} />
+<StepLayout {model} {view} {onroom} aside={notes}>
+  <CodePlate code={view.code} of="class" share lan={view.lan} level={2} />
   <WhoIsHere {model} {view} />
 </StepLayout>
 

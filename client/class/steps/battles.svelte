@@ -1,11 +1,11 @@
 <script lang="ts" module>
   import { m } from '../../platform/i18n/generated/messages.js';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
-  import JoinPanel from './arrive/JoinPanel.svelte';
   import FlagBox from './FlagBox.svelte';
   import { gameWarnings } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import WallBattles from './WallBattles.svelte';
+  import CodePlate from '../../game/room/joining/CodePlate.svelte';
 
   export const info: StepInfo<'battles'> = {
     about: m.plan_about_battles,
@@ -26,7 +26,7 @@
 <RoomsBoard {model} {view} {onroom} heading={info.name?.(step)} goesOn>
   {#snippet empty()}
     <p>{m.now_battles_wait()}</p>
-    <JoinPanel {view} />
+    <CodePlate code={view.code} of="class" share lan={view.lan} level={2} />
   {/snippet}
 </RoomsBoard>
 

@@ -57,7 +57,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, step, onroom, notes }: DashboardProps<'brief'> = $props();
+  let { model, view, protocol, onroom, notes }: DashboardProps<'brief'> = $props();
 
   const titles = $derived(SLIDES.map((name) => protocol.lecture?.slides[name].title() ?? ''));
   const next = $derived(placeBeside({ view, protocol }, 1));
@@ -70,7 +70,7 @@
   </figure>
 {/snippet}
 
-<StepLayout {model} {view} heading={step.title ?? m.plan_brief()} {onroom}>
+<StepLayout {model} {view} {onroom}>
   {#snippet actions()}
     <SlideButtons {model} label={m.plan_wall_brief()} {titles} current={view.agenda.slide} />
   {/snippet}

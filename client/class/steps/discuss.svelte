@@ -50,15 +50,13 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, step, onroom }: DashboardProps<'discuss'> = $props();
-
-  const heading = $derived(step.title?.trim() || m.plan_discuss());
+  let { model, view, protocol, onroom }: DashboardProps<'discuss'> = $props();
 </script>
 
 {#if view.discussion === null}
-  <Shortlist {model} {view} {protocol} {heading} {onroom} />
+  <Shortlist {model} {view} {protocol} {onroom} />
 {:else}
-  {#key view.discussion.number}<VoteResults {model} {view} discussion={view.discussion} {heading} {onroom} />{/key}
+  {#key view.discussion.number}<VoteResults {model} {view} discussion={view.discussion} {onroom} />{/key}
 {/if}
 
 {#snippet projector({ model, view }: AtStep<'discuss'>)}

@@ -33,10 +33,10 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom }: DashboardProps<'end'> = $props();
+  let { model, view, onroom }: DashboardProps<'end'> = $props();
 </script>
 
-<StepLayout {model} {view} heading={step.title ?? m.plan_end()} {onroom}>
+<StepLayout {model} {view} {onroom}>
   {#if finishing(view) > 0}
     {@const { finished, students } = view.ticket}
     <p class="bold" role="status">{m.end_finishing({ finished, all: students, count: finishing(view) })}</p>

@@ -34,7 +34,7 @@
   let { model, view, step, onroom, notes }: DashboardProps<'slides'> = $props();
 </script>
 
-<StepLayout {model} {view} heading={step.title ?? m.plan_slides()} {onroom} aside={notes}>
+<StepLayout {model} {view} {onroom} aside={notes}>
   {#snippet actions()}
     <SlideButtons {model} label={m.plan_slides()} titles={step.slides.map(firstLine)} current={view.agenda.slide} />
   {/snippet}

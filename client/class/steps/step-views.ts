@@ -3,16 +3,14 @@ import type { Snippet, Component } from 'svelte';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { StepKind, StepOf } from '../../../shared/class/model/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
-import type { ClassModel } from '../model/class-model.svelte.ts';
+import type { DeskProps } from '../model/class-model.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
-export interface AtStep<Kind extends StepKind> {
-  readonly model: ClassModel;
-  readonly view: DeskView;
+export interface AtStep<Kind extends StepKind> extends DeskProps {
   /** The meeting's. */
   readonly protocol: ClassProtocol;
   readonly step: StepOf<Kind>;

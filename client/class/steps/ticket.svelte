@@ -49,9 +49,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom }: DashboardProps<'ticket'> = $props();
-
-  const heading = $derived(step.title?.trim() || m.plan_ticket());
+  let { model, view, onroom }: DashboardProps<'ticket'> = $props();
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)
   const results = watchTicket(model, () => view);
@@ -59,7 +57,7 @@
   const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnswer)).length);
 </script>
 
-<StepLayout {model} {view} {onroom} {heading} isDiscreet={!results.choices.showsAnswers}>
+<StepLayout {model} {view} {onroom} isDiscreet={!results.choices.showsAnswers}>
   {#snippet actions()}<AnswerSwitches bind:showsAnswers={results.choices.showsAnswers} />{/snippet}
   {#snippet status()}
     <span class="chip" class:soft-good={finished > 0 && finished === students}>

@@ -24,16 +24,13 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom }: DashboardProps<'vote'> = $props();
-
-  const heading = $derived(step.title?.trim() || m.plan_vote());
+  let { model, view, onroom }: DashboardProps<'vote'> = $props();
 </script>
 
 {#if view.discussion !== null}{#key view.discussion.number}<VoteResults
       {model}
       {view}
       discussion={view.discussion}
-      {heading}
       {onroom}
     />{/key}{/if}
 

@@ -166,7 +166,6 @@
           label={m.assignment_name()}
           bind:value={name}
           error={error?.() ?? null}
-          autocomplete="off"
           maxlength={100}
           note={questions.current === null ? null : 'way-back'}
         />

@@ -8,6 +8,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
   import type { ClassModel } from '../model/class-model.svelte.ts';
+  import TickBox from '../../ui/parts/TickBox.svelte';
 
   interface Props {
     model: ClassModel;
@@ -52,9 +53,7 @@
       <p class="quiet small" id={uid}>{HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words()}</p>
       <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>
-        <label class="option small">
-          <input class="tick-box" type="checkbox" bind:checked={asksDeletion} />{m.class_leave_delete()}
-        </label>
+        <TickBox class="small" label={m.class_leave_delete()} bind:checked={asksDeletion} />
         <SureButton sure={m.class_leave_sure()} describedby="{uid}-leave" onsure={() => void leave()}>
           {m.class_leave()}
         </SureButton>

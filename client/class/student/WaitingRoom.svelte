@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import { findProtocol } from '../../../shared/engine/game/protocol-id.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
@@ -11,9 +10,9 @@
   import { playableProtocols } from '../../protocol.ts';
   import PersonName from '../../game/room/PersonName.svelte';
   import { sentences } from '../../ui/words/text.ts';
+  import HomeworkList from './HomeworkList.svelte';
 
-  /** `children`: what the student can do meanwhile. */
-  let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
+  let { view, onmarks }: { view: StudentView; onmarks: () => void } = $props();
 
   const protocols = playableProtocols();
 
@@ -35,7 +34,7 @@
         {view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}
       </p>{/if}
   </div>
-  {@render children?.()}
+  <HomeworkList {view} />
   <p class="wrap-2">
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
     <a class="button" href={withBase('/replay')}><Icon name="play" />{m.library_mine()}</a>

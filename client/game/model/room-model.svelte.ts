@@ -50,6 +50,12 @@ export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
   return a?.phase !== 'playing' || a.you.role === b?.you.role;
 }
 
+/** What the parts of a room's pages are given, once its view has arrived. */
+export interface RoomProps {
+  readonly model: RoomModel;
+  readonly view: RoomView;
+}
+
 export class RoomModel {
   view = $state.raw<RoomView | null>(null);
   verdict = $state.raw<VerdictFrame | null>(null);

@@ -3,7 +3,7 @@ import { lessonItem, type Item } from '../../../shared/learning/course/course.ts
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
-import type { LessonView, CampaignView, RoomView, WatcherView } from '../../../shared/wire/room-view.ts';
+import type { LessonView, CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { Role } from '../../../shared/learning/lessons/goals.ts';
 import { isAlone as isInBrowser } from '../../platform/net/alone-room-code.ts';
 
@@ -32,16 +32,6 @@ export function isAlone({ class: ofClass, attempt, you, seats }: RoomView): bool
 
 export function hostName({ seats, red, watchers, host }: RoomView): string | null {
   return [...seats, red, ...watchers].find((one) => one?.member === host)?.name ?? null;
-}
-
-/** Everyone but the host who has the room open, and isn't a program. */
-export function guestsHere({ seats, red, watchers, host }: RoomView): readonly WatcherView[] {
-  const players = seats.flatMap(({ member, name, here, program }) =>
-    member === null || program ? [] : { member, name, here },
-  );
-  return [...players, ...(red === null ? [] : [red]), ...watchers].filter(
-    ({ member, here }) => here && member !== host,
-  );
 }
 
 /** Other people play in this room too, in seats that pass the test. */

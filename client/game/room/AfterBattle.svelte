@@ -1,20 +1,20 @@
 <script lang="ts">
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
-  import { guestsHere, hostName } from '../model/room-view.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
+  import { hostName } from '../model/room-view.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
   import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
   import { roomEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
+  import { peopleIn } from '../model/people.ts';
 
   /** What follows a battle or a scene among friends. They say when they are ready, and their host starts the next one. */
-  let { model, view, played }: { model: RoomModel; view: RoomView; played: PlayerHeader } = $props();
+  let { model, view, played }: RoomProps & { played: PlayerHeader } = $props();
 
   const protocols = playableProtocols();
   const editor = roomEditor(protocols, () => model);
@@ -22,7 +22,7 @@
   const { outline } = $derived(protocolIn(protocols, played));
   const nextScene = $derived(sceneAfter(outline, played));
   const { ready, nextIn } = $derived(view.nextGame ?? { ready: [], nextIn: null });
-  const guests = $derived(guestsHere(view));
+  const guests = $derived(peopleIn(view).filter(({ member, here }) => here && member !== view.host));
   const readers = $derived(
     guests.filter(({ member }) => !ready.includes(member)).map(({ name }) => name ?? m.room_nameless()),
   );

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -8,10 +7,10 @@
   import { isAlone } from '../../platform/net/alone-room-code.ts';
   import InviteOthers from './InviteOthers.svelte';
   import PersonName from './PersonName.svelte';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
 
   /** The host's controls during a game. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const cast = castHere();
 

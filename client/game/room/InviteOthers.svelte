@@ -1,19 +1,18 @@
 <script lang="ts">
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { storySettings } from '../../../shared/engine/room/battle.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { openFork, type ForkReply } from '../../platform/net/fork-game.ts';
   import { openRoom } from '../../platform/net/join-requests.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Takes a solo game to the server, so that others can join. A scene of the story starts again there, and keeps its plot. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const uid = $props.id();
   const protocols = offeredProtocols();

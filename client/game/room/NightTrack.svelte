@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { CampaignView, NightView, RoomView } from '../../../shared/wire/room-view.ts';
+  import type { CampaignView, NightView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NightStars from '../../replay/library/NightStars.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
   import { firstNightOf } from '../model/room-view.ts';
   import { openNight } from './open-replay.ts';
   import { isFirstEdition, nightName } from '../../ui/words/nights.ts';
 
   /** A campaign's nights in a row. A finished night shows its stars and forts, and opens its replay. */
-  let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
+  let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
   const cast = castHere();
 

@@ -12,13 +12,9 @@
   });
 </script>
 
-<div class="pinned-bar screen-only" bind:offsetHeight={height}>{@render children()}</div>
+<div class="pinned-bar stack-1 one-column screen-only" bind:offsetHeight={height}>{@render children()}</div>
 
 <style>
-  .pinned-bar {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-  }
   @media not all and (max-height: 500px) {
     .pinned-bar {
       position: fixed;

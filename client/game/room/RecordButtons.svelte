@@ -1,17 +1,14 @@
 <script lang="ts">
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { startOf } from '../../platform/net/debrief-follow.svelte.ts';
   import { showInRoom } from '../../platform/browser/navigation.ts';
   import { isAlone } from '../../platform/net/alone-room-code.ts';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
   import { openReplay } from './open-replay.ts';
 
   /** What a host can do with a finished game for the rest of the room. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     /** Leads the debrief on the page that shows these buttons, instead of the room's own. */
     onlead?: (session: string) => void;
   }

@@ -1,14 +1,13 @@
 <script lang="ts">
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { goToTour } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../model/room-model.svelte.ts';
+  import type { RoomProps } from '../model/room-model.svelte.ts';
   import { openReplay, replayOpener } from './open-replay.ts';
 
   /** Opens the replay of the whole game. A player who may not have the record gets their own view instead. */
-  let { model, view, plain = false }: { model: RoomModel; view: RoomView; plain?: boolean } = $props();
+  let { model, view, plain = false }: RoomProps & { plain?: boolean } = $props();
 
   let error = $state<string | null>(null);
 

@@ -1,9 +1,8 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { plainText } from '../../../shared/engine/room/typed-text.ts';
-  import { decodeLink } from '../../../shared/wire/altered-links.ts';
+  import { codeFrom, decodeLink } from '../../../shared/wire/altered-links.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../../shared/wire/altered-links.ts';
   import { rememberName } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -36,18 +35,13 @@
   const questions = new JoinQuestions(() => name);
   /** The room or class that asked the question. */
   let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
-  /** True while the admission request waits for an answer. */
-  let waiting = $state(false);
   const isQuestioned = $derived(questions.current !== null && codeFrom(code) === target?.code);
-  const asked = $derived(waiting && isQuestioned);
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
   const codeError = $derived(codeMissing ? m.join_code_missing() : wordsIf(OF_CODES));
   const nameError = $derived(nameMissing ? m.join_name_missing() : wordsIf(OF_NAMES));
-  const otherError = $derived(
-    refusal !== null && !OF_CODES.has(refusal.code) && !OF_NAMES.has(refusal.code) ? refusalWords(refusal) : null,
-  );
+  const otherError = $derived(refusal && !OF_CODES.has(refusal.code) && !OF_NAMES.has(refusal.code) ? refusal : null);
 
   function wordsIf(codes: ReadonlySet<string>): string | null {
     if (refusal === null || !codes.has(refusal.code)) return null;
@@ -75,7 +69,7 @@
   }
 
   async function join(answer?: JoinAnswer): Promise<void> {
-    if (asked) return;
+    if (questions.isWaiting) return;
     const wanted = codeFrom(code);
     const secret = /\/class\//i.test(decodeLink(code)) ? secretIn(code) : null;
     if (wanted !== null && secret !== null) return void goToClass(wanted, secret);
@@ -101,25 +95,20 @@
   <TextField
     id="code"
     data-early="code"
-    class="code"
+    kind="code"
     label={m.join_code()}
     bind:value={code}
     error={codeError}
     placeholder={m.join_code_example()}
-    autocomplete="off"
-    autocapitalize="characters"
-    spellcheck={false}
   />
   <TextField
     id="name"
     data-early="name"
+    kind="name"
     label={m.join_name()}
     bind:value={name}
     error={nameError}
     note={isQuestioned ? 'way-back' : null}
-    maxlength={100}
-    autocomplete="nickname"
-    dir="auto"
   />
   {#if isQuestioned && target !== null}
     {@const { of, code: wanted } = target}
@@ -130,7 +119,6 @@
           code={wanted}
           {questions}
           onanswer={(answer: JoinAnswer) => void join(answer)}
-          onwaiting={(now: boolean) => (waiting = now)}
           onback={() => goTo(of, wanted)}
         />
       {/snippet}
@@ -148,7 +136,7 @@
       {backoff.busy ? m.join_joining() : m.tidy_join()}
     </button>
   {/if}
-  {#if otherError !== null}<p class="fault-text full-row" role="alert">{otherError}</p>{/if}
+  {#if otherError !== null}<p class="fault-text full-row" role="alert">{refusalWords(otherError)}</p>{/if}
 </form>
 
 <style>

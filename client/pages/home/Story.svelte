@@ -1,6 +1,5 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import Flag from './Flag.svelte';
 
   /** What the game is about, in three pictures. */
   const SCENES = [
@@ -20,7 +19,16 @@
   ];
 </script>
 
-<ol>
+<!-- x, y: the foot of the pole. -->
+{#snippet flag(army: number, x: number, y: number)}
+  <g class="a{army}" transform="translate({x} {y})">
+    <path class="pole" d="M0 0V-48" />
+    <path class="flag" d="M0 -46h27l-5.4 9l5.4 9h-27z" />
+    <svg class="device" x="4" y="-44.5" width="15" height="15"><use href="#emblem-{army}" /></svg>
+  </g>
+{/snippet}
+
+<ol class="stack-2">
   {#each SCENES as { scene, words } (scene)}
     <li>
       <svg viewBox="0 0 128 64" aria-hidden="true">
@@ -48,13 +56,13 @@
           <path class="caught" d="M56 43l10 10M66 43l-10 10" />
         {/if}
         {#if scene === 'majority'}
-          <Flag army={1} x={8} y={56} />
-          <Flag army={2} x={48} y={56} />
-          <g class="absent"><Flag army={3} x={90} y={56} /></g>
+          {@render flag(1, 8, 56)}
+          {@render flag(2, 48, 56)}
+          <g class="absent">{@render flag(3, 90, 56)}</g>
           <path class="attack" d="M14 39l5 5l9 -10M54 39l5 5l9 -10" />
         {:else}
-          <Flag army={1} x={4} y={54} />
-          <Flag army={2} x={98} y={54} />
+          {@render flag(1, 4, 54)}
+          {@render flag(2, 98, 54)}
         {/if}
       </svg>
       <span>{words()}</span>
@@ -63,10 +71,6 @@
 </ol>
 
 <style>
-  ol {
-    display: grid;
-    gap: var(--s-2);
-  }
   li {
     display: grid;
     grid-template-columns: 6.75rem minmax(0, 1fr);
@@ -128,5 +132,19 @@
   }
   .absent {
     opacity: 0.45;
+  }
+  .pole {
+    stroke: var(--ink-2);
+    stroke-width: 1.3;
+  }
+  .flag {
+    fill: currentColor;
+    stroke: var(--ink);
+    stroke-width: 0.8;
+    stroke-linejoin: round;
+  }
+  .device {
+    color: var(--on-army);
+    --emblem-ink: var(--army);
   }
 </style>

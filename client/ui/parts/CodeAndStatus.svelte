@@ -25,7 +25,7 @@
 </script>
 
 <b class="code" class:crowded translate="no">{formatCode(code)}</b>
-<span class="state small" class:online={icon === 'online'}>
+<span class="state small bold" class:online={icon === 'online'}>
   <Icon name={icon} /><span class="words" class:hidden={terse && icon === 'online'}>{words()}</span>
 </span>
 
@@ -40,7 +40,6 @@
     align-items: center;
     gap: 0.35rem;
     color: var(--away);
-    font-weight: 600;
     white-space: nowrap;
   }
   .online {

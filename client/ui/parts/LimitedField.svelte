@@ -39,7 +39,7 @@
   });
 </script>
 
-<div class="stack-1">
+<div class="stack-1 one-column">
   <label class="muted small" for={id}>{label}</label>
   {#if rows === undefined}
     <input type="text" inputmode={numeric ? 'numeric' : null} {...attributes} bind:value={() => value, oninput} />
@@ -51,7 +51,6 @@
 
 <style>
   div {
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
   }
   .prose {

@@ -17,7 +17,7 @@
   const load = $derived(firstEdition ? undefined : cast.nightPicture);
 </script>
 
-<div class="night-card">
+<div class="night-card stack-1 one-column">
   <h2>{nightTitle(cast, mission, firstEdition)}</h2>
   {#if load}
     <div class="frame">
@@ -32,8 +32,6 @@
 
 <style>
   .night-card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: 0.35em;
   }
   h2 {

@@ -6,13 +6,11 @@
     of: string;
     /** Gives it a line of its own. */
     below?: boolean;
-    /** Shows it even when the label already uses the textbook's words. */
-    always?: boolean;
   }
-  let { of, below = false, always = false }: Props = $props();
+  let { of, below = false }: Props = $props();
 </script>
 
-{#if always || !terms.textbook}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
+{#if !terms.textbook}<span class="term" class:below>{below ? ' ' : ' ·\u00a0'}{of}</span>{/if}
 
 <style>
   .term {

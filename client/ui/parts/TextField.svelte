@@ -2,23 +2,33 @@
   import type { HTMLInputAttributes } from 'svelte/elements';
 
   interface Props extends HTMLInputAttributes {
-    id: string;
+    id?: string;
     label: string;
     value: string;
+    /** Sets the attributes that such a text needs. */
+    kind?: keyof typeof KINDS;
     /** The error message. Null if there is no error. */
     error?: string | null;
     /** The id of another element that describes this field. */
     note?: string | null;
   }
-  let { id, label, value = $bindable(), error = null, note = null, ...rest }: Props = $props();
+  const KINDS = {
+    text: { type: 'text' },
+    name: { type: 'text', maxlength: 100, autocomplete: 'nickname', dir: 'auto' },
+    code: { type: 'text', class: 'code', autocapitalize: 'characters', spellcheck: false },
+    password: { type: 'password', maxlength: 200 },
+  } as const;
+  const uid = $props.id();
+  let { id = uid, label, kind = 'text', value = $bindable(), error = null, note = null, ...rest }: Props = $props();
 </script>
 
-<div class="text-field">
+<div class="text-field stack-1 one-column">
   <label class="muted small" for={id}>{label}</label>
   <input
     {id}
     bind:value
-    type="text"
+    autocomplete="off"
+    {...KINDS[kind]}
     aria-invalid={error !== null}
     aria-describedby={error === null ? note : `${id}-error`}
     {...rest}
@@ -28,11 +38,8 @@
 
 <style>
   .text-field {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: 0.35rem;
-    min-width: 0;
   }
   input {
     width: 100%;

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
-  import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
+  import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { playedProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
@@ -19,11 +19,10 @@
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** The finished games of a class or of one meeting, newest first. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from?: DebriefPlace) => void;
     meeting?: number;
@@ -148,7 +147,7 @@
           {m.keep_all_delete()}
         </SureButton>{/if}
     </div>
-    <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNamed} />{m.keep_names()}</label>
+    <TickBox label={m.keep_names()} bind:checked={isNamed} />
     {#if isNamed}<p class="readable small quiet">
         {records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}
       </p>{/if}

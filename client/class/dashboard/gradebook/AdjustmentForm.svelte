@@ -33,6 +33,7 @@
   import { dueFor } from '../../../../shared/class/state/assignments.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import { changeWords } from './MarkHistory.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
   interface Props {
@@ -202,7 +203,6 @@
           aria-label={m.assign_about({ what: m.book_override(), title })}
           note="{uid}-{kind}-computed"
           inputmode={hasOneMark ? 'decimal' : 'numeric'}
-          autocomplete="off"
           disabled={excused && typed[kind] === undefined}
           bind:value={() => textOf(kind), (text: string) => override(kind, text)}
           error={invalid === kind ? (hasOneMark ? m.upload_override_invalid : m.book_override_invalid)() : null}
@@ -210,21 +210,17 @@
       </div>
     {/each}
   </div>
-  <label class="option">
-    <input
-      class="tick-box"
-      type="checkbox"
-      bind:checked={() => excused, (on: boolean) => edit('excused', on)}
-      onchange={() => (withEarlier = false)}
-    />
-    {m.book_excuse()}
-  </label>
+  <TickBox
+    label={m.book_excuse()}
+    bind:checked={() => excused, (on: boolean) => edit('excused', on)}
+    onchange={() => (withEarlier = false)}
+  />
   {#if earlier.length > 0}
     {@const columns = earlier.map(columnWords).join(m.list_comma())}
-    <label class="option">
-      <input class="tick-box" type="checkbox" bind:checked={withEarlier} />
-      {excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
-    </label>
+    <TickBox
+      label={excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
+      bind:checked={withEarlier}
+    />
   {/if}
   {#if column.kind === 'homework' && (isExtensible || stored.until !== undefined || typed.until)}
     {@const due = dueFor(column, row.section ?? null)}
@@ -240,7 +236,6 @@
     id="{uid}-note"
     label={m.book_note()}
     maxlength={LONGEST_NOTE}
-    autocomplete="off"
     bind:value={() => textOf('note'), (text: string) => edit('note', text)}
     error={invalid === 'note' ? m.book_note_too_long({ most: LONGEST_NOTE }) : null}
   />

@@ -1,23 +1,15 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import {
-    cellOf,
-    homeworkColumn,
-    traitsOf,
-    type Gradebook,
-    type GradebookColumn,
-    type GradebookRow,
-  } from '../../../../shared/class/marks/gradebook.ts';
+  import { untrack, type ComponentProps } from 'svelte';
+  import { cellOf, homeworkColumn, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
   import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
   import { protocolOfLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { Activity } from '../../../../shared/class/model/evidence.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import EvidenceList from '../../results/EvidenceList.svelte';
   import { replaysHere } from '../../model/replays.ts';
@@ -40,17 +32,9 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
-    book: Gradebook;
-    row: GradebookRow;
-    column: GradebookColumn;
+  interface Props extends DeskProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
     /** Puts the evidence first, and only that for this concept. */
     concept?: Concept | undefined;
-    /** The student or the column has been deleted since the dialog was opened. */
-    isGone: boolean;
-    refresh: () => Promise<unknown>;
     onclose: () => void;
   }
   let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();

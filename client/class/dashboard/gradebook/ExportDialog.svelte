@@ -21,6 +21,7 @@
   import { isRunning } from './running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
@@ -163,15 +164,11 @@
       <legend class="legend">{m.book_columns()}</legend>
       <div class="tick-columns">
         {#each book.columns as column (column.id)}
-          <label class="option">
-            <input
-              class="tick-box"
-              type="checkbox"
-              checked={ids.includes(column.id)}
-              onchange={({ currentTarget }) =>
-                (picked = currentTarget.checked ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
-            />{columnWords(column)}
-          </label>
+          <TickBox
+            label={columnWords(column)}
+            checked={ids.includes(column.id)}
+            onchange={(on) => (picked = on ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+          />
         {/each}
       </div>
       {#if book.columns.length > 2}
@@ -181,26 +178,21 @@
       {/if}
     </fieldset>
     {#if !isSheet}
-      <label class="option">
-        <input class="tick-box" type="checkbox" bind:checked={withAverage} />{m.book_with_average()}
-      </label>
+      <TickBox label={m.book_with_average()} bind:checked={withAverage} />
     {/if}
     {#if single && isSheet && single.kind !== 'upload'}
-      <label class="option">
-        <input class="tick-box" type="checkbox" bind:checked={isDetailed} />{m.book_detailed()}
-      </label>
+      <TickBox label={m.book_detailed()} bind:checked={isDetailed} />
     {/if}
     <details>
       <summary class="small">{m.book_naming()}</summary>
       {#if single && !isSheet && earlierTitle !== undefined}
-        <label class="option breaks">
-          <input class="tick-box" type="checkbox" bind:checked={hasEarlierTitle} />
-          {m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
-        </label>
+        <TickBox
+          class="breaks"
+          label={m.book_earlier_title({ earlier: earlierTitle, title: columnTitle(view.code, single, namedMark) })}
+          bind:checked={hasEarlierTitle}
+        />
       {/if}
-      <label class="option">
-        <input class="tick-box" type="checkbox" bind:checked={hasPlainNames} />{m.book_plain_names()}
-      </label>
+      <TickBox label={m.book_plain_names()} bind:checked={hasPlainNames} />
     </details>
     {#if !isSheet && chosen[0] !== undefined && options.title === undefined}
       {@const title = columnTitle(view.code, chosen[0], namedMark)}

@@ -11,8 +11,7 @@
   } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { ClassModel, DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markWords } from '../../../ui/words/marks.ts';
@@ -35,11 +34,10 @@
   import RunningNotice from './RunningNotice.svelte';
   import StudentMarks from './StudentMarks.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Every student's marks for the term. A column opens by concept. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** The id of the column that is shown instead of the term. */
     openedId?: string | null;
   }
@@ -166,9 +164,10 @@
     {#if book !== null && hasMarks}
       <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
       <SectionFilter {view} bind:section />
-      {#if showsBehind || (behind.length > 0 && !opened)}<label class="option">
-          <input class="tick-box" type="checkbox" bind:checked={showsBehind} />{m.book_behind({ count: behind.length })}
-        </label>{/if}
+      {#if showsBehind || (behind.length > 0 && !opened)}<TickBox
+          label={m.book_behind({ count: behind.length })}
+          bind:checked={showsBehind}
+        />{/if}
       {#if !opened}
         <Choice
           inline
@@ -179,15 +178,11 @@
         />
       {:else if model.may('co-instructor')}
         {@const { id, leftOut } = opened}
-        <label class="option">
-          <input
-            class="tick-box"
-            type="checkbox"
-            checked={leftOut !== true}
-            onchange={({ currentTarget }) =>
-              void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
-          />{m.book_counts()}
-        </label>
+        <TickBox
+          label={m.book_counts()}
+          checked={leftOut !== true}
+          onchange={(on) => void teach({ type: 'count-column', column: id, on })}
+        />
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
     {/if}

@@ -31,8 +31,7 @@
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../../ui/words/dates.ts';
@@ -41,12 +40,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Who has changed one cell of the gradebook, and when. The latest change is first. */
-  let {
-    model,
-    view,
-    record,
-    column,
-  }: { model: ClassModel; view: DeskView; record: RecordId; column: GradebookColumn } = $props();
+  let { model, view, record, column }: DeskProps & { record: RecordId; column: GradebookColumn } = $props();
 
   const history = new Fetched(
     () => model.request('markHistory', { record, column: column.id }),

@@ -2,14 +2,13 @@
   import { untrack } from 'svelte';
   import { averageOf, cellOf, isCounted, totalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markWords } from '../../../ui/words/marks.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { attendanceOver } from './attendance.ts';
   import { fetchWeakest } from './column-details.ts';
   import MarkFigures from './MarkFigures.svelte';
@@ -18,9 +17,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's term. What they have missed can be excused together, as for a late enrolment or an illness. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     record: string;
     /** Without it, the component fetches its own. */
     gradebook?: ReturnType<typeof watchGradebook>;

@@ -58,7 +58,7 @@
     {NAMES[first]()}
   </button>
   {#if others.length > 0}
-    <div class="others">
+    <div class="others equal-columns">
       {#each others as game (game)}
         <button class="button" aria-busy={starting === game} onclick={() => void start(game)}>
           {NAMES[game]()}
@@ -75,9 +75,6 @@
 
 <style>
   .others {
-    display: grid;
-    grid-auto-columns: 1fr;
-    grid-auto-flow: column;
     gap: var(--s-2);
   }
   .others .button {

@@ -7,7 +7,6 @@
   import { homeworkAfter } from '../../meetings/term.ts';
   import { currentKey, meetingTitle } from '../../meetings/meeting-list.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
-  import JoinPanel from '../../steps/arrive/JoinPanel.svelte';
   import WhoIsHere from '../../steps/arrive/WhoIsHere.svelte';
   import { titleOf } from '../../steps/table.ts';
   import { nextPress, type Meeting } from './next-press.ts';
@@ -15,6 +14,7 @@
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import { isShortPlan } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
+  import CodePlate from '../../../game/room/joining/CodePlate.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
   interface Props extends Meeting {
@@ -38,7 +38,7 @@
 </script>
 
 <div class="meeting stack-3 one-column">
-  <JoinPanel {view} />
+  <CodePlate code={view.code} of="class" share lan={view.lan} level={2} />
   <div class="offers stack-3">
     {#if mayEdit && !isPrepared}<JustPlay {model} {view} {protocol} isFirstChoice />{/if}
     <section class="card pad-4 stack-2" aria-labelledby={uid}>

@@ -3,9 +3,8 @@
   import * as v from 'valibot';
   import { digestOf, keyOf } from '../../../../shared/class/plan-edits.ts';
   import { PLAN_LIMITS } from '../../../../shared/class/model/plan.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { textOf, type StepNotes } from '../../steps/step-notes.ts';
@@ -14,8 +13,7 @@
   import { notesOf } from '../../steps/table.ts';
 
   /** The notes of the current step or slide. An edit stays with its own step when the class moves on. */
-  let { model, view, lecture, children }: { model: ClassModel; view: DeskView; lecture: Lecture; children?: Snippet } =
-    $props();
+  let { model, view, lecture, children }: DeskProps & { lecture: Lecture; children?: Snippet } = $props();
 
   const DRAFT = v.object({ step: v.string(), slide: v.nullable(v.number()), was: v.string(), text: v.string() });
   const stored = untrack(

@@ -1,13 +1,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { HELD_SCENES, type Agenda } from '../../../../shared/class/model/plan.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { rootClass } from '../../../platform/browser/root-class.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
   import { formatMinutes, timeLeft } from '../../model/step-times.ts';
   import { adoptEarlierDraft, storedEdits } from '../../model/unsaved-plan.ts';
@@ -19,9 +18,7 @@
   import PlanSteps from './PlanSteps.svelte';
 
   /** The plan along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** A hidden bar still takes the clicker's keys, and it appears while a press can be undone. */
     isHidden?: boolean;
     /** In pixels, for other bars that stick to the bottom. */

@@ -2,8 +2,7 @@
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
   import { BATTLE_PLANS, minutesOf, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
@@ -19,7 +18,7 @@
   } from '../../meetings/meeting-list.ts';
 
   /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const protocols = classProtocols();
   const { steps } = $derived(view.agenda);

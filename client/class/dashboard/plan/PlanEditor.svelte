@@ -5,8 +5,7 @@
   import { misfitOf } from '../../../../shared/class/steps/table.ts';
   import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
   import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
@@ -30,9 +29,7 @@
   import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
   /** Edits the plan of any meeting. It stays with the meeting that it was opened for, wherever the class goes. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     meeting: ShownMeeting;
     onclose: () => void;
   }
@@ -245,7 +242,7 @@
         </li>
       {/each}
     </ol>
-    <div class="foot line-2">
+    <div class="dialog-foot ruled line-2">
       <p class="said no-gap no-outline" class:fault-text={said?.kind === 'fault'} role="status" tabindex="-1">
         {#if saving && model.status.state !== 'online'}{m.plan_edit_offline()}{:else if said?.step === undefined}{said?.words}{/if}
       </p>
@@ -290,22 +287,10 @@
     width: 100%;
     padding: var(--s-2) 0 var(--s-4);
   }
-  .foot {
-    position: sticky;
-    bottom: calc(-1 * var(--s-4));
-    padding: var(--s-2) 0;
-    border-top: 1px solid var(--line);
-    background: var(--raised);
-  }
   .said {
     width: 100%;
   }
   b {
     flex: 1 0 auto;
-  }
-  @media (max-height: 500px) {
-    .foot {
-      position: static;
-    }
   }
 </style>

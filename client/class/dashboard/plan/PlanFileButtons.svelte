@@ -2,9 +2,8 @@
   import { playedIn, readPlan, writePlan, type PlanFile } from '../../../../shared/class/plan-file.ts';
   import { FILE_LIMITS, sizeFault } from '../../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { saveText } from '../../../platform/browser/save-file.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { planFaultWords } from '../../../ui/words/plan-faults.ts';
@@ -13,9 +12,7 @@
   import { downloadPictures, uploadHere } from '../../../platform/net/pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     draft: ReturnType<typeof draftOf>;
     /** Shows the draft's fault, if it has one. A file with a fault couldn't be loaded again. */
     check: () => Promise<boolean>;

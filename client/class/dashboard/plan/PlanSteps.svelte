@@ -72,7 +72,7 @@
         onclick={({ detail, currentTarget }) => detail < 2 && (opener = jump === null ? currentTarget : null)}
       >
         {#if isDone}<Icon name="check" /><span class="hidden">{m.plan_done()}</span>{/if}
-        <bdi data-cuts>{titleOf(step)}</bdi>
+        <bdi class="few-lines" data-cuts>{titleOf(step)}</bdi>
         {#if i === at}{@render timer()}{:else if i === gamesAt}<small>{m.board_paused()}</small>{/if}
       </button>
       {#if jump !== null}
@@ -141,15 +141,11 @@
     height: 0.75rem;
   }
   /* A title takes a second line before the row has to scroll. */
-  [data-cuts] {
-    display: -webkit-box;
+  bdi {
+    --lines: 2;
     max-width: 10rem;
-    overflow: hidden;
     line-height: 1.2;
     word-break: keep-all;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
   }
   .done .step {
     color: var(--on-valley-2);

@@ -4,9 +4,8 @@
   import { isTeachable } from '../../../../shared/class/protocol.ts';
   import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
   import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { goHome, goToDesk } from '../../../platform/browser/navigation.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { meetingProtocol, classProtocols, playedProtocols } from '../../model/class-protocols.ts';
   import RehearsalBadge from '../../student/RehearsalBadge.svelte';
   import { bringBack } from '../../model/unsaved-plan.ts';
@@ -21,7 +20,7 @@
   import { traitsAt } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const [played, protocols] = [playedProtocols(), classProtocols()];
 

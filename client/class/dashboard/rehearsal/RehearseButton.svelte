@@ -38,14 +38,7 @@
 {#if rehearsalOf(view) === undefined}
   <form class="line-2" novalidate onsubmit={(event) => void open(event)}>
     {#if refusal?.code === 'wrong-password'}
-      <TextField
-        id="{uid}-password"
-        type="password"
-        label={m.desk_password()}
-        bind:value={password}
-        maxlength={200}
-        autocomplete="off"
-      />
+      <TextField kind="password" label={m.desk_password()} bind:value={password} />
       <!-- Enter presses a form's first button, which must not change what was asked for. -->
       <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
     {/if}

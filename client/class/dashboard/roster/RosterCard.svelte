@@ -2,7 +2,7 @@
   import { MESSAGE_BYTES } from '../../../../shared/wire/wire.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { ROLES, type Role } from './roster-columns.ts';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
@@ -20,8 +20,9 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import Fold from '../../../ui/parts/Fold.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   /** The least time between two previews, because every keystroke and every arrival may change them. */
   const PAUSE_MS = 400;
@@ -207,9 +208,7 @@
         />
       {/if}
       {#if byName || roster.doubts.some(({ what }) => what === 'namesake')}
-        <label class="option">
-          <input class="tick-box" type="checkbox" bind:checked={byName} />{m.roster_by_name()}
-        </label>
+        <TickBox label={m.roster_by_name()} bind:checked={byName} />
       {/if}
     </div>
     <div class="stack-3 one-column">
@@ -258,14 +257,7 @@
           {/if}
         {/if}
       </div>
-      <label class="option">
-        <input
-          class="tick-box"
-          type="checkbox"
-          bind:checked={only}
-          onchange={() => void saveOnly()}
-        />{m.desk_roster_only()}
-      </label>
+      <TickBox label={m.desk_roster_only()} bind:checked={only} onchange={() => void saveOnly()} />
       <div>
         <button class="button" class:primary={shown !== null} aria-disabled={shown === null || isSending}>
           {m.desk_roster_hand_in()}

@@ -7,6 +7,7 @@
   import { listed } from '../../../ui/words/text.ts';
   import type { Group, GroupChoices, Grouping, Member } from './roster-groups.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Asks which of a roster's groups meet, and where the students go who are in several of those. */
   let { grouping, choices = $bindable() }: { grouping: Grouping; choices: GroupChoices } = $props();
@@ -37,15 +38,9 @@
 {#snippet boxes(some: readonly Group[])}
   <div class="short-list tick-columns" class:one-column={some.some(({ name }) => name.length > SHORT_NAME)}>
     {#each some as group (group.name)}
-      <label class="option">
-        <input
-          class="tick-box"
-          type="checkbox"
-          checked={group.isTicked}
-          onchange={() => tick([group], !group.isTicked)}
-        />
+      <TickBox checked={group.isTicked} onchange={() => tick([group], !group.isTicked)}>
         <span><bdi translate="no">{group.name}</bdi> <span class="quiet">({group.students})</span></span>
-      </label>
+      </TickBox>
     {/each}
   </div>
 {/snippet}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** A tick box that applies to some rows of a table, with the names in them. */
   interface Props {
@@ -12,9 +13,7 @@
 </script>
 
 <div class="callout breaks">
-  <label class="option bold">
-    <input class="tick-box" type="checkbox" {checked} onchange={() => onchange(!checked)} />{label}
-  </label>
+  <TickBox class="bold" {label} {checked} {onchange} />
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
   <p class="short-list small" tabindex="0">
     {#each names as name, i (i)}{#if i > 0}{m.list_comma()}{/if}<bdi translate="no">{name}</bdi>{/each}

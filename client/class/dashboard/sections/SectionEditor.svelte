@@ -20,7 +20,6 @@
   }
   let { model, view, records }: Props = $props();
 
-  const uid = $props.id();
   let opened = $state<Section | null | undefined>();
   let target = $state<Section | null | undefined>();
   let ticked = $state<string[]>([]);
@@ -112,7 +111,7 @@
         class="field-row"
         onsubmit={(event) => (namesake === undefined ? submit(event, name, rename) : event.preventDefault())}
       >
-        <TextField id="{uid}-name" label={m.section_name()} maxlength={LONGEST_SECTION} bind:value={name} />
+        <TextField label={m.section_name()} maxlength={LONGEST_SECTION} bind:value={name} />
         {#if namesake === undefined}<button class="button">{m.section_rename()}</button>{/if}
       </form>
       {#if namesake !== undefined}
@@ -122,7 +121,7 @@
     </div>
   {/if}
   <form class="field-row ruled" onsubmit={(event) => submit(event, added, add)}>
-    <TextField id="{uid}-new" label={m.section_new()} maxlength={LONGEST_SECTION} bind:value={added} />
+    <TextField label={m.section_new()} maxlength={LONGEST_SECTION} bind:value={added} />
     <button class="button">{m.section_add()}</button>
   </form>
 </div>

@@ -31,12 +31,10 @@
 <form class="stack-2 readable" onsubmit={(event) => void remove(event)}>
   <p id="{uid}-words">{m.delete_class_words()}</p>
   <TextField
-    id={uid}
     label={m.delete_class_code({ code: formatCode(code) })}
     note="{uid}-words"
     bind:value={typed}
     error={isWrong ? m.delete_class_wrong() : null}
-    autocomplete="off"
   />
   <p><button class="button" aria-disabled={isBusy}>{m.delete_class_button()}</button></p>
 </form>

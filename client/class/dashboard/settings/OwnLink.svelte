@@ -1,7 +1,6 @@
 <script lang="ts">
   import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../../shared/class/model/people.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import { isTiedHere, noteUntied } from '../../../platform/net/campus-account.ts';
@@ -21,16 +20,12 @@
   import CopyLink from '../CopyLink.svelte';
 
   /** The instructor's ways into the class. */
-  interface Props {
+  interface Props extends DeskProps {
     place: Credential;
-    view: DeskView;
-    model: ClassModel;
     /** Called after the link is replaced. */
     onplace: (place: Credential) => void;
   }
   let { place, view, model, onplace }: Props = $props();
-
-  const uid = $props.id();
 
   const host = $derived(chosenHost(hostsFor(location, view.lan)));
   const link = $derived(linkOf(place, host));
@@ -85,12 +80,10 @@
   <!-- A password manager stores the passphrase under the class code. -->
   <input hidden readonly autocomplete="username" value={place.code} />
   <TextField
-    id="{uid}-passphrase"
-    type="password"
+    kind="password"
     label={m.desk_passphrase_new({ least: LEAST_PASSPHRASE })}
     bind:value={passphrase}
     error={isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
-    maxlength={200}
     autocomplete="new-password"
   />
   <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>

@@ -1,12 +1,11 @@
 <script lang="ts">
   import { KEEP_DAYS } from '../../../../shared/class/state/games.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
 
   /** How long the class's games are stored. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */
   let wanted = $state.raw<number | null | undefined>(undefined);

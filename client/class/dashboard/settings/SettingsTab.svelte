@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markWords } from '../../../ui/words/marks.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { rehearsalOf } from '../rehearsal/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';
   import TeamCard from '../team/TeamCard.svelte';
@@ -18,9 +17,7 @@
   import Retention from './Retention.svelte';
 
   /** What is set once for a whole class. Each colleague sees the parts that their role may change. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     place: Credential;
     /** Called when the instructor's link is replaced. */
     onplace: (place: Credential) => void;

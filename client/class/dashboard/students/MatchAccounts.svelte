@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import type { WaitingView } from '../../../../shared/class/students/accounts.ts';
   import type { RecordView } from '../../../../shared/class/students/records.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
@@ -10,13 +9,13 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { listed } from '../../../ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import PickForm from './PickForm.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The instructor says which student each waiting account is. */
-  let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
+  let { model, view, onclose }: DeskProps & { onclose: () => void } = $props();
 
   const records = untrack(() => watchRecords(model));
   const waiting = new Fetched(

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { chosenHost, hostsFor, isOwnMachine, personalLink } from '../../../platform/net/invite-address.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
@@ -16,7 +15,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Exports and prints the personal links of the whole roster. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const uid = $props.id();
 

@@ -1,11 +1,10 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { recall, remember } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Notice from '../../../game/room/notices/Notice.svelte';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import { nameWords } from '../../rooms/seat-options.ts';
@@ -16,7 +15,7 @@
    * Reports deletion requests and students off the roster, and offers to merge those whom the roster seems to have. Students
    * may see the screen, so it never says who has asked for deletion, and names nobody while names are hidden.
    */
-  let { model, view, onreview }: { model: ClassModel; view: DeskView; onreview: () => void } = $props();
+  let { model, view, onreview }: DeskProps & { onreview: () => void } = $props();
 
   /** The others follow as these are dealt with, so that the notices never fill the screen. */
   const MOST_OFFERS = 2;

@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import type { ClassCommand } from '../../../../shared/class/model/class.ts';
   import { hasSeats } from '../../../../shared/engine/game/outline.ts';
-  import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
   import { castHere } from '../../../ui/parts/cast.ts';
@@ -13,9 +13,7 @@
   import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
 
   /** What the instructor can do with a student who has come to this meeting. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     one: StudentOfClass;
     /** Their name in games and on the projector. */
     typed: string;
@@ -24,7 +22,6 @@
   }
   let { model, view, one, typed, run }: Props = $props();
 
-  const uid = $props.id();
   const cast = castHere();
 
   let name = $state(untrack(() => typed));
@@ -57,7 +54,7 @@
   />
 {/if}
 {#if model.may('co-instructor')}<form class="field-row" onsubmit={rename}>
-    <TextField id={uid} label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
+    <TextField label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
   </form>{/if}
 <div class="wrap-2">

@@ -1,21 +1,15 @@
 <script lang="ts">
   import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { chosenHost, hostsFor, personalLink } from '../../../platform/net/invite-address.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import CopyLink from '../CopyLink.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Copies or replaces a personal link.  */
-  let {
-    model,
-    view,
-    record,
-    replace,
-  }: { model: ClassModel; view: DeskView; record: RecordId; replace: () => Promise<boolean> } = $props();
+  let { model, view, record, replace }: DeskProps & { record: RecordId; replace: () => Promise<boolean> } = $props();
 
   /** Safari copies only during a press, so the link is fetched beforehand. */
   const links = new Fetched(

@@ -4,8 +4,7 @@
   import type { Leftovers } from '../../../../shared/class/model/people.ts';
   import { isSeatedByCompany } from '../../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, playedProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fold from '../../../ui/parts/Fold.svelte';
@@ -26,9 +25,7 @@
   import SectionFilter from '../sections/SectionFilter.svelte';
   import SectionEditor from '../sections/SectionEditor.svelte';
 
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     filter: Filter;
     marks?: Snippet<[record: string]>;
   }

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ColleagueView, DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { linkOf } from '../../../platform/net/instructor-credentials.ts';
   import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
@@ -14,11 +14,10 @@
   import TextField from '../../../ui/parts/TextField.svelte';
   import CopyLink from '../CopyLink.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** Null for a new one. */
     colleague: ColleagueView | null;
     onclose: () => void;
@@ -62,7 +61,7 @@
     <CopyLink {link} label={m.team_link()} copied={m.share_copied()} />
   {:else}
     <form class="stack-3" onsubmit={save}>
-      <TextField id={uid} label={m.team_name()} bind:value={name} maxlength={60} dir="auto" autocomplete="off" />
+      <TextField label={m.team_name()} bind:value={name} maxlength={60} dir="auto" />
       <Choice
         legend={m.team_role()}
         options={[
@@ -73,14 +72,10 @@
         onchange={(is: boolean) => (role = is ? 'assistant' : 'co-instructor')}
       />
       {#if isAssistant}
-        <label class="option">
-          <input
-            class="tick-box"
-            type="checkbox"
-            bind:checked={() => role === 'marker', (on: boolean) => (role = on ? 'marker' : 'assistant')}
-          />
-          {m.team_may_mark()}
-        </label>
+        <TickBox
+          label={m.team_may_mark()}
+          bind:checked={() => role === 'marker', (on: boolean) => (role = on ? 'marker' : 'assistant')}
+        />
         {#if offered.size > 0}
           <div class="wrap-0-3" role="group" aria-labelledby="{uid}-sections">
             <p style:width="100%" id="{uid}-sections">{m.team_sections()}</p>

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { ColleagueView, DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import ColleagueDialog from './ColleagueDialog.svelte';
   import { positionWords, teacherName } from './team-words.ts';
 
   /** The owner's list of colleagues. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const uid = $props.id();
   const team = $derived(view.team?.filter(({ name, revoked }) => name !== null || !revoked) ?? []);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { AssignmentView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
@@ -23,11 +23,10 @@
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     assignment: AssignmentView;
     onresults: () => void;
     onclose: () => void;
@@ -155,9 +154,7 @@
           label={m.assign_csv()}
           text={() => attemptsText(assignment)}
         />
-        <label class="option">
-          <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
-        </label>
+        <TickBox label={m.assign_nameless()} bind:checked={isNameless} />
       </div>
     {/if}
   </div>

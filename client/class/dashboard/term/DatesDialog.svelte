@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DateChange } from '../../../../shared/class/model/meetings.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { localTime } from '../../../platform/browser/local-time.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
@@ -9,11 +8,12 @@
   import { dayOf, isDay, noonOn, withLaterDays } from '../../meetings/dates.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import { groupsOf, plannedDay } from '../../meetings/term.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** The dates of all meetings, for each section. One date is enough to fill a weekly term. */
-  let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
+  let { model, view, onclose }: DeskProps & { onclose: () => void } = $props();
 
   const { meetings, groups } = untrack(() => ({ meetings: view.meetings, groups: groupsOf(view) }));
   /** By group, and then by meeting. An empty string is no date. */
@@ -66,7 +66,7 @@
 <Dialog title={m.dates_title()} roomy={groups.length > 1} {onclose}>
   <form class="stack-3" novalidate onsubmit={(event) => void save(event)}>
     <p class="muted">{m.dates_words()}</p>
-    <label class="option"><input class="tick-box" type="checkbox" bind:checked={movesLater} />{m.dates_later()}</label>
+    <TickBox label={m.dates_later()} bind:checked={movesLater} />
     <ol>
       {#each meetings as meeting, row (meeting.key)}
         {@const title = meetingTitle(view, meeting)}

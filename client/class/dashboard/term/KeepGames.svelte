@@ -1,11 +1,10 @@
 <script lang="ts">
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { periodForTerm } from '../../meetings/term.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
 
   /** Offers to store games for longer, if the first meeting's would expire during the term. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: DeskProps = $props();
 
   const days = $derived(periodForTerm(view.keeping, view.meetings));
   let kept = $state<number | null>(null);

@@ -2,7 +2,6 @@
   import { untrack } from 'svelte';
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
   import type { ShownMeeting } from '../../../../shared/wire/meeting-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -10,7 +9,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import { currentKey, followsSequel, isUnbegun, meetingTitle, plansAfter } from '../../meetings/meeting-list.ts';
@@ -31,9 +30,7 @@
   import { byName } from '../../model/by-name.ts';
 
   /** One meeting: its plan, and either the means to prepare it or what happened in it. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     key: MeetingKey;
     onlead: (session: string, from?: DebriefPlace) => void;
     onback: () => void;

@@ -1,16 +1,13 @@
 <script lang="ts">
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
   import type { Understanding } from './results.ts';
 
   /** How well a meeting was understood, and the concept that the most students missed. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     meeting: number;
     understanding: Understanding | null;
     /** A term has many meetings, so their requests take turns. */

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Sitting } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
@@ -9,14 +8,13 @@
   import { isRecent } from '../../meetings/dates.ts';
   import { inSection, meetingDue } from '../../meetings/sections.ts';
   import { groupsOf, sittingsSoFar } from '../../meetings/term.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
   import { attendanceAt, understandingAt } from './results.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
-  let { model, view, sitting, access }: { model: ClassModel; view: DeskView; sitting: Sitting; access: Snippet } =
-    $props();
+  let { model, view, sitting, access }: DeskProps & { sitting: Sitting; access: Snippet } = $props();
 
   const gradebook = watchGradebook(() => ({ model, view }));
   const { meeting, section } = $derived(sitting);

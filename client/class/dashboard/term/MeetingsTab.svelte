@@ -8,7 +8,6 @@
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import { minutesOf } from '../../../../shared/class/model/plan.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
@@ -17,7 +16,7 @@
   import AddUnit from '../../material/AddUnit.svelte';
   import NextTerm from '../../material/NextTerm.svelte';
   import { isUnbegun, nearestPlan } from '../../meetings/meeting-list.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
   import SessionsBoard from '../games/SessionsBoard.svelte';
   import { isUntouched } from '../plan/just-play.ts';
@@ -27,9 +26,7 @@
   import TermTable from './TermTable.svelte';
 
   /** The term on one screen, or the meeting that is open. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     opened: MeetingKey | null;
     onopen: (key: MeetingKey | null) => Promise<unknown>;
     /** Starts a debrief of a game with the whole class. */

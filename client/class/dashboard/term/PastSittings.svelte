@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { Section } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dateWords } from '../../../ui/words/dates.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
 
   /** Each occasion on which a meeting was held, with a way to correct the section that it was for. */
-  let { model, view, meeting }: { model: ClassModel; view: DeskView; meeting: number } = $props();
+  let { model, view, meeting }: DeskProps & { meeting: number } = $props();
 
   const { sittings = [], sections = [] } = $derived(view);
   const own = $derived(

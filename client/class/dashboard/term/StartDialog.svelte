@@ -1,7 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Section, Sitting } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { currentSittingWords, sittingWords } from '../../../ui/words/gradebook.ts';
@@ -10,14 +9,12 @@
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import { groupsOf, standingOf } from '../../meetings/term.ts';
   import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import WhatCounts from '../../rooms/WhatCounts.svelte';
   import { positionIn } from '../../../../shared/class/state/meeting-list.ts';
 
   /** Says what starting a meeting ends, and asks who is meeting unless the row has said so. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     meeting: MeetingSummary;
     section: Section | null | undefined;
     onstart: (section: Section | null) => void;

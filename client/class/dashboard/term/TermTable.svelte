@@ -4,14 +4,13 @@
   import type { Section } from '../../../../shared/class/model/sections.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import HomeworkForms from '../../homework/HomeworkForms.svelte';
   import { isUnbegun, meetingTitle } from '../../meetings/meeting-list.ts';
   import { heldTime } from '../../meetings/dates.ts';
   import { groupsOf, homeworkAfter, plannedDay, sittingsSoFar, type HomeworkView } from '../../meetings/term.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
@@ -24,9 +23,7 @@
   import StartDialog from './StartDialog.svelte';
 
   /** A row for each meeting, with its dates, attendance, result, games and homework. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     /** The id of its heading. The button that opens a meeting has this id, a hyphen and the meeting's key. */
     id: string;
     onopen: (key: MeetingKey) => unknown;

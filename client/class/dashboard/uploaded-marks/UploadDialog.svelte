@@ -111,10 +111,8 @@
     {/if}
     {#if column === ''}
       <TextField
-        id="{uid}-title"
         label={m.upload_title()}
         maxlength={LONGEST_COLUMN_TITLE}
-        autocomplete="off"
         bind:value={title}
         error={hasTitle ? null : m.upload_title_needed()}
       />
@@ -151,7 +149,6 @@
         id="{uid}-out-of"
         label={m.upload_out_of()}
         inputmode="decimal"
-        autocomplete="off"
         note="{uid}-status"
         bind:value={
           () => chosen.outOf ?? String(sheet.stated ?? ''),

@@ -16,6 +16,7 @@
   import { maximumIn } from './stated-scale.ts';
   import { planUpload, type Answers } from './upload-plan.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
+  import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Renames, weighs or removes an uploaded column, or corrects its scale. */
   interface Props {
@@ -26,8 +27,6 @@
     onclose: () => void;
   }
   let { model, book, column, refresh, onclose }: Props = $props();
-
-  const uid = $props.id();
 
   /** Only the edited fields are sent, so a colleague's changes to the others stay. */
   const typed = $state<{ title?: string; weight?: string; missingIsZero?: boolean }>({});
@@ -66,34 +65,24 @@
 <Dialog title={m.upload_settings()} {onclose}>
   <form class="stack-3" novalidate onsubmit={submit}>
     <TextField
-      id="{uid}-title"
       label={m.upload_title()}
       maxlength={LONGEST_COLUMN_TITLE}
-      autocomplete="off"
       bind:value={() => typed.title ?? column.title, (text: string) => (typed.title = text)}
       error={hasTitle ? null : m.upload_title_needed()}
     />
     <TextField
-      id="{uid}-weight"
       label={m.upload_weight()}
       inputmode="decimal"
-      autocomplete="off"
       bind:value={() => typed.weight ?? String(column.weight), (text: string) => (typed.weight = text)}
       error={hasWeight ? null : m.upload_weight_invalid({ most: HIGHEST_WEIGHT })}
     />
-    <label class="option">
-      <input
-        class="tick-box"
-        type="checkbox"
-        bind:checked={() => typed.missingIsZero ?? column.missingIsZero, (on: boolean) => (typed.missingIsZero = on)}
-      />
-      {m.upload_missing_is_zero()}
-    </label>
+    <TickBox
+      label={m.upload_missing_is_zero()}
+      bind:checked={() => typed.missingIsZero ?? column.missingIsZero, (on: boolean) => (typed.missingIsZero = on)}
+    />
     <TextField
-      id="{uid}-out-of"
       label={m.upload_out_of()}
       inputmode="decimal"
-      autocomplete="off"
       bind:value={() => scale ?? String(stored), (text: string) => ([scale, bonus] = [text, undefined])}
       error={outOf === null ? m.upload_out_of_invalid() : null}
     />

@@ -2,8 +2,7 @@
   import { highlightedIn, isOnRoad, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
   import { isPlayable } from '../../../../shared/full-protocol.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { replayOf } from '../../../replay/viewer/replay-part.ts';
   import { namedCast } from '../../../ui/words/named-cast.ts';
@@ -24,14 +23,11 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     protocol: ClassProtocol;
-    heading: string;
     onroom: (code: string) => void;
   }
-  let { model, view, protocol, heading, onroom }: Props = $props();
+  let { model, view, protocol, onroom }: Props = $props();
 
   const played = playedProtocols();
   const protocols = offeredProtocols();
@@ -78,7 +74,7 @@
   }
 </script>
 
-<StepLayout {model} {view} {onroom} {heading}>
+<StepLayout {model} {view} {onroom}>
   {#snippet actions()}<AnswerSwitches bind:showsAnswers />{/snippet}
   <div class="shortlist side-by-side">
     <div class="stack-2">

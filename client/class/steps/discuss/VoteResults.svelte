@@ -4,8 +4,7 @@
   import { roundOf, tallyOf } from '../../../../shared/class/state/discussion.ts';
   import type { DeskDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
   import { traitsAt } from '../../../../shared/class/steps/traits.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../../protocol.ts';
@@ -28,14 +27,11 @@
    * The open question on the dashboard: how the class voted, who voted for what, and then the explanation. A different
    * question creates a new component, so that its answers start hidden.
    */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     discussion: DeskDiscussion;
-    heading: string;
     onroom: (code: string) => void;
   }
-  let { model, view, discussion, heading, onroom }: Props = $props();
+  let { model, view, discussion, onroom }: Props = $props();
 
   const protocols = offeredProtocols();
   const STAGES = {
@@ -88,7 +84,7 @@
   <button class="button" type="button" onclick={() => void model.teach(command)}>{name}</button>
 {/snippet}
 
-<StepLayout {model} {view} {onroom} {heading} isDiscreet={!showsAnswers}>
+<StepLayout {model} {view} {onroom} isDiscreet={!showsAnswers}>
   {#snippet status()}
     <span class="chip" role="status">
       {shot === null ? STAGES[stage]() : m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}

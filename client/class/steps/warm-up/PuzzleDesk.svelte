@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
   import type { Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -9,7 +8,7 @@
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
-  import type { ClassModel } from '../../model/class-model.svelte.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { peopleOf, type Person } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
@@ -20,9 +19,7 @@
   import { watchAttempts } from './watch-attempts.svelte.ts';
 
   /** The dashboard during a puzzle. A different puzzle creates a new component. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
+  interface Props extends DeskProps {
     kit: Kit;
     onroom: (code: string) => void;
   }

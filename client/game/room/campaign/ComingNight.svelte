@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../ui/parts/cast.ts';
   import NightCard from '../../../ui/parts/NightCard.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
@@ -13,9 +13,7 @@
    * The next night, this player's place in it, and Ready. On a phone the picture lies below last night's result, so the
    * main button leads to it first.
    */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     campaign: CampaignView;
     seconds: number | null;
   }

@@ -1,15 +1,15 @@
 <script lang="ts">
   import { REACTIONS, type Reaction } from '../../../../shared/engine/room/events.ts';
-  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
-  import { peopleIn } from './people.ts';
+  import { peopleIn } from '../../model/people.ts';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
 
   /** Everyone's crest for the next night, with who is ready and how they took it. */
-  let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
+  let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
   /** Only faces, which even a computer without an emoji font can show. */
   const FACES: Readonly<Record<Reaction, readonly [emoji: string, words: () => string]>> = {
@@ -23,7 +23,7 @@
 </script>
 
 {#if people.length > 1}
-  <ul aria-label={m.watch_who()}>
+  <ul class="line-0" aria-label={m.watch_who()}>
     {#each people as { member, name, place, here } (member)}
       {@const reaction = campaign.reactions[member]}
       <li class:away={!here}>
@@ -40,7 +40,7 @@
       </li>
     {/each}
   </ul>
-  <div class="reactions" role="group" aria-label={m.reaction_group()}>
+  <div class="reactions wrap-2" role="group" aria-label={m.reaction_group()}>
     {#each REACTIONS as reaction (reaction)}
       <button
         class="button plain square"
@@ -57,13 +57,9 @@
 <style>
   ul,
   .reactions {
-    display: flex;
-    flex-wrap: wrap;
+    align-items: stretch;
     justify-content: center;
-    gap: var(--s-2) 0;
-  }
-  .reactions {
-    gap: var(--s-2);
+    row-gap: var(--s-2);
   }
   li {
     position: relative;

@@ -1,8 +1,6 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import { untrack, type ComponentProps } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import PersonName from '../PersonName.svelte';
@@ -22,13 +20,7 @@
   import { marchSoFar, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
 
   /** The end of a campaign: the team's score and rank, and an honour for each player. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
-    campaign: CampaignView;
-    seconds: number | null;
-  }
-  let { model, view, campaign, seconds }: Props = $props();
+  let { model, view, campaign, seconds }: ComponentProps<typeof ComingNight> = $props();
 
   const protocols = playableProtocols();
   const uid = $props.id();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { MissionView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import type { MissionView } from '../../../../shared/wire/room-view.ts';
   import BestMarch from '../BestMarch.svelte';
   import NightTrack from '../NightTrack.svelte';
   import ComingNight from './ComingNight.svelte';
@@ -10,10 +10,10 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
 
   /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
-  let { model, view, mission }: { model: RoomModel; view: RoomView; mission: MissionView } = $props();
+  let { model, view, mission }: RoomProps & { mission: MissionView } = $props();
 
   // The result above names the seats after last night's players.
   provideCast(() => view);

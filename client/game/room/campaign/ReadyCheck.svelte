@@ -1,23 +1,21 @@
 <script lang="ts">
   import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
-  import type { CampaignView, RoomView } from '../../../../shared/wire/room-view.ts';
+  import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isAlone } from '../../../platform/net/alone-room-code.ts';
   import { castHere } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import { roomEditor } from '../settings/settings-editor.svelte.ts';
   import TableFields from '../settings/TableFields.svelte';
   import { mayTakeSeat } from '../lobby/free-seats.ts';
   import { listed } from '../../../ui/words/text.ts';
-  import { peopleIn } from './people.ts';
+  import { peopleIn } from '../../model/people.ts';
 
   /** The button that moves the room on, with who is still awaited. The host sets the pace beside it. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     campaign: CampaignView;
     /** Until the next night starts anyway. */
     seconds: number | null;
@@ -72,7 +70,7 @@
       </button>
     {/if}
   {/if}
-  <div class="acts" class:watching={!plays}>
+  <div class="wrap-2" class:playing={plays}>
     {#if plays}
       <button
         class="button main-button"
@@ -114,12 +112,8 @@
 </div>
 
 <style>
-  .acts {
-    display: flex;
-    gap: var(--s-2);
-  }
-  .watching {
-    flex-wrap: wrap;
+  .playing {
+    flex-wrap: nowrap;
   }
   .waiting {
     justify-content: space-between;

@@ -14,12 +14,10 @@
     code: string;
     questions: JoinQuestions;
     onanswer: (answer: JoinAnswer) => void;
-    /** Reports whether the request is waiting for an answer. The user has nothing to do meanwhile. */
-    onwaiting: (waiting: boolean) => void;
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
   }
-  let { of, code, questions, onanswer, onwaiting, onback }: Props = $props();
+  let { of, code, questions, onanswer, onback }: Props = $props();
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
@@ -31,24 +29,18 @@
   };
   const words = $derived(WORDS[of]);
 
-  let waiting = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
   let closed = false;
   onDestroy(() => {
     closed = true;
-    if (waiting) onwaiting(false);
+    questions.isWaiting = false;
   });
 
   // Somebody who has pressed Join has nothing else to decide, so the host is asked at once.
   const question = $derived(questions.current);
   $effect(() => {
-    if (question?.code === 'ask-host') untrack(() => waiting || void claim(questions.said.name));
+    if (question?.code === 'ask-host') untrack(() => questions.isWaiting || void claim(questions.said.name));
   });
-
-  function wait(now: boolean): void {
-    waiting = now;
-    onwaiting(now);
-  }
 
   /** Null while nobody has answered. */
   async function ask(said: Introduction, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
@@ -61,7 +53,7 @@
 
   async function claim(name: string): Promise<void> {
     const said = { ...questions.said, name };
-    wait(true);
+    questions.isWaiting = true;
     refusal = null;
     let reply = await ask(said, false);
     while (reply === null) {
@@ -72,7 +64,7 @@
     if (closed) return;
     if (reply.ok) return void onback();
     refusal = reply;
-    wait(false);
+    questions.isWaiting = false;
   }
 </script>
 
@@ -89,8 +81,7 @@
 <JoinQuestion
   {questions}
   taken={{ words: m.class_claim_question(), me: m.class_claim() }}
-  status={waiting || refusal !== null ? status : undefined}
-  {waiting}
+  status={questions.isWaiting || refusal !== null ? status : undefined}
   onanswer={(answer: JoinAnswer) => {
     refusal = null;
     onanswer(answer);

@@ -7,52 +7,63 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
 
-  /** `share`: also shows the join link and its QR code. `lan`: the server's addresses in its local network, if known. */
+  /** The code of a room or a class. `share`: with its link and QR code. `lan`: the server's addresses in its network, if known. */
   interface Props {
     code: string;
+    of?: 'room' | 'class';
     share?: boolean;
     lan?: readonly string[] | null;
     /** Of the heading that holds the code. */
-    level?: 1 | 3;
+    level?: 1 | 2 | 3;
   }
-  let { code, share = false, lan = null, level = 1 }: Props = $props();
+  let { code, of = 'room', share = false, lan = null, level = 1 }: Props = $props();
 
+  const WORDS = {
+    room: { about: m.room_code, title: m.room_title, onlyHere: m.room_only_here },
+    class: { about: m.desk_join, title: m.class_title, onlyHere: m.desk_only_here },
+  };
+  const words = $derived(WORDS[of]);
   const copying = new Copying();
   let link = $state<HTMLInputElement>();
 
   const hosts = $derived(hostsFor(location, lan ?? []));
   let host = $derived(chosenHost(hosts));
-  const address = $derived(joinLink(host, code, 'room'));
+  const address = $derived(joinLink(host, code, of));
 
   const action = $derived(canShare() ? m.room_share() : m.room_copy());
 </script>
 
-<div class="plate" class:share>
-  <p>{m.room_code()}</p>
+<div class="plate on-valley" class:share>
+  <p>{words.about()}</p>
   <!-- Read out letter by letter, not as a word. -->
   <svelte:element
     this={`h${level}`}
     class="room-code"
     translate="no"
-    aria-label={m.room_title({ code: [...code].join(' ') })}
+    aria-label={words.title({ code: [...code].join(' ') })}
   >
     {formatCode(code)}
   </svelte:element>
   {#if share}
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
-    <div class="link">
-      <input class="link-text" bind:this={link} readonly value={address} aria-label={m.room_link()} />
-      <button
-        class="button square"
-        aria-label={action}
-        title={action}
-        onclick={() => void copying.share(address, () => link)}
-      >
-        <Icon name={canShare() ? 'share' : 'copy'} />
-      </button>
-    </div>
+    {#if of === 'class'}
+      <!-- Students type it, so it is never cut short. -->
+      <p class="address bold breaks">{host}<wbr />/class/{code}</p>
+    {:else}
+      <div class="link">
+        <input class="link-text" bind:this={link} readonly value={address} aria-label={m.room_link()} />
+        <button
+          class="button square"
+          aria-label={action}
+          title={action}
+          onclick={() => void copying.share(address, () => link)}
+        >
+          <Icon name={canShare() ? 'share' : 'copy'} />
+        </button>
+      </div>
+    {/if}
     {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}
-    {#if lan !== null && isOwnMachine(host)}<p class="small below">{m.room_only_here()}</p>{/if}
+    {#if lan !== null && isOwnMachine(host)}<p class="small below">{words.onlyHere()}</p>{/if}
     <p class="small below no-gap" role="status">
       {#if copying.done === 'yes'}{m.room_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
     </p>
@@ -67,8 +78,6 @@
     grid-template-columns: minmax(0, 1fr) auto;
     padding: var(--s-4) var(--s-5);
     border-radius: var(--r-paper);
-    background: var(--valley);
-    color: var(--on-valley);
   }
   .plate > * {
     grid-column: 1;
@@ -82,13 +91,16 @@
     white-space: nowrap;
   }
   .share .room-code {
-    font-size: 10cqi;
+    font-size: min(3 * var(--text-6), 10cqi);
   }
   .plate > .qr {
     grid-area: 1 / 2 / span 3;
     align-self: center;
-    width: 8.5rem;
-    margin-left: var(--s-3);
+    width: clamp(8.5rem, 22cqi, 11.5rem);
+    margin-left: 3cqi;
+  }
+  .address {
+    font-size: clamp(var(--text-1), 3cqi, var(--text-4));
   }
   .link {
     display: flex;

@@ -69,12 +69,7 @@
   let name = $state(earlier.length === 0 ? recallName() : '');
   let error = $state<(() => string) | null>(null);
   const questions = new JoinQuestions(() => name);
-  /** True while the admission request waits for an answer. */
-  let waiting = $state(false);
   const isQuestioned = $derived(questions.current !== null);
-  const asked = $derived(waiting && isQuestioned);
-  /** The question has its own buttons. */
-  const mustAsk = $derived(isQuestioned && questions.current?.code !== 'which-student');
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
@@ -93,7 +88,7 @@
   }
 
   async function enter(answer?: JoinAnswer): Promise<void> {
-    if (backoff.busy || asked) return;
+    if (backoff.busy || questions.isWaiting) return;
     if (name.trim() === '') error = m.join_name_missing;
     else {
       error = null;
@@ -159,13 +154,11 @@
       <form class="slip stack-3 pad-4" novalidate aria-label={words.form()} onsubmit={submit}>
         <TextField
           id="name"
+          kind="name"
           label={m.join_name()}
           bind:value={name}
           error={isQuestioned ? null : (error?.() ?? null)}
           note={isQuestioned ? 'way-back' : null}
-          maxlength={100}
-          autocomplete="nickname"
-          dir="auto"
         />
         {#if isQuestioned}
           <AdmissionRequest
@@ -173,13 +166,13 @@
             {code}
             {questions}
             onanswer={(answer: JoinAnswer) => void enter(answer)}
-            onwaiting={(now: boolean) => (waiting = now)}
             onback={onentered}
           />
         {/if}
         {#if backoff.again !== null}
           <JoinRetryNotice again={backoff.again} />
-        {:else if !mustAsk}
+        {:else if !isQuestioned || questions.current?.code === 'which-student'}
+          <!-- Any other question has its own buttons. -->
           <button class="button main-button" class:primary={!needsSignIn} aria-disabled={backoff.busy}>
             {backoff.busy ? m.join_joining() : words.button()}
           </button>

@@ -11,13 +11,11 @@
     taken: { readonly words: string; readonly me: string };
     /** Replaces the explanation. */
     status?: Snippet | undefined;
-    /** Hides the buttons. */
-    waiting?: boolean;
     onanswer: (answer: JoinAnswer) => void;
     /** They want to come in as the person with this name. */
     onme: (name: string) => void;
   }
-  let { questions, taken, status, waiting = false, onanswer, onme }: Props = $props();
+  let { questions, taken, status, onanswer, onme }: Props = $props();
 
   const FAULTS = { missing: m.door_identifier_missing, wrong: m.refusal_wrong_identifier };
   const question = $derived(questions.current);
@@ -43,14 +41,13 @@
         error={questions.fault === null ? null : FAULTS[questions.fault]()}
         note="way-back"
         maxlength={200}
-        autocomplete="off"
         autocapitalize="none"
         spellcheck={false}
       />
       <button class="button" type="button" onclick={() => onanswer({ identifier: null })}>
         {m.door_no_identifier()}
       </button>
-    {:else if !waiting}
+    {:else if !questions.isWaiting}
       {#each names as name (name)}
         <button class="button breaks" class:primary={code === 'ask-host'} type="button" onclick={() => onme(name)}>
           {#if code === 'ask-host'}{m.room_knock()}{:else}{names.length > 1 ? m.door_i_am({ name }) : taken.me}{/if}

@@ -21,6 +21,8 @@ export class JoinQuestions {
   fault = $state<'missing' | 'wrong' | null>(null);
   /** The last introduction that was sent. */
   said = $state.raw<Introduction>({ name: '' });
+  /** True while a request for admission waits for an answer. The user has nothing to do meanwhile. */
+  isWaiting = $state(false);
   #question = $state.raw<Question | null>(null);
   readonly #name: () => string;
 

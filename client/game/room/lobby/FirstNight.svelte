@@ -1,15 +1,14 @@
 <script lang="ts">
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NightCard from '../../../ui/parts/NightCard.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { awaitsFirstNight } from '../../model/room-view.ts';
   import { offeredProtocols } from '../../../protocol.ts';
 
   /** The picture of the night with which the room is about to begin. It scrolls into sight, since others may start it. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const protocols = offeredProtocols();
   const { cast } = $derived(protocolIn(protocols, view));

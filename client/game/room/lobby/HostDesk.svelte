@@ -1,18 +1,15 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import PinnedBar from '../PinnedBar.svelte';
   import { startGame } from '../start-game.ts';
 
   /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     /** It is the main button, but far down its page, and so is pinned on a phone. */
     main?: boolean;
   }

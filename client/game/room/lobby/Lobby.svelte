@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { castHere } from '../../../ui/parts/cast.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
@@ -14,17 +13,15 @@
   import GameChoice from '../settings/GameChoice.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import HostDesk from './HostDesk.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import SeatBoard from './SeatBoard.svelte';
   import SeatedHere from './SeatedHere.svelte';
   import SettingsForm from '../settings/SettingsForm.svelte';
   import WatcherList from './WatcherList.svelte';
   import WaitingFor from './WaitingFor.svelte';
-  import YourSeat from './YourSeat.svelte';
+  import PlaceBadge from './PlaceBadge.svelte';
 
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     /** The room's number in its class. */
     number?: number | null;
   }
@@ -35,12 +32,30 @@
   /** Students look for their room and seat, and never for a room's code. */
   const seated = $derived(view.class !== null && !view.you.host);
   const isGuest = $derived(view.class === null && !view.you.host);
+  const place = $derived(view.you.role === 'red' ? 'red' : view.you.seat);
+  /** A guest's lobby opens with how to play their place. */
+  const rules = $derived.by(() => {
+    if (place === null) return m.lobby_watching_hint();
+    if (place === 'red') return cast.redGoal();
+    // A lesson teaches its own rules.
+    return view.lesson === null ? cast.job?.(place) : undefined;
+  });
 </script>
 
-<div class="lobby page-body stack-2">
+<div class="lobby page-body stack-2 one-column">
   <div>
     {#if seated}<SeatedHere {view} {number} />
-    {:else if isGuest}<YourSeat {view} />
+    {:else if isGuest}
+      <section class="card stack-2 pad-4" aria-labelledby="place-heading">
+        <div class="row-2">
+          <PlaceBadge {place} />
+          <h1 class="heading-5" id="place-heading">
+            {#if place === null}{m.lobby_you_watch()}
+            {:else}{m.lobby_you_are({ who: place === 'red' ? m.lobby_red_seat() : cast.seat(place) })}{/if}
+          </h1>
+        </div>
+        {#if rules}<p>{rules}</p>{/if}
+      </section>
     {:else if isAlone(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
     {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
   </div>
@@ -88,9 +103,6 @@
 </div>
 
 <style>
-  .lobby {
-    grid-template-columns: minmax(0, 1fr);
-  }
   @media (min-width: 62rem) {
     .lobby {
       grid-template: auto 1fr auto / minmax(0, 28rem) minmax(0, 1fr);

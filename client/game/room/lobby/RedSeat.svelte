@@ -1,14 +1,13 @@
 <script lang="ts">
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../ui/parts/cast.ts';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The red army's seat, which stands in the valley beside its camp. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const cast = castHere();
 

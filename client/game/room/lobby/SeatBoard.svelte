@@ -1,17 +1,16 @@
 <script lang="ts">
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import Landscape from '../../../ui/board/Landscape.svelte';
   import { sidesOf } from '../../../ui/board/layout.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast, castHere } from '../../../ui/parts/cast.ts';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { mayTakeSeat } from './free-seats.ts';
   import RedSeat from './RedSeat.svelte';
   import SeatTile from './SeatTile.svelte';
 
   /** Who sits where, laid out like the board: the generals, the valley with the red army, and the officers. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   provideCast(() => view);
   const cast = castHere();
@@ -35,7 +34,7 @@
 </script>
 
 {#snippet row(side: readonly Seat[])}
-  <ul>
+  <ul class="equal-columns">
     {#each view.seats.filter(({ seat }) => side.includes(seat)) as seat (seat.seat)}
       <SeatTile {model} {view} {seat} />
     {/each}
@@ -88,11 +87,6 @@
   .crowded {
     --face: 2.5rem;
     --name: var(--text-1);
-  }
-  ul {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
   }
   .valley {
     position: relative;

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import type { RoomView, SeatView } from '../../../../shared/wire/room-view.ts';
+  import type { SeatView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
   import { castHere } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Term from '../../../ui/parts/Term.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
 
-  let { model, view, seat: one }: { model: RoomModel; view: RoomView; seat: SeatView } = $props();
+  let { model, view, seat: one }: RoomProps & { seat: SeatView } = $props();
 
   const cast = castHere();
 

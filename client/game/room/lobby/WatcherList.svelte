@@ -1,12 +1,11 @@
 <script lang="ts">
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
 
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 </script>
 
 {#if view.watchers.length > 0}

@@ -1,26 +1,17 @@
 <script lang="ts">
-  import type { KnockView } from '../../../../shared/wire/room-view.ts';
+  import type { Snippet } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
   import Notice from './Notice.svelte';
 
-  /** Shows a pending admission request to a member who may answer it. */
-  let { model, knock }: { model: RoomModel; knock: KnockView } = $props();
-
+  /** Shows a pending request to enter a room or a class to somebody who may answer it. */
+  let { onanswer, children }: { onanswer: (admit: boolean) => unknown; children: Snippet } = $props();
   const uid = $props.id();
-  const name = $derived(knock.name ?? m.room_nameless());
-
-  const answer = (admit: boolean): void => void model.answerKnock({ claim: knock.claim, admit });
 </script>
 
 <Notice icon="wait">
-  <span id={uid}>{knock.member === null ? m.room_knocks({ name }) : m.desk_claim({ name })}</span>
+  <span class="breaks" id={uid}>{@render children()}</span>
   {#snippet action()}
-    <button class="button primary" aria-describedby={uid} onclick={() => answer(true)}>
-      {m.desk_claim_admit()}
-    </button>
-    <button class="button" aria-describedby={uid} onclick={() => answer(false)}>
-      {m.desk_claim_down()}
-    </button>
+    <button class="button" aria-describedby={uid} onclick={() => onanswer(true)}>{m.desk_claim_admit()}</button>
+    <button class="button plain" aria-describedby={uid} onclick={() => onanswer(false)}>{m.desk_claim_down()}</button>
   {/snippet}
 </Notice>

@@ -33,7 +33,6 @@
     error={isWrong ? (labelWords(label, 'wrong') ?? label) : null}
     note="{id}-hint"
     autocapitalize="characters"
-    autocomplete="off"
     spellcheck="false"
     onchange={apply}
   />

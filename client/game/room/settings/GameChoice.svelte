@@ -1,17 +1,16 @@
 <script lang="ts">
   import { campaignOutline, subjectOf } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import { scenePremise, sceneTitle } from '../../../ui/words/story.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
   import { roomEditor } from './settings-editor.svelte.ts';
 
   /** What the room plays next. The host chooses, and everyone else sees the choice. */
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  let { model, view }: RoomProps = $props();
 
   const uid = $props.id();
   const protocols = playableProtocols();

@@ -7,7 +7,6 @@
   } from '../../../../shared/engine/diagram/messenger-progress.ts';
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import { stoppedBefore } from '../../../../shared/learning/lessons/goals.ts';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import Board from '../../../ui/board/Board.svelte';
   import { sidesOf } from '../../../ui/board/layout.ts';
   import Note from '../../../ui/board/Note.svelte';
@@ -25,23 +24,21 @@
   import Soon from '../../../ui/parts/Soon.svelte';
   import EventList from './EventList.svelte';
   import HostControls from '../HostControls.svelte';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
+  import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import type { HostView } from '../../model/host-view.svelte.ts';
   import { namesAt } from '../../../ui/words/named-cast.ts';
   import { provideCast, castHere } from '../../../ui/parts/cast.ts';
 
   /** Everything about one running game or fort: its board, its diagram and its events. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
+  interface Props extends RoomProps {
     watch: HostView;
     /** True if embedded in a page that has its own heading. */
-    within: boolean;
+    within?: boolean;
     /** Goes beside the board, above the host's controls. */
     aside?: Snippet | undefined;
   }
-  let { model, view, watch, within, aside }: Props = $props();
+  let { model, view, watch, within = false, aside }: Props = $props();
 
   // Once the game is over, other people may take its seats.
   provideCast(
@@ -147,7 +144,7 @@
 {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
 {#if goal === null}
   <div class="watch page-body" class:within>
-    <div class="boards stack-4">
+    <div class="stack-4 one-column">
       {#if statePart?.Table}<statePart.Table {watch} {pinned} />{/if}
       {@render board()}
     </div>
@@ -171,9 +168,6 @@
     gap: var(--s-4) var(--s-5);
     align-items: start;
     padding: var(--s-2) var(--s-5) var(--s-4);
-  }
-  .boards {
-    grid-template-columns: minmax(0, 1fr);
   }
   .within {
     max-width: none;

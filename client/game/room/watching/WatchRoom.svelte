@@ -1,27 +1,17 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import type { RoomView } from '../../../../shared/wire/room-view.ts';
+  import type { ComponentProps } from 'svelte';
   import { provideCast } from '../../../ui/parts/cast.ts';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
   import type { HostView } from '../../model/host-view.svelte.ts';
-  import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { pageProtocol } from '../../../protocol.ts';
   import { namesAt } from '../../../ui/words/named-cast.ts';
   import WatchFort from './WatchFort.svelte';
   import WatchGame from './WatchGame.svelte';
 
   /** The view of a host without a seat. It shows the whole game, or a night's road and one of its forts. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
-    watch: HostView;
-    /** True if embedded in a page that has its own heading. */
-    within?: boolean;
-    /** Goes beside the board, above the host's controls. */
-    aside?: Snippet | undefined;
-  }
-  let { model, view, watch, within = false, aside }: Props = $props();
+  let { watch, ...rest }: ComponentProps<typeof WatchGame> = $props();
 
+  const { view } = $derived(rest);
   provideCast(
     () => watch.header,
     () => (view.phase === 'playing' ? namesAt(view) : new Map()),
@@ -34,7 +24,7 @@
 </script>
 
 {#if road === undefined}
-  <WatchGame {model} {view} {watch} {within} {aside} />
+  <WatchGame {watch} {...rest} />
 {:else}
   {@const header = road.headerOf(watch.header, fort)}
   <road.Live
@@ -46,7 +36,7 @@
   {#key header}
     <WithProtocol of={header} full>
       <WatchFort {road} night={watch} {fort}>
-        {#snippet children(game)}<WatchGame {model} {view} watch={game} {within} {aside} />{/snippet}
+        {#snippet children(game)}<WatchGame watch={game} {...rest} />{/snippet}
       </WatchFort>
     </WithProtocol>
   {/key}

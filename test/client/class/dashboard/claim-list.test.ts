@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test } from 'vitest';
-import ClaimList from '../../../../client/class/dashboard/students/ClaimList.svelte';
+import DashboardNotices from '../../../../client/class/dashboard/students/DashboardNotices.svelte';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
@@ -13,8 +13,8 @@ test('one press lets somebody back in to their place, another turns them down; t
   ];
   const view = deskView({ students, claims });
   const { model, request } = fakeModel(view);
-  render(ClaimList, { view, model });
-  const [ann, bob] = screen.getAllByRole('listitem');
+  render(DashboardNotices, { view, model });
+  const [ann, bob] = screen.getAllByText(/is asking to rejoin/).map((words) => words.closest('p'));
   if (!ann || !bob) throw new Error('nobody waits');
   expect(ann.textContent).toMatch(/Ann.*Someone is already connected under this name/s);
   expect(bob.textContent).toMatch(/Bob.*No one is connected under this name/s);
@@ -28,6 +28,6 @@ test('one press lets somebody back in to their place, another turns them down; t
 
 test('where nobody waits there is nothing', () => {
   const view = deskView();
-  render(ClaimList, { view, model: fakeModel(view).model });
-  expect(screen.queryByRole('heading')).toBeNull();
+  render(DashboardNotices, { view, model: fakeModel(view).model });
+  expect(screen.queryByRole('button')).toBeNull();
 });

@@ -2,7 +2,6 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor } from '../../../../client/platform/net/invite-address.ts';
-import JoinPanel from '../../../../client/class/steps/arrive/JoinPanel.svelte';
 import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
 import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
@@ -52,7 +51,7 @@ test('the address that was chosen counts, as long as there is one like it', () =
 });
 
 test('the address to type and the QR code lead to the same place, which phones can reach', () => {
-  render(JoinPanel, { view: deskView({ lan: ['192.168.1.5'] }) });
+  render(CodePlate, { code: 'K7Q4MX', of: 'class', share: true, lan: ['192.168.1.5'] });
   const link = `http://192.168.1.5:${location.port}/class/K7Q4MX`;
   expect(screen.getByRole('img', { name: `QR code: ${link}` })).toBeTruthy();
   expect(screen.getByText(link.replace(/^https?:\/\//, ''))).toBeTruthy();

@@ -1,9 +1,8 @@
 /** What the Teach tab opens, apart from its rooms, while names are hidden. */
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import ClaimList from '../../../../client/class/dashboard/students/ClaimList.svelte';
+import DashboardNotices from '../../../../client/class/dashboard/students/DashboardNotices.svelte';
 import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
-import WaitingAccounts from '../../../../client/class/dashboard/students/WaitingAccounts.svelte';
 import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
 import { hide } from '../../../../client/class/model/hidden.svelte.ts';
 import { roomWithNames } from '../../../../client/class/model/roster-names.ts';
@@ -26,12 +25,12 @@ const records = [{ record: 'rs1', name: 'Ann', id: null, email: null, username: 
 
 test.each([
   ['who is here', WhoIsHere, {}, /Ann/],
-  ['who asks to rejoin', ClaimList, {}, /Ann/],
+  ['who asks to rejoin', DashboardNotices, { view: deskView({ claims }) }, /Ann/],
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { diagnosis, onclose: vi.fn() }, /Ann/],
-  ['the way to the accounts that wait', WaitingAccounts, {}, /aria-haspopup/],
+  ['the way to the accounts that wait', DashboardNotices, { view: deskView({ waitingAccounts: 1 }) }, /aria-haspopup/],
 ])('“Show names” stands in for %s', async (_, component, props, secret) => {
-  const view = deskView({ claims, waitingAccounts: 1, records: { changes: 0, requests: 0, unlisted: 0 } });
+  const view = deskView({ records: { changes: 0, requests: 0, unlisted: 0 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, records });
   render(component, { model, view, ...props });

@@ -44,7 +44,7 @@ function afterBattle(you, nextGame) {
 }
 
 test.each([
-  [[], 'Not ready yet: Cy, Bo'],
+  [[], 'Not ready yet: Bo, Cy'],
   [['Bo'], 'Not ready yet: Cy'],
   [['Bo', 'Cy'], 'Everyone is ready'],
 ])('with %j ready, the host reads “%s”', (ready, words) => {

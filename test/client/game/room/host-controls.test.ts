@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import HostControls from '../../../../client/game/room/HostControls.svelte';
-import AdmissionNotice from '../../../../client/game/room/notices/AdmissionNotice.svelte';
+import RoomNotices from '../../../../client/pages/RoomNotices.svelte';
 import LeaveButton from '../../../../client/game/room/LeaveButton.svelte';
 import { roomView } from '../../support/rooms.ts';
 
@@ -41,7 +41,9 @@ test.each([
   ['m3', 'Ann is asking to rejoin.'],
 ])('who waits at the door is let in by one press', async (member, words) => {
   const { model, answerKnock } = fakeModel();
-  render(AdmissionNotice, { model, knock: { claim: 4, name: 'Ann', member } });
+  const view = roomView({ rest: { claims: [{ claim: 4, name: 'Ann', member }] } });
+  const online = { status: { state: 'online' }, pending: [], refusal: null, play: null, now: () => 0 };
+  render(RoomNotices, { model: Object.assign(model, online, { view }) });
   expect(screen.getByText(words)).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: 'Let them in' }));
   expect(answerKnock).toHaveBeenCalledExactlyOnceWith({ claim: 4, admit: true });

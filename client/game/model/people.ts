@@ -1,5 +1,5 @@
-import type { Sight } from '../../../../shared/engine/room/state.ts';
-import type { RoomView, WatcherView } from '../../../../shared/wire/room-view.ts';
+import type { Sight } from '../../../shared/engine/room/state.ts';
+import type { RoomView, WatcherView } from '../../../shared/wire/room-view.ts';
 
 export interface Person extends WatcherView {
   /** Null for somebody who watches. */

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import { allStudents, rosterByKey, withIdentifier } from '../../../ui/words/identities.ts';
+  import type { LimitWarning } from '../../../../shared/wire/class-view.ts';
+  import AdmissionNotice from '../../../game/room/notices/AdmissionNotice.svelte';
+  import Notice from '../../../game/room/notices/Notice.svelte';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import { sentences } from '../../../ui/words/text.ts';
+  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import { hidden } from '../../model/hidden.svelte.ts';
+  import NamesSwitch from '../../rooms/NamesSwitch.svelte';
+  import MatchAccounts from './MatchAccounts.svelte';
+
+  /** What awaits the instructor on every tab: limits that are near, requests to rejoin, and campus accounts to match. */
+  let { model, view }: DeskProps = $props();
+  const SENTENCES = {
+    size: m.near_limit_size,
+    disk: m.near_limit_disk,
+    students: m.near_limit_students,
+    assignments: m.near_limit_assignments,
+    lessons: m.near_limit_lessons,
+    attempts: m.near_limit_attempts,
+  };
+
+  /** A dismissed warning comes back once its limit is reached, or when the page is loaded again. */
+  const keyOf = ({ limit, assignment, used, most }: LimitWarning): string => `${limit} ${assignment} ${used >= most}`;
+  let dismissed = $state.raw<readonly string[]>([]);
+  let isMatching = $state(false);
+  const entries = $derived(rosterByKey(view.roster));
+</script>
+
+<div class="screen-only" role="status">
+  {#each view.warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
+    <Notice icon="warn" onclose={() => (dismissed = [...dismissed, keyOf(warning)])}>
+      {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
+    </Notice>
+  {/each}
+  {#if hidden.names && view.claims.length > 0}
+    <Notice icon="wait">{m.desk_claims()}{#snippet action()}<NamesSwitch />{/snippet}</Notice>
+  {/if}
+  {#each hidden.names ? [] : view.claims as { claim, student } (claim)}
+    {@const known = allStudents(view).find((one) => one.student === student)}
+    {@const entry = entries.get(known?.key)}
+    {@const isHere = view.students.some((one) => one.student === student && one.is === 'here')}
+    <AdmissionNotice onanswer={(admit) => model.ask('answerClaim', { claim, admit })}>
+      {sentences([
+        m.desk_claim({ name: withIdentifier(entry?.name ?? known?.name ?? m.room_nameless(), entry) }),
+        isHere ? m.desk_claim_here() : m.desk_claim_away(),
+      ])}
+    </AdmissionNotice>
+  {/each}
+  <!-- It names nobody, because students may see the screen. -->
+  {#if view.waitingAccounts !== undefined}
+    <Notice icon="person">
+      {m.waiting_notice({ count: view.waitingAccounts })}
+      {#snippet action()}
+        {#if hidden.names}<NamesSwitch />{:else}
+          <button class="button" aria-haspopup="dialog" onclick={() => (isMatching = true)}>{m.waiting_open()}</button>
+        {/if}
+      {/snippet}
+    </Notice>
+  {/if}
+</div>
+{#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}
