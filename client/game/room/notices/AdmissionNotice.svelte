@@ -11,7 +11,9 @@
 <Notice icon="wait">
   <span class="breaks" id={uid}>{@render children()}</span>
   {#snippet action()}
-    <button class="button" aria-describedby={uid} onclick={() => onanswer(true)}>{m.desk_claim_admit()}</button>
-    <button class="button plain" aria-describedby={uid} onclick={() => onanswer(false)}>{m.desk_claim_down()}</button>
+    <span class="row-2">
+      <button class="button" aria-describedby={uid} onclick={() => onanswer(true)}>{m.desk_claim_admit()}</button>
+      <button class="button plain" aria-describedby={uid} onclick={() => onanswer(false)}>{m.desk_claim_down()}</button>
+    </span>
   {/snippet}
 </Notice>
