@@ -32,7 +32,7 @@ test('the file chooser opens from the keyboard', async ({ page }) => {
   // Listening from the start: the browser must know that the chooser is ours before the key is pressed.
   const chooser = page.waitForEvent('filechooser');
   await page.goto('/judge');
-  await page.getByLabel('Open a file').press('Enter');
+  await page.getByRole('button', { name: 'Open a file' }).press('Enter');
   await (await chooser).setFiles(file('typed.jsonl', SOUND));
   await expect(page.getByRole('listitem')).toContainText('Consensus reached');
 });
