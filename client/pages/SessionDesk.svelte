@@ -11,9 +11,8 @@
   import { placeIn } from '../replay/viewer/address.ts';
   import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
   import { puzzleOf } from '../replay/viewer/plan-game.ts';
-  import { Playhead } from '../replay/viewer/playhead.svelte.ts';
   import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
-  import { seatsIn, stampsOf, type Session } from '../replay/viewer/open-session.ts';
+  import { seatsIn, type Session } from '../replay/viewer/open-session.ts';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { viewerProtocol } from '../protocol.ts';
@@ -33,8 +32,6 @@
   let { id, session, name, names, blocked, inClass, share, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
-  const head = new Playhead(stampsOf(session));
-  // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
   /** The reader came from the game's ending. */
   const touring = new URLSearchParams(location.search).has('tour');
@@ -58,11 +55,11 @@
   untrack(() => {
     // A program's game opens at the program's mistake.
     const mistake = game.verdict?.violations.find((one) => one.by === program && isMistake(one));
-    head.go(mistake?.seq ?? game.opening(placeIn(location.search, session).as));
+    game.head.go(mistake?.seq ?? game.opening(placeIn(location.search, session).as));
   });
 </script>
 
-<ReplayDesk {game} {name} {head} names={shownNames} {blocked} stored={id} {share} actions={beside} addressed>
+<ReplayDesk {game} {name} names={shownNames} {blocked} stored={id} {share} actions={beside} addressed>
   {#snippet exits()}
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>

@@ -1,23 +1,19 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
+  import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead } from '../../replay/debrief/move-playhead.ts';
-  import { stampsOf, type FullSession } from '../../replay/viewer/open-session.ts';
-  import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
+  import type { FullSession } from '../../replay/viewer/open-session.ts';
   import Player from '../../replay/viewer/Player.svelte';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
   import type { Viewpoint } from '../../replay/viewer/track.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
-  import { tellHalts } from '../../replay/debrief/tell-halts.svelte.ts';
+  import { movePlayhead, tellHalts } from '../../replay/debrief/presented.svelte.ts';
 
   /** Shows the presented game up to the moment under discussion. The class sees its mistakes, so it names no one. */
   let { debrief, session, name }: { debrief: DebriefFollow; session: FullSession; name: string } = $props();
 
   // svelte-ignore state_referenced_locally (another game makes another component)
-  const head = new Playhead(stampsOf(session));
-  // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
   // svelte-ignore state_referenced_locally
   tellHalts(debrief, game);
@@ -27,7 +23,7 @@
   let as = $state<Viewpoint>('all');
   $effect(() => {
     const { cursor } = debrief;
-    untrack(() => (as = movePlayhead(head, session, cursor)));
+    untrack(() => (as = movePlayhead(game, cursor)));
   });
 </script>
 
@@ -37,8 +33,8 @@
     {#if debrief.cursor !== null && !debrief.goesOn}<span>{m.talk_end()}</span>{/if}
   </h1>
   <div class="stage" class:one={as !== 'all'}>
-    <Player {game} {head} {as} led controls={false} />
-    {#if as === 'all'}<MomentDiagram index={session.index} seq={head.seq} moment={head.moment} />{/if}
+    <Player {game} {as} led controls={false} />
+    {#if as === 'all'}<ScrollingDiagram index={session.index} seq={game.head.seq} veiled />{/if}
   </div>
 </div>
 

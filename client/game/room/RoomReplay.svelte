@@ -16,8 +16,7 @@
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
-  import { stampsOf, settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
-  import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
+  import { settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
   import ReplayDesk from '../../replay/viewer/ReplayDesk.svelte';
   import ByFort from '../../replay/viewer/ByFort.svelte';
   import { placeOfEvent, withFortName } from '../../replay/viewer/forts.ts';
@@ -52,10 +51,9 @@
 
   const replayOf = (session: Session) =>
     untrack(() => {
-      const head = new Playhead(stampsOf(session));
       const game = new ReplayedGame(session);
-      head.go(place.seq || game.opening('all'));
-      return { game, head };
+      game.head.go(place.seq || game.opening('all'));
+      return game;
     });
   const opening = open();
 
@@ -102,8 +100,8 @@
   <WithProtocol of={settingOf(session)} full>
     <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
       {#snippet children(shown)}
-        {@const { game, head } = replayOf(shown)}
-        <ReplayDesk {game} {head} name={withFortName(name, shown)} {names} stored={id} addressed>
+        {@const game = replayOf(shown)}
+        <ReplayDesk {game} name={withFortName(name, shown)} {names} stored={id} addressed>
           {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
           {#snippet share()}<ShareButton card={kept.card} fort={place.fort} />{/snippet}
           {#snippet actions()}

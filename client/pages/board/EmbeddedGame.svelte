@@ -6,9 +6,7 @@
   import LinePicker from '../../replay/viewer/LinePicker.svelte';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { runShortcut, shortcutOf } from '../../replay/viewer/keys.ts';
-  import { stampsOf } from '../../replay/viewer/open-session.ts';
   import Player from '../../replay/viewer/Player.svelte';
-  import { Playhead } from '../../replay/viewer/playhead.svelte.ts';
   import { Position } from '../../replay/viewer/position.svelte.ts';
   import Picture, { type Shown } from '../../replay/viewer/Picture.svelte';
   import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
@@ -27,8 +25,7 @@
   let { first, lines, search, exit }: Props = $props();
 
   function start() {
-    const played = first.side?.played ?? first;
-    const analysis = new Analysis(played, new Playhead(stampsOf(played.session)));
+    const analysis = new Analysis(first.side?.played ?? first);
     const { seq, as } = placeIn(search, first.session);
     analysis.restore(lines, first);
     analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
@@ -41,7 +38,7 @@
 
   provideCast(() => game.setting);
   const cast = castHere();
-  const position = new Position(() => ({ game, head, as, cast }));
+  const position = new Position(() => ({ game, as, cast }));
   const wide = new MediaQuery('(min-width: 62rem)');
   let shown = $state<Shown>('board');
 
@@ -62,7 +59,7 @@
   </p>
 </div>
 <div class="game">
-  <Player {game} {head} {as} led={hidesFuture}>
+  <Player {game} {as} led={hidesFuture}>
     {#snippet picture()}<Picture {position} {shown} veiled={hidesFuture} />{/snippet}
     {#if as === 'all'}<PicturePicker bind:shown roomy={wide.current} />{/if}
   </Player>

@@ -16,41 +16,33 @@
   let { icon, words, before = '', after = '', acts }: Props = $props();
 </script>
 
-<section class="debrief-bar screen-only sticky-top" aria-label={m.debrief_bar()} {@attach rootClass('in-debrief')}>
-  <p>
+<section
+  class="debrief-bar spread screen-only sticky-top"
+  aria-label={m.debrief_bar()}
+  {@attach rootClass('in-debrief')}
+>
+  <p class="row-2 bold">
     <Icon name={icon} />
     {#if before !== ''}<span class="more">{before}</span>{/if}
     <span>{words}</span>
     {#if after !== ''}<span class="more">{after}</span>{/if}
   </p>
-  <div>{@render acts()}</div>
+  <div class="row-2">{@render acts()}</div>
 </section>
 
 <style>
-  section,
-  div {
-    display: flex;
-    align-items: center;
-    gap: var(--s-1) var(--s-3);
-  }
   section {
-    flex-wrap: wrap;
-    justify-content: space-between;
+    gap: var(--s-1) var(--s-3);
     min-height: 3rem;
     padding: var(--s-1) var(--s-5);
     border-bottom: 1px solid var(--edge);
     background: var(--known-soft);
   }
   p {
-    display: flex;
-    align-items: center;
-    gap: 0 var(--s-2);
     min-width: 0;
-    font-weight: 600;
   }
   div {
     flex: none;
-    gap: var(--s-2);
   }
   /* Other sticky elements stay below this bar. */
   @media not all and (max-height: 500px) {

@@ -3,16 +3,15 @@
   import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lineIndexAt } from '../viewer/moves.ts';
-  import { Playhead } from '../viewer/playhead.svelte.ts';
   import ReplayDesk from '../viewer/ReplayDesk.svelte';
-  import { stampsOf, type FullSession } from '../viewer/open-session.ts';
+  import type { FullSession } from '../viewer/open-session.ts';
   import type { Viewpoint } from '../viewer/track.ts';
   import { ReplayedGame } from '../viewer/game.svelte.ts';
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import DebriefBar from './DebriefBar.svelte';
   import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead } from './move-playhead.ts';
+  import { movePlayhead } from './presented.svelte.ts';
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */
   interface Props {
@@ -26,14 +25,12 @@
   let { debrief, session, name, onsay, onleave }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
-  const head = new Playhead(stampsOf(session));
-  // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
+  const { head } = game;
   let names = $state.raw<Names>(new Map());
+  void storedNames(game.session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
-  void storedNames(session.index.header.id).then((stored) => (names = stored));
-  // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(head, session, debrief.cursor));
+  let as = $state<Viewpoint>(movePlayhead(game, debrief.cursor));
   const lines = $derived(game.lines(as));
   let wanders = $state(false);
   /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
@@ -55,7 +52,7 @@
   onDestroy(() => debrief.follow('away'));
 
   function moveTo(cursor: DebriefCursor): void {
-    as = movePlayhead(head, session, cursor);
+    as = movePlayhead(game, cursor);
     followed = { seq: head.seq, moment: head.moment };
   }
 
@@ -96,14 +93,7 @@
 </DebriefBar>
 <div>
   <h1 class="hidden">{m.replay_page({ name })}</h1>
-  <ReplayDesk
-    {game}
-    {name}
-    {head}
-    bind:as={() => as, choose}
-    {names}
-    presenter={{ follows: !wanders, onrejoin: rejoin }}
-  />
+  <ReplayDesk {game} {name} bind:as={() => as, choose} {names} presenter={{ follows: !wanders, onrejoin: rejoin }} />
 </div>
 
 <style>

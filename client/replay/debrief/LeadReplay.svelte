@@ -1,15 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Playhead } from '../viewer/playhead.svelte.ts';
   import ReplayDesk from '../viewer/ReplayDesk.svelte';
-  import { stampsOf, type FullSession } from '../viewer/open-session.ts';
+  import type { FullSession } from '../viewer/open-session.ts';
   import type { Viewpoint } from '../viewer/track.ts';
   import { ReplayedGame } from '../viewer/game.svelte.ts';
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead } from './move-playhead.ts';
-  import { tellHalts } from './tell-halts.svelte.ts';
+  import { movePlayhead, tellHalts } from './presented.svelte.ts';
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
@@ -22,17 +20,15 @@
   let { debrief, session, name, isNameless }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
-  const head = new Playhead(stampsOf(session));
-  // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
+  const { head } = game;
   let names = $state.raw<Names>(new Map());
-  // svelte-ignore state_referenced_locally
-  void storedNames(session.index.header.id).then((stored) => (names = stored));
+  void storedNames(game.session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
   tellHalts(debrief, game);
   // After a reload, the presenter continues at the shared position.
   // svelte-ignore state_referenced_locally
-  let as = $state<Viewpoint>(movePlayhead(head, session, debrief.cursor));
+  let as = $state<Viewpoint>(movePlayhead(game, debrief.cursor));
   const place = (): string => [head.seq, head.moment, as].join(' ');
   /** The position that another page set, such as the wall with a clicker. Moving from there takes the lead back. */
   let adopted = place();
@@ -40,7 +36,7 @@
   $effect(() => {
     if (debrief.leading || debrief.cursor === null) return;
     untrack(() => {
-      as = movePlayhead(head, session, debrief.cursor);
+      as = movePlayhead(game, debrief.cursor);
       adopted = place();
     });
   });
@@ -53,4 +49,4 @@
   });
 </script>
 
-<ReplayDesk {game} {name} {head} bind:as names={isNameless ? new Map() : names} presents />
+<ReplayDesk {game} {name} bind:as names={isNameless ? new Map() : names} presents />

@@ -44,7 +44,7 @@
       {#if road === undefined}{@render present(it.session)}
       {:else}
         {@render above?.()}
-        <div class="night page-body"><road.Result night={it.session} onopen={onfort} /></div>
+        <div class="night page-body medium"><road.Result night={it.session} onopen={onfort} /></div>
       {/if}
     </WithProtocol>
   {:else}
@@ -60,7 +60,6 @@
 
 <style>
   .night {
-    max-width: 56rem;
     background: var(--paper);
     color: var(--ink);
   }

@@ -2,7 +2,7 @@
  * Stores this browser's sessions in IndexedDB. Nothing goes to a server. If storage is full or forbidden, sessions stay
  * in memory until the page closes.
  */
-import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
+import { createStore, del, entries, get, set } from 'idb-keyval';
 import { saveFile } from '../../platform/browser/save-file.ts';
 import { unsaved } from '../../platform/browser/unsaved.svelte.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
@@ -24,14 +24,9 @@ export interface Library {
   trouble(): Trouble | null;
 }
 
-/** Separate stores, so that listing hundreds of sessions reads no record. */
-interface Shelves {
-  readonly cards: UseStore;
-  readonly bodies: UseStore;
-}
-
 export function browserLibrary(): Library {
-  const shelves: Shelves = {
+  // Separate stores, so that listing hundreds of sessions reads no record.
+  const shelves = {
     cards: createStore('three-armies-cards', 'cards'),
     bodies: createStore('three-armies-bodies', 'bodies'),
   };
@@ -51,7 +46,7 @@ export function browserLibrary(): Library {
       const stored = await orElse(() => entries<string, SessionSummary>(shelves.cards), []);
       const cards = new Map(stored);
       for (const [id, { card }] of spare) cards.set(id, card);
-      return newestFirst([...cards.values()]);
+      return [...cards.values()].sort((a, b) => b.savedAt - a.savedAt);
     },
     find: async (id) => {
       const held = spare.get(id);
@@ -68,7 +63,7 @@ export function browserLibrary(): Library {
         await set(card.id, card, shelves.cards);
         spare.delete(card.id);
       } catch (error) {
-        closed = !isFull(error);
+        closed = !(error instanceof DOMException && error.name === 'QuotaExceededError');
         spare.set(card.id, { card, body });
       }
       const download = (): void => downloadSession({ card, body });
@@ -93,25 +88,11 @@ export function downloadSession(
   { card: { name, lesson, seat, night }, body }: StoredSession,
   fort: number | null = null,
 ): void {
-  const game = night
-    ? `${name}-${night.round}-${night.id}`
-    : fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
+  const title = lesson ? `${localized(lesson)}-` : '';
+  const game = night ? `${name}-${night.round}-${night.id}` : title + name.replace(/\.(jsonl|json|txt)$/i, '');
   const stem = fort === null ? game : `${game}-fort-${fort}`;
   if (body.kind === 'record') saveFile(`${stem}.jsonl`, body.text, 'application/jsonl');
   else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
-}
-
-/** A saved file's name starts with the lesson's title, if the game had one. */
-function fileNameOf(name: string, lesson: SessionSummary['lesson']): string {
-  return lesson ? `${localized(lesson)}-${name}` : name;
-}
-
-function isFull(error: unknown): boolean {
-  return error instanceof DOMException && error.name === 'QuotaExceededError';
-}
-
-function newestFirst(cards: readonly SessionSummary[]): readonly SessionSummary[] {
-  return [...cards].sort((a, b) => b.savedAt - a.savedAt);
 }
 
 /** This browser's library. */

@@ -53,7 +53,7 @@
 {#if road === undefined}
   {@render present(session)}
 {:else if fort === null}
-  <div class="night page-body stack-4" bind:this={root}>
+  <div class="page-body medium stack-4 one-column" bind:this={root}>
     {#if session.kind === 'own'}<road.Known log={session.log} {onopen} />
     {:else}<road.Result night={session} {onopen} />{/if}
     <div class="wrap-2 screen-only">
@@ -84,10 +84,6 @@
 {/if}
 
 <style>
-  .night {
-    grid-template-columns: minmax(0, 1fr);
-    max-width: 56rem;
-  }
   nav {
     padding: 2px var(--s-1);
     border-bottom: 1px solid var(--edge);

@@ -30,14 +30,14 @@
 </script>
 
 {#snippet list(some: readonly Charge[])}
-  <ul>
+  <ul class="tiles">
     {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
       <!-- A rule is explained once, and the reader's own verdict has done that already. -->
       {@const explains = some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn)}
       <li class="charge stack-3">
         {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}
         <div class="stack-1">
-          <p class="line">
+          <p class="line wrap-0-3">
             <b class="breaks">{words}</b>
             {#if !showsId}
               {#if seqs.length > 1}<span>{m.verdict_repeated({ count: seqs.length })}</span>{/if}
@@ -48,14 +48,14 @@
               {#if seqs.length > SHOWN}<span>{m.and_more({ count: seqs.length - SHOWN })}</span>{/if}
             {/if}
           </p>
-          <p class="line small">
+          <p class="line wrap-0-3 small muted">
             {#if kind === 'rain'}
               <span>{m.verdict_rain()}</span>
             {:else}
-              <b class:unsafe={severity === 'unsafe'}>{SEVERITIES[severity].word()}</b>
+              <b class:fault-text={severity === 'unsafe'}>{SEVERITIES[severity].word()}</b>
               <span>{SEVERITIES[severity].means()}</span>
             {/if}
-            {#if isBlamed}<b class="unsafe">{m.verdict_blamed()}</b>{/if}
+            {#if isBlamed}<b class="fault-text">{m.verdict_blamed()}</b>{/if}
           </p>
           {#if explains}<dl>
               {#if kind !== 'rain'}
@@ -85,8 +85,7 @@
 
 <style>
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 27rem), 1fr));
+    --tile: 27rem;
     gap: var(--s-4) var(--s-6);
     align-items: start;
   }
@@ -95,16 +94,7 @@
   }
   /* Gaps instead of commas: each language has its own punctuation. */
   .line {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 0.75rem;
     align-items: baseline;
-  }
-  .small {
-    color: var(--ink-2);
-  }
-  .unsafe {
-    color: var(--violation);
   }
   dl {
     display: grid;

@@ -14,7 +14,7 @@
   $effect(() => () => head.pause());
 </script>
 
-<div class="controls screen-only" role="group" aria-label={m.replay_transport()}>
+<div class="controls line-0 screen-only" role="group" aria-label={m.replay_transport()}>
   <button
     class="button square"
     aria-disabled={move === 0}
@@ -47,9 +47,6 @@
 
 <style>
   .controls {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 var(--s-1);
     padding: var(--s-1) var(--s-3);
   }
@@ -61,7 +58,6 @@
   }
   p {
     min-width: 2.5rem;
-    font-variant-numeric: tabular-nums;
     text-align: center;
   }
   .line {

@@ -5,7 +5,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import DiagramExport from '../../ui/diagram/DiagramExport.svelte';
   import DiagramFilter from '../../ui/diagram/DiagramFilter.svelte';
-  import MomentDiagram from '../../ui/diagram/MomentDiagram.svelte';
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -42,40 +41,39 @@
   });
 </script>
 
-{#if veiled}<div class="panel moment"><MomentDiagram {index} seq={head.seq} moment={head.moment} /></div>{:else}
-  {#if printed.current}<div class="pad-4"><RecordDiagram {index} names={cast.names} {filter} across /></div>{/if}
-  <div class="panel screen-only">
-    <ScrollingDiagram
-      bind:this={diagram}
-      {index}
-      seq={head.seq}
-      moment={head.moment}
-      scrubbing={head.dragged}
-      {filter}
-      onpick={(seq: number) => head.go(seq)}
-    />
-    {#if name !== undefined && index.drawing.posted.size > 0}
-      <button
-        class="button square"
-        class:primary={filter.n !== null || filter.seat !== null}
-        popovertarget={id}
-        bind:this={opener}
-        aria-label={m.diagram_options()}
-        title={m.diagram_options()}
-      >
-        <Icon name="filter" />
-      </button>
-      <div class="menu floating" {id} popover>
-        <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
-        <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
-      </div>
-    {/if}
+{#if printed.current && !veiled}<div class="pad-4">
+    <RecordDiagram {index} names={cast.names} {filter} across />
   </div>{/if}
+<div class="panel" class:screen-only={!veiled}>
+  <ScrollingDiagram
+    bind:this={diagram}
+    {index}
+    seq={head.seq}
+    moment={head.moment}
+    scrubbing={head.dragged}
+    {veiled}
+    filter={veiled ? EVERYTHING : filter}
+    onpick={(seq: number) => head.go(seq)}
+  />
+  {#if !veiled && name !== undefined && index.drawing.posted.size > 0}
+    <button
+      class="button square"
+      class:primary={filter.n !== null || filter.seat !== null}
+      popovertarget={id}
+      bind:this={opener}
+      aria-label={m.diagram_options()}
+      title={m.diagram_options()}
+    >
+      <Icon name="filter" />
+    </button>
+    <div class="menu floating stack-2 pad-4" {id} popover>
+      <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
+      <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
+    </div>
+  {/if}
+</div>
 
 <style>
-  .moment {
-    display: flex;
-  }
   .panel {
     position: relative;
     height: 100%;
@@ -90,13 +88,10 @@
     /* WebKit would stretch a grid that is pinned to both edges. */
     inset: 50% auto auto 50%;
     translate: -50% -50%;
-    display: grid;
-    gap: var(--s-2);
     width: min(22rem, calc(100vw - 1rem));
     height: auto;
     max-height: calc(100dvh - 1rem);
     overflow: auto;
     margin: 0;
-    padding: var(--s-4);
   }
 </style>

@@ -30,7 +30,7 @@
 <div class="pictures">
   {#if shown !== 'diagram' || whole === null}<div class="field"><PositionBoard {position} {analysis} /></div>{/if}
   {#if shown !== 'board' && whole !== null}
-    <div class="chart">
+    <div class="chart" class:veiled>
       <Later part={() => import('./DiagramPanel.svelte')}>
         {#snippet children(Panel)}{#key whole}<Panel
               session={whole}
@@ -65,7 +65,8 @@
     .pictures {
       display: block;
     }
-    .field {
+    .field,
+    .veiled {
       height: 28rem;
     }
   }

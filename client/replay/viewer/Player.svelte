@@ -3,7 +3,6 @@
   import { castHere } from '../../ui/parts/cast.ts';
   import Controls from './Controls.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
-  import type { Playhead } from './playhead.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import Caption from './Caption.svelte';
   import { Position } from './position.svelte.ts';
@@ -13,23 +12,20 @@
   /** Shows one moment of a finished game on the board, with a caption and controls. It fills its container. */
   interface Props {
     game: ReplayedGame;
-    head: Playhead;
     as?: Viewpoint;
     /** Somebody else leads, so nothing hints at what is to come. */
     led?: boolean;
     /** False on a screen that is only watched. */
     controls?: boolean;
-
     /** Shown in place of the board. */
     picture?: Snippet | undefined;
     /** More controls. */
     children?: Snippet;
   }
-  let { game, head, as = 'all', led = false, controls = true, picture, children }: Props = $props();
+  let { game, as = 'all', led = false, controls = true, picture, children }: Props = $props();
 
   const cast = castHere();
-
-  const position = new Position(() => ({ game, head, as, cast }));
+  const position = new Position(() => ({ game, as, cast }));
 </script>
 
 <div class="player" role="group" aria-label={m.replay_stage()}>
@@ -46,14 +42,12 @@
 <style>
   .player {
     display: grid;
-    grid-template: 'picture' minmax(0, 1fr) 'helm' auto / minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
     background: var(--raised);
   }
-
   .picture {
     position: relative;
-    grid-area: picture;
     overflow: auto;
   }
   /* It stays in view below a picture that is taller than the screen. */
@@ -61,7 +55,6 @@
     position: sticky;
     bottom: var(--foot, 0);
     display: grid;
-    grid-area: helm;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     border-top: 1px solid var(--edge);
     background: var(--raised);
@@ -75,7 +68,7 @@
   /* On a phone held sideways, the caption goes beside the board. */
   @media (max-height: 500px) and (min-width: 38rem) {
     .player {
-      grid-template: 'picture helm' minmax(0, 1fr) / minmax(0, 1fr) 19rem;
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) 19rem;
     }
     .helm {
       border-top: 0;

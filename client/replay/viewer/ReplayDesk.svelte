@@ -24,7 +24,6 @@
   import { keepOwnLines, sideLinesOf } from './own-lines.ts';
   import Picture, { PICTURES, type Shown } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
-  import type { Playhead } from './playhead.svelte.ts';
   import { Position } from './position.svelte.ts';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
@@ -34,9 +33,8 @@
 
   /** One screen for studying a game and its side lines: the result, one picture, its caption and the moves. */
   interface Props {
-    /** The game as played, and its playhead. Another game makes another component. */
+    /** The game as played. Another game makes another component. */
     game: ReplayedGame;
-    head: Playhead;
     as?: Viewpoint;
     /** The players' names, if the viewer may know them. */
     names?: Names;
@@ -60,7 +58,6 @@
   }
   let {
     game: played,
-    head: playedHead,
     as = $bindable('all'),
     names = new Map(),
     blocked = [],
@@ -75,19 +72,16 @@
   }: Props = $props();
 
   const { replay } = viewerProtocol();
-  const analysis = untrack(() => new Analysis(played, playedHead, replay?.analyser?.(played.setting)));
+  const analysis = untrack(() => new Analysis(played, replay?.analyser?.(played.setting)));
   const { game, head } = $derived(analysis);
   untrack(() => keepOwnLines(analysis, !addressed));
   // svelte-ignore state_referenced_locally
   const address = addressed
-    ? keepAddress(analysis, {
-        get as() {
-          return as;
-        },
-        set as(to) {
-          as = to;
-        },
-      })
+    ? keepAddress(
+        analysis,
+        () => as,
+        (to) => (as = to),
+      )
     : null;
 
   provideCast(
@@ -113,7 +107,7 @@
 
   const led = $derived(presenter?.follows === true);
   const veiled = $derived(led || analysis.hidesFuture);
-  const position = new Position(() => ({ game, head, as, cast }));
+  const position = new Position(() => ({ game, as, cast }));
   const withheld = $derived(veiled && position.move < position.moves);
   nameMoments((seq) => game.momentWords(seq));
   const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
@@ -225,12 +219,12 @@
         {#if whole !== null}<PicturePicker bind:shown={() => shown, show} roomy={wide.current} />{/if}
       </Controls>
     </div>
-    {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {position} /></div>{/if}
+    {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {game} /></div>{/if}
   </div>
 {/if}
 {#if dialog !== null}
   <Dialog title={dialog === 'keys' ? m.replay_keys() : m.verdict_heading()} onclose={() => (dialog = null)}>
-    {#if dialog === 'keys'}<KeyList hasPresenter={presenter !== undefined} />{:else}<VerdictPanel {position} />{/if}
+    {#if dialog === 'keys'}<KeyList hasPresenter={presenter !== undefined} />{:else}<VerdictPanel {game} />{/if}
   </Dialog>
 {/if}
 

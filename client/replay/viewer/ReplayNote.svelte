@@ -7,16 +7,8 @@
 </script>
 
 <Page {title}>
-  <div class="page stack-4">
+  <div class="page-body medium stack-4">
     <h1 class="heading-6">{title}</h1>
     {@render children()}
   </div>
 </Page>
-
-<style>
-  .page {
-    max-width: 60rem;
-    margin: 0 auto;
-    padding: var(--s-5);
-  }
-</style>

@@ -85,7 +85,7 @@
     {#if told.game && full.value?.thumbnail}<full.value.thumbnail game={told.game} />
     {:else if game.protocol !== undefined}<p>{cast.title()}</p>{/if}
   </div>
-  <div class="words breaks">
+  <div class="words stretched breaks">
     <h3 class="heading-4">{title}</h3>
     {#if result}<p class:fault-text={story?.headline.tone === 'broken'}>{result}</p>{/if}
     <p class="small quiet">
@@ -93,7 +93,7 @@
       {details.join(' · ')}
     </p>
   </div>
-  <p class="acts">
+  <p class="acts line-1">
     <a
       class="button"
       id="game-{card.id}"
@@ -135,15 +135,8 @@
     color: var(--on-valley-2);
     text-align: center;
   }
-  .words {
-    flex: 1 1 14rem;
-    min-width: 0;
-  }
   .acts {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: flex-end;
-    gap: var(--s-1);
     margin-left: auto;
   }
   @media (max-width: 36rem) {

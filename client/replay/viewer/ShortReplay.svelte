@@ -9,7 +9,6 @@
   import { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
   import Player from './Player.svelte';
-  import { Playhead } from './playhead.svelte.ts';
 
   /** The player, with a short game's diagram for its picture. It starts at the end, so that the whole game shows. */
   let { session, name }: { session: FullSession; name: string } = $props();
@@ -19,7 +18,7 @@
   const judged = judge([protocol], { ok: true, record });
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session, judged.ok ? judged.verdict : undefined);
-  const head = new Playhead(index.events);
+  const { head } = game;
   head.seek(head.last);
   provideCast(() => record.header);
 
@@ -31,7 +30,7 @@
   }
 </script>
 
-<Player {game} {head}>
+<Player {game}>
   {#snippet picture()}<RecordDiagram {index} seq={head.seq} />{/snippet}
 </Player>
 <p class="screen-only">

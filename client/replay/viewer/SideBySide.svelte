@@ -22,9 +22,9 @@
   const id = $props.id();
 </script>
 
-<div class="sides">
+<div class="side-by-side" style:--side="22rem">
   {#each sides as { heading, caption, text }, i (i)}
-    <section class="card pad-4" aria-labelledby="{id}-{i}">
+    <section class="card pad-4 stack-2" aria-labelledby="{id}-{i}">
       <div class="stack-2">
         <h2 class="heading-4" id="{id}-{i}">{heading}</h2>
         <p>{caption}</p>
@@ -50,18 +50,11 @@
 </div>
 
 <style>
-  .sides {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
-    gap: var(--s-4);
-  }
   /* The diagrams start at the same height, whatever the length of their captions. */
   section {
-    display: grid;
     grid-row: span 2;
     grid-template-rows: subgrid;
-    gap: var(--s-2);
-    min-width: 0;
+    align-self: stretch;
   }
   section > div {
     grid-template-columns: minmax(0, 1fr);

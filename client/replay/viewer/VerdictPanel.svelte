@@ -1,26 +1,37 @@
 <script lang="ts">
+  import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
-  import FactList from './FactList.svelte';
-  import type { Position } from './position.svelte.ts';
-  import VerdictSheet from './VerdictSheet.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
   import { sentences } from '../../ui/words/text.ts';
+  import ChargeList from './ChargeList.svelte';
+  import FactList from './FactList.svelte';
+  import type { ReplayedGame } from './game.svelte.ts';
+  import { countMistakes } from './story.ts';
 
-  /** The verdict in full. */
-  let { position }: { position: Position } = $props();
+  /** The verdict in full: the result's cause, the facts and the mistakes. */
+  let { game }: { game: ReplayedGame } = $props();
 
   const cast = castHere();
-  const { game, story } = $derived(position);
+  const { verdict, followsPlan } = $derived(game);
+  const story = $derived(game.story(cast));
 </script>
 
-{#if story !== null && game.verdict !== null}
+{#if story !== null && verdict !== null}
   <p class="breaks">
     {#if game.isOpen && story.upset !== 'broken'}{m.line_verdict_open()}
-    {:else}{sentences([
-        ...(game.followsPlan ? [m.replay_plan_followed()] : []),
-        ...story.cause.map(cast.sentence),
-      ])}{/if}
+    {:else}{sentences([followsPlan && m.replay_plan_followed(), ...story.cause.map(cast.sentence)])}{/if}
   </p>
-  {#if game.followsPlan}<FactList facts={story.facts} />
-  {:else if !game.isPlain(cast)}<VerdictSheet verdict={game.verdict} told={story} under={2} />{/if}
+  {#if followsPlan || !game.isPlain(cast)}<FactList facts={story.facts} />{/if}
+  {#if !followsPlan && !game.isPlain(cast)}
+    <section class="stack-3 ruled">
+      <h3 class="heading-3-tight">{m.verdict_mistakes({ count: countMistakes(story.charges) })}</h3>
+      <ChargeList charges={story.charges} />
+    </section>
+    <p>
+      <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>
+        <Icon name="save" />{m.save_verdict()}
+      </button>
+    </p>
+  {/if}
 {/if}

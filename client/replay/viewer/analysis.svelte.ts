@@ -10,8 +10,7 @@ import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import type { RoadLetter } from './letters-on-roads.ts';
 import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
-import { stampsOf } from './open-session.ts';
-import { Playhead } from './playhead.svelte.ts';
+import type { Playhead } from './playhead.svelte.ts';
 import type { Position } from './position.svelte.ts';
 import { questionOf } from './questions.ts';
 import { answerTo, type Engine } from './suggester.ts';
@@ -20,11 +19,6 @@ import { answerTo, type Engine } from './suggester.ts';
 export interface Analyser extends Engine {
   /** Lists every move that can be made at the playhead. */
   readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
-}
-
-interface Shown {
-  readonly game: ReplayedGame;
-  readonly head: Playhead;
 }
 
 interface Snapshot {
@@ -54,6 +48,8 @@ export class Analysis {
   readonly analyser: Lazy<Analyser> | undefined;
   /** Nothing was played, so there are only side lines. */
   readonly isEmptyBoard: boolean;
+  /** The one on screen. The playhead of the game as played stays where it was, since others may be following it. */
+  game: ReplayedGame;
   lines = $state.raw<readonly ReplayedGame[]>([]);
   /** The moves that can be made are on show. */
   isAsking = $state(false);
@@ -66,26 +62,18 @@ export class Analysis {
   error = $state.raw<(() => string) | null>(null);
   /** Is told of each change that the reader makes to the lines. */
   onchange?: (before: readonly ReplayedGame[], after: readonly ReplayedGame[]) => void;
-  readonly #playedHead: Playhead;
-  #shown: Shown;
   #history = $state.raw<readonly Snapshot[]>([]);
 
-  /** `head` stays in the game as played, where others may be following it. */
-  constructor(played: ReplayedGame, head: Playhead, analyser?: Lazy<Analyser>) {
+  constructor(played: ReplayedGame, analyser?: Lazy<Analyser>) {
     this.played = played;
-    this.#playedHead = head;
-    this.#shown = $state.raw({ game: played, head });
+    this.game = $state.raw(played);
     this.analyser = played.session.kind === 'record' && !played.followsPlan ? analyser : undefined;
     this.isEmptyBoard = played.session.kind === 'record' && played.isOpen;
     this.isAsking = this.isEmptyBoard;
   }
 
-  get game(): ReplayedGame {
-    return this.#shown.game;
-  }
-
   get head(): Playhead {
-    return this.#shown.head;
+    return this.game.head;
   }
 
   /** The event after which a new move is made. The letters of one move are never parted. */
@@ -110,10 +98,9 @@ export class Analysis {
 
   show(game: ReplayedGame, seq: number): void {
     if (game !== this.game) {
-      const head = game === this.played ? this.#playedHead : new Playhead(stampsOf(game.session));
       this.head.pause();
-      head.speed = this.head.speed;
-      this.#shown = { game, head };
+      game.head.speed = this.head.speed;
+      this.game = game;
     }
     this.head.go(seq);
     [this.seat, this.letter, this.error] = [null, null, null];
@@ -137,7 +124,7 @@ export class Analysis {
   /** Returns to where the reader left the game as played. An empty board has its first line instead. */
   leave(): void {
     const [first] = this.isEmptyBoard ? this.lines : [];
-    this.show(first ?? this.played, first ? Infinity : this.#playedHead.seq);
+    this.show(first ?? this.played, first ? Infinity : this.played.head.seq);
   }
 
   /** Takes lines that were made earlier, so they can't be undone in one step. */
@@ -150,7 +137,7 @@ export class Analysis {
     this.adopt(lines);
     if (!game?.side) return this.leave();
     this.show(game, Infinity);
-    this.#playedHead.go(this.branches.find((one) => one.game === this.played)?.move.first ?? 0);
+    this.played.head.go(this.branches.find((one) => one.game === this.played)?.move.first ?? 0);
   }
 
   /** Makes one move, and leaves the line open. */

@@ -12,6 +12,7 @@ import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { sentences } from '../../ui/words/text.ts';
 import { vanguardCast } from '../../ui/words/vanguard.ts';
 import { sessionFrom, type FullSession, type Session } from './open-session.ts';
+import { Playhead } from './playhead.svelte.ts';
 import { followsPlan, replayFor } from './plan-game.ts';
 import { mistakeStop, type Phase, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
@@ -32,6 +33,7 @@ export class ReplayedGame<S extends Session = Session> {
   readonly session: S;
   readonly setting: Setting;
   readonly part: ReplayPart;
+  readonly head: Playhead;
   /** The game comes from a puzzle or the workshop, so the referee's rules don't apply. */
   readonly followsPlan: boolean;
   /** Null for the game as played. */
@@ -51,6 +53,9 @@ export class ReplayedGame<S extends Session = Session> {
     this.side = side;
     this.session = session;
     const { header, events } = session.kind === 'own' ? session.log : session.record;
+    this.head = new Playhead(
+      session.kind === 'record' ? session.index.events : events.map(({ at }, i) => ({ seq: i + 1, at })),
+    );
     this.isOpen = side === null ? events.length === 0 : !side.line.corrects && events.at(-1)?.type !== 'ended';
     this.followsPlan = followsPlan(session.protocol.outline, header);
     // A plan's record doesn't name its cast, so the officers are those who send or get a letter.

@@ -73,8 +73,3 @@ export const settingOf = (session: Session): Setting => (session.kind === 'own' 
 export function seatsIn(session: Session): readonly Seat[] {
   return session.protocol.outline.seats(settingOf(session).armies);
 }
-
-/** The seq and game time of each event, for the playhead. */
-export function stampsOf(session: Session): readonly { readonly seq: number; readonly at: number }[] {
-  return session.kind === 'record' ? session.index.events : session.log.events.map(({ at }, i) => ({ seq: i + 1, at }));
-}

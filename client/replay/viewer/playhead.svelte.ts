@@ -15,11 +15,6 @@ const [WALK, READ] = [1800, 3200];
 /** In a game of more events, each pixel of a drag brings a new round. Nobody can read more than a dozen of them a second. */
 const [LONG, BETWEEN_PICTURES] = [1000, 80];
 
-interface Stamped {
-  readonly seq: number;
-  readonly at: number;
-}
-
 export class Playhead {
   /** The last event that has happened; 0 before the first. */
   seq = $state(0);
@@ -39,7 +34,7 @@ export class Playhead {
   /** Game time during playback. It equals `moment`, unless `moment` waits for the next event. */
   #clock = 0;
 
-  constructor(events: readonly Stamped[]) {
+  constructor(events: readonly { readonly seq: number; readonly at: number }[]) {
     this.#seqs = events.map(({ seq }) => seq);
     this.#times = events.map(({ at }) => at);
   }
@@ -48,13 +43,9 @@ export class Playhead {
     return this.#seqs.at(-1) ?? 0;
   }
 
-  get ends(): number {
-    return this.#times.at(-1) ?? 0;
-  }
-
-  /** Seeks to right after an event. */
-  seek(seq: number): void {
-    this.#goTo(countUpTo(this.#seqs, seq));
+  /** Seeks to right after an event, or to a `moment` between it and the next one. */
+  seek(seq: number, moment?: number): void {
+    this.#goTo(countUpTo(this.#seqs, seq), moment);
   }
 
   /** Pauses right after an event. */
@@ -74,11 +65,6 @@ export class Playhead {
     };
     if (this.dragged) this.#frame = requestAnimationFrame(draw);
     else this.seek(seq);
-  }
-
-  /** Seeks to a time between an event and the next one. */
-  seekBetween(seq: number, moment: number): void {
-    this.#goTo(countUpTo(this.#seqs, seq), moment);
   }
 
   /** Seeks to the next or previous event in `steps`, an ascending list of seqs. */
@@ -138,7 +124,7 @@ export class Playhead {
 
   /** Lets game time pass, until `most` events have happened. */
   #advance(time: number, most: number): void {
-    const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
+    const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.#times.at(-1) ?? 0;
     const clock = Math.min(Math.max(this.#clock + time, next - LONGEST_WAIT), this.#times[most - 1] ?? 0);
     const count = Math.min(most, countUpTo(this.#times, clock));
     // With reduced motion, the replay jumps from event to event and does not animate messengers.

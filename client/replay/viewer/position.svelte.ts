@@ -4,13 +4,11 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import { lineIndexAt, seqOfLine } from './moves.ts';
-import type { Playhead } from './playhead.svelte.ts';
 import type { Viewpoint } from './track.ts';
 import { sentences } from '../../ui/words/text.ts';
 
 interface Source {
   readonly game: ReplayedGame;
-  readonly head: Playhead;
   readonly as: Viewpoint;
   readonly cast: NamedCast;
 }
@@ -24,7 +22,7 @@ export class Position {
 
   readonly #source = $derived.by(() => this.#read());
   readonly game = $derived(this.#source.game);
-  readonly head = $derived(this.#source.head);
+  readonly head = $derived(this.game.head);
   readonly as = $derived(this.#source.as);
 
   readonly story = $derived(this.game.story(this.#source.cast));

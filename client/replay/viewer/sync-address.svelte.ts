@@ -17,7 +17,11 @@ const STANDS_MS = 300;
 const MOVES_MS = 2000;
 
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
-export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { readonly isReading: boolean } {
+export function keepAddress(
+  analysis: Analysis,
+  viewpoint: () => Viewpoint,
+  view: (as: Viewpoint) => void,
+): { readonly isReading: boolean } {
   const status = $state({ isReading: false });
   /** An address whose lines can't be read stays as it is, for as long as these are the lines on screen. */
   let standIns: readonly ReplayedGame[] | null = null;
@@ -46,7 +50,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
     analysis.restore([...ofLink, ...ownLines(played, ofLink)], shown);
     standIns = linked === null ? analysis.lines : null;
     const { seq, as } = placeIn(search, analysis.game.session);
-    view.as = as;
+    view(as);
     analysis.hidesFuture = query.has('hide');
     if (analysis.hidesFuture) analysis.isAsking = false;
     if (linked === null || (query.has('line') && shown === undefined)) analysis.error = m.line_damaged;
@@ -64,7 +68,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
       const packed = some.length === 0 ? '' : packing.value?.packLines(sideLinesOf(some));
       if (typeof packed !== 'string') continue;
       const { pathname, search, hash } = location;
-      const place = { seq: head.seq, as: view.as, line: some.indexOf(game) + 1, hidesFuture };
+      const place = { seq: head.seq, as: viewpoint(), line: some.indexOf(game) + 1, hidesFuture };
       const wanted = searchWith(search, place) + hashWith(hash, packed);
       if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
       return;
@@ -77,7 +81,7 @@ export function keepAddress(analysis: Analysis, view: { as: Viewpoint }): { read
   provideMoment(() => ({ seq: analysis.head.seq, hidesFuture: analysis.hidesFuture }));
   untrack(() => void read());
   $effect(() => {
-    void [analysis.head.seq, analysis.hidesFuture, view.as];
+    void [analysis.head.seq, analysis.hidesFuture, viewpoint()];
     const now = performance.now();
     if (timer === null) behind = now;
     else if (now - behind < MOVES_MS) clearTimeout(timer);

@@ -57,21 +57,12 @@
   }
 </script>
 
-<fieldset>
-  <legend class="muted">{m.diagram_export()}</legend>
-  <label class="row-2"><input type="radio" bind:group={range} value="whole" />{m.diagram_export_whole()}</label>
-  <label class="row-2"><input type="radio" bind:group={range} value="stretch" />{m.diagram_export_stretch()}</label>
+<fieldset class="stack-1">
+  <legend class="legend">{m.diagram_export()}</legend>
+  <label class="option"><input type="radio" bind:group={range} value="whole" />{m.diagram_export_whole()}</label>
+  <label class="option"><input type="radio" bind:group={range} value="stretch" />{m.diagram_export_stretch()}</label>
 </fieldset>
 <button class="button" onclick={saveSvg}>{m.diagram_export_svg()}</button>
 <button class="button" onclick={savePng}>{m.diagram_export_png()}</button>
 <button class="button" onclick={saveMermaid}>{m.diagram_export_mermaid()}</button>
 <p class="no-gap" role="status">{failed ? m.diagram_export_failed() : ''}</p>
-
-<style>
-  legend {
-    padding: 0;
-  }
-  label {
-    min-height: var(--touch);
-  }
-</style>

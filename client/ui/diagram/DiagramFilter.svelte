@@ -17,37 +17,30 @@
 </script>
 
 <div class="row-2">
-  {#if numbers.length > 0}<label>
-      <span class="hidden">{m.diagram_filter_n()}</span>
-      <select
-        class="select"
-        value={filter.n === null ? '' : String(filter.n)}
-        onchange={({ currentTarget: { value } }) => (filter = { ...filter, n: value === '' ? null : Number(value) })}
-      >
-        <option value="">{m.diagram_filter_n_all()}</option>
-        {#each numbers as n (n)}<option value={String(n)}>{n}</option>{/each}
-      </select>
-    </label>{/if}
-  <label>
-    <span class="hidden">{m.diagram_filter_seat()}</span>
+  {#if numbers.length > 0}
     <select
       class="select"
-      value={filter.seat ?? ''}
-      onchange={({ currentTarget: { value } }) => (filter = { ...filter, seat: value === '' ? null : (value as Seat) })}
+      aria-label={m.diagram_filter_n()}
+      bind:value={() => filter.n, (n) => (filter = { ...filter, n })}
     >
-      <option value="">{m.diagram_filter_seat_all()}</option>
-      {#each seats as seat (seat)}<option value={seat}>{cast.label(seat)}</option>{/each}
+      <option value={null}>{m.diagram_filter_n_all()}</option>
+      {#each numbers as n (n)}<option value={n}>{n}</option>{/each}
     </select>
-  </label>
+  {/if}
+  <select
+    class="select"
+    aria-label={m.diagram_filter_seat()}
+    bind:value={() => filter.seat, (seat) => (filter = { ...filter, seat })}
+  >
+    <option value={null}>{m.diagram_filter_seat_all()}</option>
+    {#each seats as seat (seat)}<option value={seat}>{cast.label(seat)}</option>{/each}
+  </select>
 </div>
 
 <style>
-  label {
-    flex: 1;
-    min-width: 0;
-  }
   select {
-    width: 100%;
+    flex: 1;
+    width: 0;
     text-overflow: ellipsis;
   }
 </style>

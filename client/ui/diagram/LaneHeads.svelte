@@ -3,21 +3,14 @@
   import type { Picture } from '../../../shared/engine/diagram/picture.ts';
   import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
   import type { NamedCast } from '../words/named-cast.ts';
-  import type { Cast } from '../words/protocol-words.ts';
 
   /** The badge and name of each lane: on its left, or above it when time runs down. */
-  let {
-    cast,
-    picture,
-  }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Pick<Picture, 'lanes' | 'turned' | 'projected'> } =
-    $props();
+  let { cast, picture }: { cast: NamedCast; picture: Pick<Picture, 'lanes' | 'turned'> } = $props();
 
   /** The room for a label in pixels, and its size relative to the font that `widthOf` measures. */
-  const ROOM = { role: [52, 0.75], near: [67, 0.92], projected: [82, 1] } as const;
+  const ROOM = { role: [52, 0.75], near: [67, 0.92] } as const;
   /** A label can be narrowed by this much and still be read. */
   const SQUEEZE = 1.25;
-
-  const player = (seat: Seat): string | null => cast.player?.(seat) ?? null;
 
   /** The textbook's longer words are narrowed, and a long name is cut short. */
   function fitted(label: string, [pixels, size]: readonly [number, number], isName: boolean) {
@@ -40,7 +33,7 @@
 {/snippet}
 
 {#each picture.lanes as { seat, army, at } (seat)}
-  {@const name = player(seat)}
+  {@const name = cast.player(seat)}
   <g class="a{army}">
     {#if name !== null}<title>{cast.titled(seat, name)}</title>{/if}
     {#if picture.turned}
@@ -52,9 +45,9 @@
         <text class="role" x={at} y="58" {...fit}>{text}</text>
       {/if}
     {:else}
-      {@const { text, fit } = fitted(cast.label(seat), picture.projected ? ROOM.projected : ROOM.near, name !== null)}
+      {@const { text, fit } = fitted(cast.label(seat), ROOM.near, name !== null)}
       {@render badge(seat, army, 16, at)}
-      <text class="seat" class:near={!picture.projected} x="33" y={at + 5} {...fit}>{text}</text>
+      <text class="seat" x="33" y={at + 5} {...fit}>{text}</text>
     {/if}
   </g>
 {/each}

@@ -11,7 +11,6 @@
   import Lanes from './Lanes.svelte';
   import MarkShape from './MarkShape.svelte';
   import { letterTitle, markTitle } from './picture-words.ts';
-  import SmallShapes from './SmallShapes.svelte';
 
   /** The cursor's event, and its position along the time axis. */
   interface Cursor {
@@ -84,7 +83,7 @@
   <circle class="wax" cx={x} cy={y + 1} r="4" />
 {/snippet}
 
-<g class="space-time {picture.detail}" class:turned class:projected={picture.projected}>
+<g class="space-time {picture.detail}" class:turned>
   {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
@@ -110,8 +109,10 @@
       </g>
     {/each}
     {#if picture.detail === 'least'}
-      {#each picture.small as shapes (shapes.pale)}
-        <g class="in-small" class:pale={shapes.pale}><SmallShapes {shapes} /></g>
+      {#each picture.small as { pale, shapes } (pale)}
+        <g class="in-small" class:pale>
+          {#each shapes as { kind, army, d } (`${kind} ${army}`)}<path class="{kind} a{army}" {d} />{/each}
+        </g>
       {/each}
       {@render veiled()}
     {:else}

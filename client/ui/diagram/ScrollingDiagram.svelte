@@ -26,16 +26,26 @@
     moment?: number;
     /** The playhead is being dragged. Parts that come into view are drawn roughly until it stops. */
     scrubbing?: boolean;
+    /** For an audience: nothing after the playhead is drawn, and the picture grows further. */
+    veiled?: boolean;
     filter?: Filter;
     /** Called with the event of a letter or mark that the user picked. */
     onpick?: (seq: number) => void;
   }
-  let { index, seq = Infinity, moment = 0, scrubbing = false, filter = EVERYTHING, onpick }: Props = $props();
+  let {
+    index,
+    seq = Infinity,
+    moment = 0,
+    scrubbing = false,
+    veiled = false,
+    filter = EVERYTHING,
+    onpick,
+  }: Props = $props();
 
   /** In units. A game up to `SHORT` is drawn whole. Of a longer one, only the pages around the visible part are. */
   const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
   /** Pixels per unit. The picture grows in a box wider than `from`. At `least`, it scrolls sideways instead of shrinking. */
-  const ZOOM = { least: 0.72, most: 1.25, from: 560 };
+  const ZOOM = { least: 0.72, most: 1.25, mostVeiled: 3, from: 560 };
   /** As parts of the visible height: where the playhead may be, and where it is put when it leaves. */
   const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
   /** A click picks an item within this many units. */
@@ -60,8 +70,10 @@
 
   const isLive = $derived(seq === Infinity);
   const part = $derived(diagramOf(protocol, here.names));
-  const rows = $derived(inRows(index.drawing, index.header, index.seen));
-  const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / ZOOM.most));
+  const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
+  const rows = $derived(inRows(index.drawing, index.header, seen));
+  const most = $derived(veiled ? ZOOM.mostVeiled : ZOOM.most);
+  const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / most));
   const sheet = $derived(sheetOf(rows, lookAtRows(rows, breadth, 0, rows.time / PER_UNIT)));
   const zoom = $derived(Math.max(ZOOM.least, (width ?? 0) / sheet.width));
   const visible = $derived(height / zoom);
@@ -171,13 +183,13 @@
           <PictureShapes
             {part}
             {picture}
-            cursor={!isLive && rows.posted.size > 0 ? { seq, place: playhead - from } : null}
+            cursor={!isLive && !veiled && rows.posted.size > 0 ? { seq, place: playhead - from } : null}
             heads={false}
           />
           {#if !scrubbing}<Spots {items} from={seq} {onpick} {turnpage} />{/if}
         </svg>
         <svg class="heads space-time" viewBox="0 0 {sheet.width} {sheet.edge}" aria-hidden="true">
-          <LaneHeads cast={part.words.cast} picture={{ lanes: sheet.lanes, turned: true, projected: false }} />
+          <LaneHeads cast={part.words.cast} picture={{ lanes: sheet.lanes, turned: true }} />
         </svg>
       {/if}
     </div>

@@ -2,9 +2,7 @@
  * Letters and marks drawn small, without words: one path for each army and kind of line. It is for a picture with
  * too many letters.
  */
-import { armiesOf } from '../game/seats.ts';
 import {
-  arrowOf,
   box,
   bracket,
   chain,
@@ -18,153 +16,86 @@ import {
   triangle,
   type Point,
 } from './geometry.ts';
-import type { Flight, LineStyle, Mark, Wait } from './space-time.ts';
-import { at, wayOf, type View } from './view.ts';
+import type { Flight, Mark, Wait } from './space-time.ts';
+import { at, drawnOf, type View } from './view.ts';
 
-export interface SmallLetters {
-  readonly strokes: readonly Stroke[];
-  readonly crosses: string;
-}
+/** The drawing order, from back to front. */
+const KINDS = [
+  ...(['rule', 'thread', 'glow'] as const),
+  ...(['waiting', 'dotted', 'thin', 'thick', 'dashed', 'head', 'open', 'walker', 'cross'] as const),
+  ...(['promise', 'refusal', 'vote', 'page', 'order', 'diamond', 'violation'] as const),
+];
 
-/** One path with all of one army's letters in one kind of line. */
-export interface Stroke {
+/** One path with everything of one kind. For letters, each army has its own. */
+export interface SmallShape {
+  readonly kind: (typeof KINDS)[number];
   readonly army: number;
-  readonly kind: LineStyle | 'head' | 'open' | 'waiting' | 'walker';
   readonly d: string;
 }
 
-export interface SmallMarks {
-  readonly promises: string;
-  readonly refusals: string;
-  readonly votes: string;
-  readonly pages: string;
-  readonly orders: string;
-  readonly glow: string;
-  readonly thread: string;
-  readonly rule: string;
-  readonly lozenges: string;
-  readonly violations: string;
-}
-
-export interface SmallView extends Pick<View, 'frame' | 'lanes' | 'gap' | 'moment' | 'until'> {
-  /** 1, or less where there are many lanes. */
-  readonly size: number;
-  /** The start and end, across the lanes, of the line that marks a chosen time. */
-  readonly across: readonly [number, number];
-}
+type Add = (kind: SmallShape['kind'], d: string, army?: number) => void;
+/** The start and end, across the lanes, of the line that marks a chosen time. */
+type Across = readonly [number, number];
 
 const HEAD = { length: 5.6, half: 2.3, gap: 2, eyeGap: 4 };
 
-export function smallLetters(
-  view: SmallView,
-  armies: number,
-  flights: Iterable<Flight>,
-  waits: Iterable<Wait>,
-): SmallLetters {
-  const { until, size } = view;
-  const strokes = new Map<string, string[]>();
-  const add = (army: number, kind: Stroke['kind'], d: string) => {
+export function smallShapes(
+  view: View,
+  across: Across,
+  flights: readonly Flight[],
+  waits: readonly Wait[],
+  marks: readonly Mark[],
+): readonly SmallShape[] {
+  const shapes = new Map<string, SmallShape>();
+  const add: Add = (kind, d, army = 0) => {
     const key = `${kind} ${army}`;
-    const drawn = strokes.get(key);
-    if (drawn === undefined) strokes.set(key, [d]);
-    else drawn.push(d);
+    shapes.set(key, { kind, army, d: (shapes.get(key)?.d ?? '') + d });
   };
-  const crosses: string[] = [];
   for (const flight of flights) {
-    const { army, style, fate, eye } = flight;
-    const line = wayOf(view, flight);
-    if (fate === 'arrived') {
-      const arrow = arrowOf(line.start, line.end, view.frame.turned, scaled(size), eye);
-      add(army, style, lineTo(arrow));
-      add(army, style === 'dashed' ? 'open' : 'head', closed(arrow.head));
-      continue;
-    }
-    add(army, style, lineTo(line));
-    if (fate === 'captured') crosses.push(cross(line.end, near(3.6 * size)));
-    else add(army, 'walker', disc(line.end, near(2.4 * size)));
+    const { army, style, fate } = flight;
+    const { line, arrow } = drawnOf(view, flight, HEAD);
+    add(style, lineTo(arrow ?? line), army);
+    if (arrow !== null) add(style === 'dashed' ? 'open' : 'head', closed(arrow.head), army);
+    else if (fate === 'captured') add('cross', cross(line.end, 3.6));
+    else add('walker', disc(line.end, 2.4), army);
   }
-  for (const { letter, army, start, end } of waits) {
-    const line = { start: at(view, start, letter.to), end: at(view, end ?? until, letter.to) };
-    add(army, 'waiting', lineTo(line));
-  }
-  return { strokes: inOrder(strokes, armies), crosses: crosses.join('') };
+  for (const { letter, army, start, end } of waits)
+    add('waiting', lineTo({ start: at(view, start, letter.to), end: at(view, end ?? view.until, letter.to) }), army);
+  for (const mark of marks) drawMark(view, across, mark, add);
+  return [...shapes.values()].sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || a.army - b.army);
 }
 
-function scaled(size: number): typeof HEAD {
-  const { length, half, gap, eyeGap } = HEAD;
-  return { length: length * size, half: half * size, gap: gap * size, eyeGap: eyeGap * size };
-}
-
-/** The drawing order, from back to front. */
-const KINDS = ['waiting', 'dotted', 'thin', 'thick', 'dashed', 'head', 'open', 'walker'] as const;
-
-function inOrder(strokes: ReadonlyMap<string, readonly string[]>, armies: number): readonly Stroke[] {
-  return KINDS.flatMap((kind) =>
-    [0, ...armiesOf(armies)].flatMap((army) => {
-      const drawn = strokes.get(`${kind} ${army}`);
-      return drawn === undefined ? [] : [{ army, kind, d: drawn.join('') }];
-    }),
-  );
-}
-
-type Drawn = { -readonly [Key in keyof SmallMarks]: string };
-
-export function smallMarks(view: SmallView, marks: Iterable<Mark>): SmallMarks {
-  const drawn: Drawn = {
-    ...{ promises: '', refusals: '', votes: '', orders: '', glow: '', thread: '', rule: '', lozenges: '' },
-    ...{ pages: '', violations: '' },
-  };
-  for (const mark of marks) drawMark(view, mark, drawn);
-  return drawn;
-}
-
-function drawMark(view: SmallView, mark: Mark, drawn: Drawn): void {
-  const { size, frame } = view;
+function drawMark(view: View, [from, to]: Across, mark: Mark, add: Add): void {
   const point = at(view, mark.time, mark.seat);
   switch (mark.shape) {
     case 'bracket':
-      drawn.promises += bracket(before(view, point, 2), near(4 * size), near(12 * size));
-      return;
+      return add('promise', bracket(before(view, point, 2), 4, 12));
     case 'ring':
-      drawn.refusals += disc(before(view, point, 3 * size), near(3 * size));
-      return;
+      return add('refusal', disc(before(view, point, 3), 3));
     case 'stamp':
-      drawn.votes += box(stampAt(view, point), 9 * size, 9 * size);
-      if (typeof mark.golden === 'number') drawn.glow += box(stampAt(view, point), 14 * size, 14 * size);
-      return;
+      if (typeof mark.golden === 'number') add('glow', box(stampAt(view, point), 14, 14));
+      return add('vote', box(stampAt(view, point), 9, 9));
     case 'page':
-      drawn.pages += box(stampAt(view, point), 9 * size, 9 * size);
-      return;
+      return add('page', box(stampAt(view, point), 9, 9));
     case 'pennant':
-      drawn.orders += pennant(point, near(9 * size));
-      return;
-    case 'triangle': {
-      const y = Math.max(12, point.y - 3 * size);
-      drawn.violations += triangle({ x: point.x, y }, near(6.5 * size), near(11 * size));
-      return;
-    }
+      return add('order', pennant(point, 9));
+    case 'triangle':
+      return add('violation', triangle({ x: point.x, y: Math.max(12, point.y - 3) }, 6.5, 11));
     case 'diamond': {
       const stamps = (mark.quorum ?? []).map((vote) => stampAt(view, at(view, vote.time, vote.seat)));
-      const [from, to] = view.across;
-      if (stamps.length > 0) drawn.thread += chain(stamps);
-      drawn.rule += frame.turned ? `M${from} ${near(point.y)}H${to}` : `M${near(point.x)} ${from}V${to}`;
-      drawn.lozenges += lozenge({ x: point.x + 2 * size, y: point.y }, 5.5 * size, 6.5 * size);
-      return;
+      if (stamps.length > 0) add('thread', chain(stamps));
+      add('rule', view.frame.turned ? `M${from} ${near(point.y)}H${to}` : `M${near(point.x)} ${from}V${to}`);
+      return add('diamond', lozenge({ x: point.x + 2, y: point.y }, 5.5, 6.5));
     }
-    case 'lozenge':
-    case 'dot':
-    case 'eye':
-    case 'badge':
-      // These marks would be too small to tell apart. A double line shows that a seat knows something.
-      return;
+    default:
+      // Other marks would be too small to tell apart. A double line shows that a seat knows something.
+      return undefined;
   }
 }
 
-function before({ frame }: SmallView, { x, y }: Point, by: number): Point {
+function before({ frame }: View, { x, y }: Point, by: number): Point {
   return frame.turned ? { x, y: y - by } : { x: x - by, y };
 }
 
 /** A stamp ends at the position of its act. */
-function stampAt(view: SmallView, point: Point): Point {
-  return before(view, point, 4.5 * view.size);
-}
+const stampAt = (view: View, point: Point): Point => before(view, point, 4.5);

@@ -2,7 +2,6 @@
 import type { Letter } from '../game/message-log.ts';
 import { isMistakeIn } from '../game/outline.ts';
 import { isProposer, type Seat } from '../game/seats.ts';
-import { PROJECTOR_LABEL_SCALE } from './projector.ts';
 import type { Line, Point } from './geometry.ts';
 import {
   LINE_HEIGHT,
@@ -64,9 +63,7 @@ const RULE_WIDTH = 210;
 const TURNED_SCALE = 12 / 14;
 
 /** The size of labels, relative to the font that `widthOf` measures. */
-export function labelScale({ projected, turned }: { readonly projected: boolean; readonly turned: boolean }): number {
-  return projected ? PROJECTOR_LABEL_SCALE : turned ? TURNED_SCALE : 1;
-}
+export const labelScale = ({ turned }: { readonly turned: boolean }): number => (turned ? TURNED_SCALE : 1);
 
 /** All `flights` and `marks` are obstacles. Only those that are not `pale` get labels. */
 export function labelsIn(
@@ -100,12 +97,10 @@ export function labelsIn(
         ),
     boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(endBox)],
   };
-  return placeLabels(requests, obstacles, labelScale({ projected: view.projected, turned: view.frame.turned })).flatMap(
-    (label) => {
-      const request = byKey.get(label.key);
-      return request === undefined ? [] : [{ ...label, kind: request.kind, army: request.army, seq: request.seq }];
-    },
-  );
+  return placeLabels(requests, obstacles, labelScale(view.frame)).flatMap((label) => {
+    const request = byKey.get(label.key);
+    return request === undefined ? [] : [{ ...label, kind: request.kind, army: request.army, seq: request.seq }];
+  });
 }
 
 /** At the least detail, a value that is chosen repeatedly gets only one label. */
@@ -362,12 +357,10 @@ function cornerPlaces({ start, end }: Line, lines: number): readonly Place[] {
 }
 
 /** Where a line crosses the space between the lanes. Places near the middle of the line come first. */
-function partsOf({ lanes, projected }: View, { start, end }: Line): readonly number[] {
+function partsOf({ lanes }: View, { start, end }: Line): readonly number[] {
   const parts = lanes.slice(1).flatMap(({ at }, i) => {
     const gutter = (at + (lanes[i]?.at ?? at)) / 2;
-    return (projected ? [0, -5, 5, -10, 10, -16] : [0, -10, 10]).map(
-      (by) => (gutter + by - start.y) / (end.y - start.y || 1),
-    );
+    return [0, -10, 10].map((by) => (gutter + by - start.y) / (end.y - start.y || 1));
   });
   return parts.filter((part) => part > 0 && part < 1).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5));
 }

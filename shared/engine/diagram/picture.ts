@@ -1,7 +1,6 @@
 /** The space-time diagram as shapes: the place of every lane, letter, mark and label in view. */
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import { PROJECTOR_SPACING, PROJECTOR_EDGE, projectorLanes } from './projector.ts';
 import type { Flight, LineStyle, SpaceTime } from './space-time.ts';
 import { timeOfSeq, timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
@@ -9,13 +8,12 @@ import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
 import { labelsIn, type PictureLabel, type Words, type PlacedMark } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
-import { smallLetters, smallMarks, type SmallLetters, type SmallMarks } from './compact.ts';
+import { smallShapes, type SmallShape } from './compact.ts';
 import { IN_VIEW, type Viewport } from './viewport.ts';
 import {
   at,
   centreOf,
   drawnOf,
-  hasLane,
   laneOf,
   placePeriods,
   marksIn,
@@ -57,8 +55,6 @@ interface Since {
 export interface Picture {
   readonly detail: Detail;
   readonly turned: boolean;
-  /** For a projector: seats have their full names, and labels are larger. */
-  readonly projected: boolean;
   readonly width: number;
   readonly height: number;
   /** Where time starts. */
@@ -78,7 +74,7 @@ export interface Picture {
     readonly rule: number;
   })[];
   /** Merged paths that replace single letters and marks when there are too many. Pale ones have a separate entry. */
-  readonly small: readonly (Paled & SmallLetters & SmallMarks)[];
+  readonly small: readonly (Paled & { readonly shapes: readonly SmallShape[] })[];
   /** Waits that are drawn shortened. `room` is the distance to the next one. */
   readonly folds: readonly { readonly place: number; readonly skipped: number; readonly room: number }[];
   /** Where the prelude ends. */
@@ -98,8 +94,6 @@ export interface Look {
   readonly filter?: Filter;
   /** By default, the detail depends on how crowded the picture is. */
   readonly detail?: Detail;
-  /** Selects the view for the back of a classroom. The value is the ratio of width to height. */
-  readonly projectorAspect?: number;
 }
 
 /** On a page narrower than this, time runs down. */
@@ -109,9 +103,6 @@ export const TURNED_BELOW = 760;
 export function unitsFor(width: number): number {
   return width === 0 ? UNITS : Math.min(1300, Math.max(TURNED_BELOW, width)) - EDGE - AFTER;
 }
-
-/** The units on the time axis of a picture of this height, when time runs down. */
-export const unitsIn = (height: number): number => Math.max(MARGIN * 2, height - TURNED_EDGE - AFTER);
 
 /** The units that a viewport needs on paper. The scale is somewhat larger than usual, because paper has room. */
 export function unitsOf({ length }: Viewport): number {
@@ -141,17 +132,9 @@ const READABLE = { full: 70, less: 260 };
 export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
   const { moment, viewport, turned, filter = EVERYTHING } = look;
   const { spacing, lanes, edge, units, width, height, frame } = sheetOf(state, look);
-  const projected = look.projectorAspect !== undefined;
   const view: View = {
-    ...{
-      projected,
-      state,
-      frame,
-      lanes,
-      moment,
-      gap: spacing.gap,
-      detail: look.detail ?? (projected ? 'full' : detailOf(state, viewport, units)),
-    },
+    ...{ state, frame, lanes, moment, gap: spacing.gap },
+    detail: look.detail ?? detailOf(state, viewport, units),
     from: Math.max(0, viewport.start - MARGIN / frame.scale),
     until: timeOf(state, moment),
     within: turned
@@ -163,57 +146,35 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
   const across = [spoken[0]?.at ?? 0, spoken.at(-1)?.at ?? 0] as const;
   const since = (when: ReadonlyMap<Seat, number>) =>
     [...when]
-      .filter(([seat, time]) => time <= to && hasLane(view, seat))
+      .filter(([, time]) => time <= to)
       .map(([seat, time]) => ({ seat, lane: laneOf(view, seat), since: Math.max(edge, along(frame, time)) }));
   return {
-    ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, projected },
+    ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail },
     bound: since(state.bound),
     knows: since(state.knowing),
     ...(state.prelude !== undefined && { prelude: along(frame, timeOfSeq(state, state.prelude)) }),
-    // The wall does not need to show the skipped time between letters.
-    folds: projected ? [] : foldsIn(view, to),
+    folds: foldsIn(view, to),
     ...contents(view, to, filter, words, across),
   };
 }
 
-/** The size of a picture, and where time runs on it. This costs little: nothing is drawn yet. */
-export function sheetOf(state: SpaceTime, look: Look): ReturnType<typeof layoutOf> & { readonly frame: Frame } {
-  const { viewport, turned } = look;
-  const layout = layoutOf(state, look);
-  const scale = (layout.units - MARGIN) / viewport.length;
-  return { ...layout, frame: { turned, from: viewport.start, start: layout.edge + MARGIN, scale } };
-}
-
-interface Layout extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height'> {
+interface Sheet extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height' | 'frame'> {
   readonly spacing: Spacing;
   readonly units: number;
 }
 
-function layoutOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, projectorAspect, viewport }: Look): Layout {
-  if (projectorAspect !== undefined) {
-    const lanes = projectorLanes(state, viewport);
-    const height = heightOf(lanes, PROJECTOR_SPACING);
-    const width = height * projectorAspect;
-    return {
-      spacing: PROJECTOR_SPACING,
-      lanes,
-      edge: PROJECTOR_EDGE,
-      units: width - PROJECTOR_EDGE - AFTER,
-      width,
-      height,
-    };
-  }
+/** The size of a picture, and where time runs on it. This costs little: nothing is drawn yet. */
+export function sheetOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, viewport }: Look): Sheet {
   const spacing = turned ? turnedSpacing(state, breadth) : SPACING;
   const lanes = lanesOf(state, spacing);
   const edge = turned ? TURNED_EDGE : EDGE;
-  const length = edge + units + AFTER;
+  const [length, last] = [edge + units + AFTER, lanes.at(-1)?.at ?? spacing.start];
   const size = turned
-    ? { width: Math.max((lanes.at(-1)?.at ?? spacing.start) + TURNED.start, breadth), height: length }
-    : { width: length, height: heightOf(lanes, spacing) };
-  return { spacing, lanes, edge, units, ...size };
+    ? { width: Math.max(last + TURNED.start, breadth), height: length }
+    : { width: length, height: last + spacing.start * 0.6 };
+  const frame = { turned, from: viewport.start, start: edge + MARGIN, scale: (units - MARGIN) / viewport.length };
+  return { spacing, lanes, edge, units, frame, ...size };
 }
-
-const heightOf = (lanes: readonly Lane[], { start }: Spacing): number => (lanes.at(-1)?.at ?? start) + start * 0.6;
 
 /** Vertical lanes are spread evenly. If that leaves too little room for their marks, silent officers make way. */
 function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
@@ -237,46 +198,32 @@ function detailOf({ flights: { done, open }, time }: SpaceTime, { length }: View
 
 type Contents = Pick<Picture, 'letters' | 'marks' | 'periods' | 'waits' | 'threads' | 'small' | 'labels'>;
 
-function contents(
-  view: View,
-  to: number,
-  filter: Filter,
-  words: Words,
-  [first, last]: readonly [number, number],
-): Contents {
+function contents(view: View, to: number, filter: Filter, words: Words, [first, last]: Picture['across']): Contents {
   const { state, frame, from, until, detail } = view;
   const head = detail === 'full' ? HEAD : SMALL_HEAD;
-  const flights = spansIn(state.flights, from, to)
-    .filter(({ letter }) => hasLane(view, letter.from) && hasLane(view, letter.to))
-    .map((flight) => ({ ...drawnOf(view, flight, head), pale: !wantsLetter(filter, flight.letter) }));
-  const marks = marksIn(state, from, to)
-    .filter(({ seat }) => hasLane(view, seat))
-    .map((mark): PictureMark => {
-      const point = at(view, mark.time, mark.seat);
-      const pale = !wantsMark(filter, mark);
-      return {
-        key: `${mark.seq} ${mark.type} ${mark.seat}`,
-        mark,
-        point,
-        centre: centreOf(view, mark.shape, point),
-        pale,
-      };
-    });
+  const flights = spansIn(state.flights, from, to).map((flight) => ({
+    ...drawnOf(view, flight, head),
+    pale: !wantsLetter(filter, flight.letter),
+  }));
+  const marks = marksIn(state, from, to).map((mark): PictureMark => {
+    const point = at(view, mark.time, mark.seat);
+    const pale = !wantsMark(filter, mark);
+    return {
+      key: `${mark.seq} ${mark.type} ${mark.seat}`,
+      mark,
+      point,
+      centre: centreOf(view, mark.shape, point),
+      pale,
+    };
+  });
   const waits = spansIn(state.waits, from, to);
-  const periods = spansIn(state.periods, from, to).filter(({ seat }) => hasLane(view, seat));
+  const periods = spansIn(state.periods, from, to);
   const least = detail === 'least';
   const small = (least ? [true, false] : []).map((pale) => {
-    const smallView = { ...view, size: 1, across: [first - 48, last] as const };
     const letters = flights.filter((each) => each.pale === pale).map(({ flight }) => flight);
     const lying = waits.filter(({ letter }) => wantsLetter(filter, letter) !== pale);
-    return {
-      pale,
-      ...smallLetters(smallView, state.armies, letters, lying),
-      ...smallMarks(
-        smallView,
-        marks.filter((each) => each.pale === pale).map(({ mark }) => mark),
-      ),
-    };
+    const own = marks.filter((each) => each.pale === pale).map(({ mark }) => mark);
+    return { pale, shapes: smallShapes(view, [first - 48, last], letters, lying, own) };
   });
   return {
     letters: flights.map(({ flight, line, arrow, pale }) => ({

@@ -16,7 +16,6 @@ export interface View {
   /** Between two lanes. */
   readonly gap: number;
   readonly detail: Detail;
-  readonly projected: boolean;
   /** Game time. */
   readonly moment: number;
   /** In drawn time. */
@@ -24,10 +23,6 @@ export interface View {
   readonly until: number;
   readonly within: Box;
 }
-
-/** On a projector, officers who write no letter have no lane. */
-export const hasLane = ({ lanes }: Pick<View, 'lanes'>, seat: Seat): boolean =>
-  lanes.some((lane) => lane.seat === seat);
 
 export function laneOf({ lanes }: Pick<View, 'lanes'>, seat: Seat): number {
   for (const lane of lanes) if (lane.seat === seat) return lane.at;
@@ -40,22 +35,18 @@ export function at(view: Pick<View, 'lanes' | 'frame'>, time: number, seat: Seat
 
 type Ways = Pick<View, 'lanes' | 'frame' | 'gap' | 'moment' | 'until'>;
 
-/** A letter's line, from its sender to the point that it has reached. */
-export function wayOf(view: Ways, flight: Flight): Line {
-  const { letter, start, end } = flight;
-  const [a, b] = [laneOf(view, letter.from), laneOf(view, letter.to)];
-  const lane = a + (b - a) * reachOf(flight, Math.abs(b - a) / view.gap, view.moment);
-  return { start: pointAt(view.frame, start, a), end: pointAt(view.frame, end ?? view.until, lane) };
-}
-
 export interface Drawn {
   readonly flight: Flight;
   readonly line: Line;
   readonly arrow: ReturnType<typeof arrowOf> | null;
 }
 
+/** A letter's line, from its sender to the point that it has reached. */
 export function drawnOf(view: Ways, flight: Flight, head: HeadSize): Drawn {
-  const line = wayOf(view, flight);
+  const { letter, start, end } = flight;
+  const [a, b] = [laneOf(view, letter.from), laneOf(view, letter.to)];
+  const lane = a + (b - a) * reachOf(flight, Math.abs(b - a) / view.gap, view.moment);
+  const line = { start: pointAt(view.frame, start, a), end: pointAt(view.frame, end ?? view.until, lane) };
   const { turned } = view.frame;
   const arrow = flight.fate === 'arrived' ? arrowOf(line.start, line.end, turned, head, flight.eye) : null;
   return { flight, line, arrow };

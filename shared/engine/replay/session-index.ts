@@ -13,7 +13,7 @@ import type { Seat } from '../game/seats.ts';
 import type { Referee } from '../game/state.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { replayable } from './tolerant-reader.ts';
-import { newTimeline, note, valueAt, type ValueTimeline } from './value-timeline.ts';
+import { newTimeline, note, type ValueTimeline } from './value-timeline.ts';
 
 /** A protocol may add timelines of its own. */
 export interface SessionIndex {
@@ -28,10 +28,8 @@ export interface SessionIndex {
   readonly drawing: SpaceTime;
   /** Messengers under way, oldest first. Holds only the newest `WALKERS`. */
   readonly walkers: ValueTimeline<readonly MessengerProgress[]>;
-  readonly captured: ValueTimeline<number>;
   /** The seats that a raid has taken down. */
   readonly down: ValueTimeline<readonly Seat[]>;
-  readonly paused: ValueTimeline<boolean>;
 }
 
 /** Whether this game was taken out of a game of many instances. */
@@ -40,6 +38,7 @@ export const isInstance = ({ protocol: { outline }, header }: Pick<SessionIndex,
 
 /** More do not fit on a map. */
 const WALKERS = 40;
+const MOVEMENTS: ReadonlySet<string> = new Set(['departed', 'diverted', 'delivered', 'captured']);
 
 /** `each` is called after every event. */
 export function indexRecord(
@@ -58,37 +57,16 @@ export function indexRecord(
     seen: game.seen,
     drawing: newSpaceTime(protocol.outline, notation, header),
     walkers: newTimeline<readonly MessengerProgress[]>([]),
-    captured: newTimeline(0),
     down: newTimeline<readonly Seat[]>([]),
-    paused: newTimeline(false),
   };
   for (const event of events) {
     const judged = watchEvent(game, event);
     draw(index.drawing, judged);
-    take(index, game.walkers, event);
+    if (MOVEMENTS.has(event.type)) note(index.walkers, event.seq, [...game.walkers.values()].slice(-WALKERS));
     if (event.type === 'crashed' || event.type === 'recovered') {
       note(index.down, event.seq, [...game.referee.messages.down.keys()]);
     }
     each?.(judged, game.referee);
   }
   return index;
-}
-
-function take(index: SessionIndex, walkers: ReadonlyMap<string, MessengerProgress>, { seq, type }: GameEvent): void {
-  switch (type) {
-    case 'departed':
-    case 'diverted':
-    case 'delivered':
-    case 'captured':
-      note(index.walkers, seq, [...walkers.values()].slice(-WALKERS));
-      if (type === 'captured') note(index.captured, seq, valueAt(index.captured, seq) + 1);
-      return;
-    case 'paused':
-    case 'resumed':
-      note(index.paused, seq, type === 'paused');
-      return;
-    default:
-      // Nothing else moves a messenger or stops time.
-      return;
-  }
 }

@@ -50,16 +50,7 @@ export const arriveTogether = (one: GameEvent, other: GameEvent): boolean =>
   one.type === 'delivered' && other.type === 'delivered' && one.byHand === true && one.at === other.at;
 
 function isMovement(event: Steppable): boolean {
-  switch (event.type) {
-    case 'sent':
-    case 'delivered':
-    case 'captured':
-      return true;
-    case 'answered':
-      return event.reply !== null;
-    default:
-      return false;
-  }
+  return event.type === 'answered' ? event.reply !== null : ['sent', 'delivered', 'captured'].includes(event.type);
 }
 
 /** Any other event is an act, so a protocol's own events count too. */

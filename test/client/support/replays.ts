@@ -3,11 +3,9 @@ import { tick } from 'svelte';
 import { vi } from 'vitest';
 import { fireEvent, screen, render, paxos, twoPhaseCommit } from './render.ts';
 import { ReplayedGame } from '../../../client/replay/viewer/game.svelte.ts';
-import { Playhead } from '../../../client/replay/viewer/playhead.svelte.ts';
 import ReplayDesk from '../../../client/replay/viewer/ReplayDesk.svelte';
 import { judge } from '../../../shared/engine/judge/judge.ts';
 import {
-  stampsOf,
   sessionFrom,
   type Session,
   type OwnSession,
@@ -39,9 +37,10 @@ export function gameOf(session: Session): ReplayedGame {
 }
 
 export function openDesk(session: Session, { at = 0, ...props } = {}) {
-  const head = new Playhead(stampsOf(session));
+  const game = gameOf(session);
+  const { head } = game;
   head.seek(at);
-  render(ReplayDesk, { game: gameOf(session), head, ...props }, session.protocol);
+  render(ReplayDesk, { game, ...props }, session.protocol);
   return { head };
 }
 

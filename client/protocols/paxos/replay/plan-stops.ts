@@ -1,5 +1,6 @@
 /** The turning points of a game that follows a plan. They say what happened, and assume none of Paxos's rules. */
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
+import { firstOfEachValue } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Stop } from '../../../replay/viewer/replay-part.ts';
@@ -20,11 +21,9 @@ export function planStops({ seen }: SessionIndex, { chosen }: Account): readonly
       add(`${event.seq}`, ({ label }) => m.watch_raided({ who: label(event.seat) }));
     }
   }
-  const choices = chosen
-    .filter(({ value }, i) => chosen.findIndex((one) => one.value === value) === i)
-    .map(({ seq, value }, i): Stop => {
-      if (i === 0) return { seq, icon: 'diamond', words: () => m.tour_plan_chosen({ value }) };
-      return { seq, icon: 'warn', words: () => m.tour_broken({ value, before: chosen[0]?.value ?? '' }) };
-    });
+  const choices = firstOfEachValue(chosen).map(({ seq, value }, i): Stop => {
+    if (i === 0) return { seq, icon: 'diamond', words: () => m.tour_plan_chosen({ value }) };
+    return { seq, icon: 'warn', words: () => m.tour_broken({ value, before: chosen[0]?.value ?? '' }) };
+  });
   return [{ seq: 0, words: m.tour_plan_start }, ...stops.values(), ...choices].sort((a, b) => a.seq - b.seq);
 }

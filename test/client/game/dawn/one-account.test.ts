@@ -3,7 +3,7 @@ import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { reviewOf } from '../../../../client/class/rooms/review.ts';
 import GameEnding from '../../../../client/game/dawn/GameEnding.svelte';
-import VerdictSheet from '../../../../client/replay/viewer/VerdictSheet.svelte';
+import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
 import { asRed, countMistakes } from '../../../../client/replay/viewer/story.ts';
@@ -94,9 +94,7 @@ describe.each([
   });
 
   test('end alike at dawn, for the red army, in the verdict, in each player’s own, on the dashboard and in the replay', async () => {
-    const [dawn, sheet, blindSheet, own] = [GameEnding, VerdictSheet, VerdictSheet, OwnVerdict].map((one) =>
-      surface(one, protocol),
-    );
+    const [dawn, sheet, own] = [GameEnding, VerdictPanel, OwnVerdict].map((one) => surface(one, protocol));
     // Rendering is slow, so only the long run shows every game. Other runs show a share of each kind.
     const kindOf = ({ verdict }) => `${verdict.outcome} ${verdict.quadrant}`;
     const shown = [...new Set(games.map(kindOf))].flatMap((kind) => {
@@ -135,11 +133,12 @@ describe.each([
 
       const nameless = namedCast(castOf(record.header));
       const told = replay.story(account, { cast: nameless });
-      const [seen, blind] = [await sheet({ verdict, index, under: 2 }), await blindSheet({ verdict, under: 2 })];
-      expect(seen.querySelector('p').textContent, seed).toBe(told.headline.words);
-      expect(seen.textContent, seed).toContain(told.cause.map(nameless.sentence).join(' '));
-      expect(blind.querySelector('p').textContent, seed).toMatch(outcome);
-      for (const page of [seen, blind]) expect(countIn(page.querySelector('h3').textContent), seed).toBe(count);
+      const seen = await sheet({ game: replayed });
+      expect(seen.querySelector('p').textContent, seed).toBe(told.cause.map(nameless.sentence).join(' '));
+      expect(countIn(seen.querySelector('h3').textContent), seed).toBe(count);
+      const blind = replay.story(replay.account(verdict, null), { cast: nameless });
+      expect(blind.headline.words, seed).toMatch(outcome);
+      expect(countMistakes(blind.charges), seed).toBe(count);
 
       let owned = account.mistakes.filter(({ by, seq }) => isByBot(record, by, seq)).length;
       for (const seat of new Set([seats[0], ...account.mistakes.map(({ by }) => by)])) {
@@ -233,7 +232,7 @@ describe.each([false, true])('random nights of the march, with slips: %s', (slip
     const { taken, forts } = verdict;
     const name = ({ seq, rule }) => `${seq} ${rule}`;
     const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));
-    const [dawn, sheet] = [surface(march.road.Ending, march), surface(VerdictSheet, march)];
+    const dawn = surface(march.road.Ending, march);
     const account = replay.account(verdict, index);
     const gap = march.instances(record)[taken];
 
@@ -246,23 +245,26 @@ describe.each([false, true])('random nights of the march, with slips: %s', (slip
           .map(name)
           .sort(),
       ).toEqual(wrong.map(name).sort());
-      const pages = [await dawn({ story }), await sheet({ verdict, index: given, under: 2 })];
+      const page = await dawn({ story });
       const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
       const blamed = own?.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
       const cause = own?.upset === 'broken' ? blamed.slice(0, 2) : own && [`${own.headline.words}.`, ...own.cause];
-      for (const { textContent } of pages) {
+      for (const textContent of [
+        page.textContent,
+        [story.headline.words, ...story.cause.map(cast.sentence)].join(' '),
+      ]) {
         expect(textContent).toContain(`${taken} of ${forts.length} forts`);
         expect(textContent).toContain(own ? cause.map(cast.sentence).join(' ') : 'Nothing could stop');
         expect(textContent.includes('fell for nothing')).toBe(
           forts.slice(taken).some(({ status }) => status === 'taken'),
         );
       }
-      const stars = [...pages[0].querySelector('ul').children];
+      const stars = [...page.querySelector('ul').children];
       expect(stars.map((star) => star.querySelector('.earned') !== null)).toEqual(Object.values(march.stars(verdict)));
       // A missed star gives only its reason, which needn't be a mistake.
       expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
-      expect(countIn(pages[1].querySelector('h3').textContent)).toBe(account.mistakes.length);
-      expect(pages[0].textContent.includes('The turncoat wins')).toBe(
+      expect(countMistakes(story.charges)).toBe(account.mistakes.length);
+      expect(page.textContent.includes('The turncoat wins')).toBe(
         verdict.turncoat !== null &&
           taken < verdict.goals[1] &&
           !(verdict.edition && verdict.accusation?.seat === verdict.turncoat.seat),

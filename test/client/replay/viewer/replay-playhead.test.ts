@@ -58,7 +58,7 @@ describe('the playhead', () => {
     const head = new Playhead(EVENTS);
     head.seek(3);
     expect(stands(head)).toEqual({ seq: 3, moment: 2000, playing: false });
-    head.seekBetween(1, 1500);
+    head.seek(1, 1500);
     expect(stands(head)).toEqual({ seq: 1, moment: 1500, playing: false });
   });
 

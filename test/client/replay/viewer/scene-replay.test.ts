@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { markTitle } from '../../../../client/ui/diagram/picture-words.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import VerdictSheet from '../../../../client/replay/viewer/VerdictSheet.svelte';
+import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import replay from '../../../../client/protocols/paxos/replay/replay.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../../../client/replay/viewer/track.ts';
@@ -21,7 +21,7 @@ import { replayable } from '../../../../shared/engine/replay/tolerant-reader.ts'
 import { playableEvent } from '../../../../shared/protocols/paxos/room/forks.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { viewOf } from '../../../support/play.ts';
-import { openDesk } from '../../support/replays.ts';
+import { gameOf, openDesk } from '../../support/replays.ts';
 import { builtIn } from '../../support/lessons.ts';
 
 beforeEach(() => language.choose('en'));
@@ -93,7 +93,8 @@ describe('rain', () => {
   });
 
   test('is G10 in the verdict, but is charged to no player', () => {
-    const sheet = render(VerdictSheet, { verdict, under: 2 }).container.textContent;
+    const sheet = render(VerdictPanel, { game: gameOf({ kind: 'record', protocol: paxos, record: index, index }) })
+      .container.textContent;
     expect(sheet).toContain('G10');
     expect(sheet).toContain('Nobody’s fault');
     expect(screen.getByRole('heading', { name: 'No mistakes' })).toBeTruthy();

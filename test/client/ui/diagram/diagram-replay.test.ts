@@ -141,6 +141,11 @@ describe('letters and marks', () => {
   });
 });
 
+test('a veiled diagram draws nothing after the playhead', () => {
+  render(ScrollingDiagram, { ...replay, seq: 7, veiled: true });
+  expect(Math.max(...all('[data-seq]').map((one) => Number(one.getAttribute('data-seq'))))).toBe(7);
+});
+
 test('a filter pales what it does not ask for, and is chosen from two lists', async () => {
   render(ScrollingDiagram, { ...replay, filter: { n: 2, seat: null } });
   expect([all('g.letter:not(.pale)').length, all('g.letter').length]).toEqual([9, 27]);

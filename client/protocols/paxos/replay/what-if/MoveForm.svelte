@@ -101,7 +101,7 @@
 {/snippet}
 
 <form
-  class="stack-2"
+  class="stack-2 one-column"
   aria-label={m.if_other_by({ who: cast.label(seat) })}
   onsubmit={submit}
   {@attach (form: HTMLElement) => form.scrollIntoView({ block: 'nearest' })}
@@ -187,7 +187,6 @@
 
 <style>
   form {
-    grid-template-columns: minmax(0, 1fr);
     padding-top: var(--s-2);
   }
   h3 + select {
