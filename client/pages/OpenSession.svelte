@@ -12,7 +12,7 @@
   import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
-  import { stampsOf, type Session } from '../replay/viewer/open-session.ts';
+  import type { Session } from '../replay/viewer/open-session.ts';
   import SessionDesk from './SessionDesk.svelte';
 
   interface Props {
@@ -96,7 +96,7 @@
     {/if}
     <p class="name" class:quiet={name === ''}>
       <b class="one-line" data-cuts>{title}</b>
-      {#if stampsOf(session).length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
+      {#if session.kind === 'own' || session.index.events.length > 0}<span class="quiet">{m.replay_title()}</span>{/if}
     </p>
   {/snippet}
   <Soon>

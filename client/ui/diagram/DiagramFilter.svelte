@@ -21,18 +21,20 @@
     <select
       class="select"
       aria-label={m.diagram_filter_n()}
-      bind:value={() => filter.n, (n) => (filter = { ...filter, n })}
+      value={filter.n ?? ''}
+      onchange={({ currentTarget: { value } }) => (filter = { ...filter, n: value === '' ? null : Number(value) })}
     >
-      <option value={null}>{m.diagram_filter_n_all()}</option>
+      <option value="">{m.diagram_filter_n_all()}</option>
       {#each numbers as n (n)}<option value={n}>{n}</option>{/each}
     </select>
   {/if}
   <select
     class="select"
     aria-label={m.diagram_filter_seat()}
-    bind:value={() => filter.seat, (seat) => (filter = { ...filter, seat })}
+    value={filter.seat ?? ''}
+    onchange={({ currentTarget: { value } }) => (filter = { ...filter, seat: value === '' ? null : (value as Seat) })}
   >
-    <option value={null}>{m.diagram_filter_seat_all()}</option>
+    <option value="">{m.diagram_filter_seat_all()}</option>
     {#each seats as seat (seat)}<option value={seat}>{cast.label(seat)}</option>{/each}
   </select>
 </div>

@@ -134,7 +134,9 @@ describe.each([
       const nameless = namedCast(castOf(record.header));
       const told = replay.story(account, { cast: nameless });
       const seen = await sheet({ game: replayed });
-      expect(seen.querySelector('p').textContent, seed).toBe(told.cause.map(nameless.sentence).join(' '));
+      // Outside a replay, the panel has the default cast.
+      const { cause } = replayed.story(namedCast(castOf({})));
+      expect(seen.querySelector('p').textContent, seed).toBe(cause.map(nameless.sentence).join(' '));
       expect(countIn(seen.querySelector('h3').textContent), seed).toBe(count);
       const blind = replay.story(replay.account(verdict, null), { cast: nameless });
       expect(blind.headline.words, seed).toMatch(outcome);
