@@ -26,7 +26,7 @@
     moment?: number;
     /** The playhead is being dragged. Parts that come into view are drawn roughly until it stops. */
     scrubbing?: boolean;
-    /** For an audience: nothing after the playhead is drawn, and the picture grows further. */
+    /** For an audience: nothing after the playhead is drawn. */
     veiled?: boolean;
     filter?: Filter;
     /** Called with the event of a letter or mark that the user picked. */
@@ -45,7 +45,9 @@
   /** In units. A game up to `SHORT` is drawn whole. Of a longer one, only the pages around the visible part are. */
   const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
   /** Pixels per unit. The picture grows in a box wider than `from`. At `least`, it scrolls sideways instead of shrinking. */
-  const ZOOM = { least: 0.72, most: 1.25, mostVeiled: 3, from: 560 };
+  const ZOOM = { least: 0.72, most: 1.25, from: 560 };
+  /** A veiled picture grows beyond `most`, as long as this many units of time stay in view. */
+  const AUDIENCE_SEES = 600;
   /** As parts of the visible height: where the playhead may be, and where it is put when it leaves. */
   const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
   /** A click picks an item within this many units. */
@@ -72,7 +74,7 @@
   const part = $derived(diagramOf(protocol, here.names));
   const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
   const rows = $derived(inRows(index.drawing, index.header, seen));
-  const most = $derived(veiled ? ZOOM.mostVeiled : ZOOM.most);
+  const most = $derived(Math.max(ZOOM.most, veiled ? height / AUDIENCE_SEES : 0));
   const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / most));
   const sheet = $derived(sheetOf(rows, lookAtRows(rows, breadth, 0, rows.time / PER_UNIT)));
   const zoom = $derived(Math.max(ZOOM.least, (width ?? 0) / sheet.width));
