@@ -42,12 +42,14 @@
 <style>
   .player {
     display: grid;
-    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    grid-template: 'picture' minmax(0, 1fr) 'helm' auto / minmax(0, 1fr);
     height: 100%;
     background: var(--raised);
   }
+
   .picture {
     position: relative;
+    grid-area: picture;
     overflow: auto;
   }
   /* It stays in view below a picture that is taller than the screen. */
@@ -55,6 +57,7 @@
     position: sticky;
     bottom: var(--foot, 0);
     display: grid;
+    grid-area: helm;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     border-top: 1px solid var(--edge);
     background: var(--raised);
@@ -68,7 +71,7 @@
   /* On a phone held sideways, the caption goes beside the board. */
   @media (max-height: 500px) and (min-width: 38rem) {
     .player {
-      grid-template: minmax(0, 1fr) / minmax(0, 1fr) 19rem;
+      grid-template: 'picture helm' minmax(0, 1fr) / minmax(0, 1fr) 19rem;
     }
     .helm {
       border-top: 0;
