@@ -4,6 +4,10 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PUZZLES as PAXOS_PUZZLES } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { readMessages } from '../../messages/catalogue.ts';
+import { DECISION_ACTS } from '../../shared/protocols/paxos/lessons/lesson.ts';
+import { MISCONCEPTIONS } from '../../shared/protocols/paxos/questions/concepts.ts';
+import { MISCONCEPTIONS as RAFT_MISCONCEPTIONS } from '../../shared/protocols/raft/concepts.ts';
+import { puzzles as commitPuzzles } from '../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode } from '../../shared/engine/game/record-error.ts';
 import { SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
@@ -15,7 +19,7 @@ import { outline as raft } from '../../shared/protocols/raft/outline.ts';
 import { puzzles as raftPuzzles } from '../../shared/protocols/raft/puzzles.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { tableOf } from '../../shared/engine/room/settings.ts';
-import { RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
+import { outline as commit, RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/platform/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
 import { unionMembers } from '../support/union-members.ts';
@@ -36,6 +40,8 @@ function sources(folder: string): readonly string[] {
 const underscored = (id: string): string => id.replaceAll('-', '_');
 
 const RECORD_ERRORS = 'shared/engine/game/record-error.ts';
+const PAXOS_QUESTION = 'shared/protocols/paxos/questions/question.ts';
+const RAFT_QUESTION = 'shared/protocols/raft/questions/question.ts';
 const LESSON_ERRORS = 'shared/learning/lessons/fault.ts';
 
 /** What each sentence about a record uses. */
@@ -224,6 +230,27 @@ const FAMILIES: readonly string[] = [
   ...PROTOCOLS.flatMap(({ outline }) => outline.story?.scenes ?? []).flatMap((scene) =>
     ['title', 'premise', 'moral'].map((part) => `acted_${underscored(scene)}_${part}`),
   ),
+  ...[
+    ...commit.puzzles.flatMap((id) => {
+      const { repairs, right } = commitPuzzles.puzzle(id).flaw;
+      return [
+        ...['task', 'brief', 'hint', 'why', 'question', 'earned', 'takeaway'].map((part) => `tpc_puzzle_${id}_${part}`),
+        ...repairs.filter((fix) => fix !== right).map((fix) => `tpc_puzzle_fix_${fix}_verdict`),
+      ];
+    }),
+    ...Object.entries(RAFT_CHOICES)
+      .flatMap(([line, [, ...others]]) => others.map((choice) => `raft_flaw_${line}_${choice}`))
+      // These two variants are safe.
+      .filter((key) => !['raft_flaw_votes_newer', 'raft_flaw_commit_or-all'].includes(key)),
+    ...DECISION_ACTS.flatMap((act) => [`decide_${act}`, `help_${act}_look`, `help_${act}_rule`]),
+    ...unionMembers(PAXOS_QUESTION, 'Prompt', 'form').map((form) => `question_ask_${form}`),
+    ...[...unionMembers(PAXOS_QUESTION, 'Reason', 'code'), 'first-promise', 'raises-first', 'read-nothing'].map(
+      (code) => `question_why_${code}`,
+    ),
+    ...Object.keys(MISCONCEPTIONS).map((id) => `belief_${id}`),
+    ...unionMembers(RAFT_QUESTION, 'Reason').map((code) => `raft_because_${code}`),
+    ...Object.keys(RAFT_MISCONCEPTIONS).map((id) => `raft_belief_${id}`),
+  ].map(underscored),
   ...STEP_KINDS.map((kind) => `plan_${underscored(kind)}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...REFUSALS.map((code) => `refusal_${underscored(code)}`),

@@ -115,11 +115,7 @@
     const acted = model.play === null ? role === 'red' : lessons?.hasPlayed(model.play.view) === true;
     const { asked, decided } = notes;
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : lastAnswer;
-    return {
-      acted,
-      decided,
-      answered: answered ?? (isAlone(view) ? false : null),
-    };
+    return { acted, decided, answered: answered ?? (isAlone(view) ? false : null) };
   });
   /** The room names its saboteurs only once the game is over. */
   const isSaboteur = $derived(
@@ -180,6 +176,14 @@
     if (reply.ok) keepRaid(id, reply.text);
   }
 </script>
+
+{#snippet lead()}
+  {#if isClosing && model.play !== null}
+    <div class="closing stack-3 one-column"><SceneQuestion {model} play={model.play} closing bind:open={asking} /></div>
+  {:else}{@render result()}{/if}
+{/snippet}
+
+{#snippet more()}{#if !isClosing}{@render story()}{/if}{/snippet}
 
 {#snippet result()}
   <div class="stack-1">
@@ -284,25 +288,12 @@
   {/if}
 {/snippet}
 
-{#snippet lead()}
-  {#if isClosing && model.play !== null}
-    <div class="closing stack-3"><SceneQuestion {model} play={model.play} closing bind:open={asking} /></div>
-  {:else}
-    {@render result()}
-  {/if}
-{/snippet}
-
-{#snippet more()}
-  {#if !isClosing}{@render story()}{/if}
-{/snippet}
-
 <section class:asking={isClosing} aria-labelledby={isClosing ? undefined : 'lesson-over'}>
   {@render ending(headline, lead, more)}
 </section>
 
 <style>
   .closing {
-    grid-template-columns: minmax(0, 1fr);
     padding-top: var(--s-3);
     border-top: 1px solid var(--edge);
   }

@@ -46,7 +46,7 @@
   }
 </script>
 
-<div class="page-body readable stack-3">
+<div class="page-body readable stack-3 one-column">
   {#if isOver}
     <ExamResult {entries} answers={attempt.answers} onagain={restart} />
   {:else}
@@ -61,9 +61,3 @@
     {/key}
   {/if}
 </div>
-
-<style>
-  div {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>

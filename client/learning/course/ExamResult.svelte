@@ -1,6 +1,7 @@
 <script lang="ts">
   import { addressOf, itemWith } from '../../../shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
+  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -19,21 +20,15 @@
   let { entries, answers, onagain }: Props = $props();
 
   const protocols = offeredProtocols();
-  let title = $state<HTMLElement>();
   let isReviewing = $state(false);
 
   const results = $derived(
     entries.map((entry, at) => ({ entry, answer: answers[at] ?? '', right: answers[at] === entry.question.key })),
   );
   const missed = $derived(results.filter(({ right }) => !right));
-
-  $effect(() => {
-    title?.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  });
 </script>
 
-<h1 class="heading-5 no-outline" tabindex="-1" bind:this={title}>
+<h1 class="heading-5 no-outline" tabindex="-1" {@attach beginsScreen}>
   {m.practice_score({ right: results.length - missed.length, count: results.length })}
 </h1>
 <NextInCourse after="exam" />
@@ -62,9 +57,9 @@
   </ul>
 {/if}
 <details bind:open={isReviewing}>
-  <summary>{m.exam_review()}</summary>
+  <summary class="unfolds">{m.exam_review()}</summary>
   {#each isReviewing ? results : [] as { entry: { question }, answer } (question.concept)}
-    <section class="ruled stack-2">
+    <section class="ruled stack-2 one-column">
       <h2 class="heading-3">{questionWords(protocols, question)}</h2>
       <QuestionCard {question} {answer} onanswer={() => undefined} />
     </section>
@@ -73,16 +68,6 @@
 <button class="button" onclick={onagain}>{m.exam_again()}</button>
 
 <style>
-  summary,
-  section {
-    padding-block: var(--s-3);
-  }
-  summary {
-    cursor: pointer;
-  }
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
   a {
     color: inherit;
   }

@@ -50,7 +50,7 @@
     }));
 </script>
 
-<div class="compare page-body medium stack-4">
+<div class="page-body medium stack-4 one-column">
   <header class="stack-2">
     <h1 class="heading-6">{m.course_item_side_by_side()}</h1>
     <p class="large">{m.compare_words()}</p>
@@ -79,9 +79,6 @@
 </div>
 
 <style>
-  .compare {
-    grid-template-columns: minmax(0, 1fr);
-  }
   dl {
     display: grid;
     grid-template-columns: 1fr 1fr;

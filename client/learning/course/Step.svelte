@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   /** One step of a page: a picture, and beside or below it what the student does with it. */
@@ -12,32 +13,21 @@
     children: Snippet;
   }
   let { index, count, heading, picture, children }: Props = $props();
-
-  let title = $state<HTMLElement>();
-
-  // The heading is created again for each step, so a screen reader starts each step there.
-  $effect(() => {
-    title?.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  });
 </script>
 
-<section class="step page-body">
+<section class="step page-body stack-3 one-column">
   <header class="stack-2">
     <div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
       {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
     </div>
-    {#key index}<h1 class="heading-4 no-outline" tabindex="-1" bind:this={title}>{heading}</h1>{/key}
+    {#key index}<h1 class="heading-4 no-outline" tabindex="-1" {@attach beginsScreen}>{heading}</h1>{/key}
   </header>
   <div>{@render picture()}</div>
-  {#key index}<div class="task stack-2">{@render children()}</div>{/key}
+  {#key index}<div class="task stack-2 one-column">{@render children()}</div>{/key}
 </section>
 
 <style>
   .step {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-3);
     max-width: 36rem;
     padding-block: var(--s-3);
   }
@@ -56,7 +46,6 @@
     background: var(--action);
   }
   .task {
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
   }
   .task :global(:is(p, li)) {

@@ -12,25 +12,22 @@
   let { view, lesson }: { view: RoomView; lesson: LessonForPlayers | null } = $props();
 
   const chapter = $derived(lesson === null ? '' : lessonChapterTitle(lesson.id));
-  const role = $derived(roleIn(view));
 
   let telling = $state(false);
 </script>
 
 {#if lesson !== null}
-  <section class="stack-1" aria-labelledby="lesson-heading">
-    <div class="spread">
-      <h2 class="heading-4" id="lesson-heading">
-        {#if chapter !== ''}<span class="eyebrow">{chapter}</span>{/if}
-        <Said text={lesson.title} />
-      </h2>
-      <button class="button" onclick={() => (telling = true)}><Icon name="slip" />{m.lesson_story()}</button>
-    </div>
+  <section class="spread" aria-labelledby="lesson-heading">
+    <h2 class="heading-4" id="lesson-heading">
+      {#if chapter !== ''}<span class="eyebrow">{chapter}</span>{/if}
+      <Said text={lesson.title} />
+    </h2>
+    <button class="button" onclick={() => (telling = true)}><Icon name="slip" />{m.lesson_story()}</button>
   </section>
   {#if telling}
     <Dialog title={m.lesson_story()} onclose={() => (telling = false)}>
       {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
-      {#if role === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
+      {#if roleIn(view) === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
     </Dialog>
   {/if}
 {/if}

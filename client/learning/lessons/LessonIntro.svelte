@@ -26,8 +26,8 @@
   const protocols = offeredProtocols();
 </script>
 
-<article class="page-body readable stack-4">
-  <header>
+<article class="page-body readable stack-4 one-column">
+  <header class="spread">
     {@render heading()}
     <p class="line-2 screen-only">
       <span class="chip">{m.lesson_minutes({ minutes: lesson.minutes })}</span>
@@ -46,14 +46,8 @@
 </article>
 
 <style>
-  article {
-    grid-template-columns: minmax(0, 1fr);
-  }
   header {
-    display: flex;
-    flex-wrap: wrap;
     align-items: end;
-    justify-content: space-between;
     gap: var(--s-1) var(--s-4);
   }
   .story p {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Question } from '../../../shared/learning/questions/question.ts';
+  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import { questionWords } from '../questions/words.ts';
@@ -22,16 +23,10 @@
 
   const protocols = offeredProtocols();
   let index = $state(untrack(() => answers.length));
-  let heading = $state<HTMLElement>();
 
   const question = $derived(questions[index]);
   const answer = $derived(answers[index] ?? null);
   const isLast = $derived(index === questions.length - 1);
-
-  $effect(() => {
-    heading?.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  });
 
   /** The second half of a double tap would skip the verdict, or answer the next question. */
   function ignoreRepeat(event: MouseEvent): void {
@@ -41,7 +36,7 @@
 
 {#if question !== undefined}
   {#key index}
-    <section class="stack-3" onclickcapture={ignoreRepeat}>
+    <section class="stack-3 one-column" onclickcapture={ignoreRepeat}>
       <div class="spread">
         <p class="muted small">
           {m.practice_position({ number: index + 1, count: questions.length })} · {about(question)}
@@ -49,7 +44,7 @@
         {@render aside?.()}
       </div>
       <AnswersInView isAnswered={answer !== null}>
-        <h1 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(protocols, question)}</h1>
+        <h1 class="heading-4 no-outline" tabindex="-1" {@attach beginsScreen}>{questionWords(protocols, question)}</h1>
         <QuestionCard {question} {answer} fillsPage onanswer={(id) => onanswer(id, question)} />
       </AnswersInView>
       {#if answer !== null}
@@ -62,12 +57,8 @@
 {/if}
 
 <style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
   .spread {
     flex-wrap: nowrap;
-    align-items: center;
     min-height: var(--touch);
     margin-block: calc(-1 * var(--s-3));
   }

@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends Types">
-  import { tick, untrack, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Earned } from '../progress/stored-progress.ts';
@@ -53,8 +53,6 @@
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
-  let screen = $state<ReturnType<typeof Screen>>();
-  let text = $state<HTMLElement>();
 
   /** The student is watching the moves that were made before their first. */
   let isLookingBack = $state(false);
@@ -135,16 +133,6 @@
   $effect(() => {
     if (!isHintFree && hint !== undefined) attempt.isAided = true;
   });
-
-  /** A control that leaves with the change hands the focus to the heading. */
-  $effect(() => {
-    void [isWon, undo, moves];
-    void tick().then(tick).then(screen?.focus);
-  });
-
-  $effect(() => {
-    if (isWon) void tick().then(() => text && screen?.reveal(text));
-  });
 </script>
 
 {#if isLookingBack}
@@ -156,7 +144,8 @@
   </FilmScreen>
 {:else}
   <Screen
-    bind:this={screen}
+    moment={[isWon, undo, moves]}
+    reveals={isWon}
     isFitted={isWon}
     heading={isWon ? won.heading : m.puzzle_task({ task: task ?? kit.goalWords(challenge, position) })}
     headingAs={isWon ? 'title' : help === '' ? 'lead' : 'hidden'}
@@ -174,7 +163,7 @@
       added: isWon ? changedLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
     }}
   >
-    <div class="line breaks" role="status" bind:this={text}>
+    <div class="line breaks" role="status">
       {#if !isWon && sentHint.id !== null}
         {@const note = sentHint.note === '' ? '' : m.help_sent_note({ note: sentHint.note })}
         <Note><b>{m.help_sent()}</b>{sentenceGap()}{sentences([note, help])}</Note>

@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends Types">
-  import { tick, untrack, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -80,8 +80,6 @@
   /** The index of the position shown. One past the last shows the verdict. */
   let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : first);
   let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
-  let screen = $state<ReturnType<typeof Screen>>();
-  let text = $state<HTMLElement>();
   const isOver = $derived(frame >= positions.length);
   const isStopped = $derived(frame === stop);
   const title = $derived((isOver || isStopped ? conclusion : undefined) ?? heading);
@@ -113,11 +111,6 @@
     return () => clearTimeout(timer);
   });
 
-  $effect(() => {
-    void tick().then(screen?.focus);
-    if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text, isSteady));
-  });
-
   function step(to: number): void {
     isPlaying = false;
     frame = Math.max(from, to);
@@ -144,7 +137,9 @@
 </script>
 
 <Screen
-  bind:this={screen}
+  moment={[isOver, isStopped]}
+  reveals={isOver || isStopped}
+  {isSteady}
   heading={title ?? intro}
   headingAs={title === undefined ? 'hidden' : 'title'}
   isFitted={!isSteady && stop !== undefined && frame >= stop}
@@ -155,7 +150,7 @@
   }}
   code={{ plan: kit.planOf(setup, shown), added, active: rule === undefined ? [] : [rule] }}
 >
-  <div class="line" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
+  <div class="line" aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if isOver || isStopped}
       {#if mark}
         <Icon name={mark.isRight ? 'check' : 'close'} />

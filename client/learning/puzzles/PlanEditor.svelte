@@ -15,9 +15,8 @@
     choices: Partial<Record<string, readonly { id: string; text: string; note?: string | undefined }[]>>;
     onpick: (line: string, choice: string) => void;
     faulty?: readonly string[];
-    added?: readonly string[];
   }
-  let { plan, choices, onpick, faulty = [], added = [] }: Props = $props();
+  let { plan, choices, onpick, faulty = [] }: Props = $props();
 
   const uid = $props.id();
   const wide = new MediaQuery('min-width: 62rem');
@@ -117,7 +116,7 @@
 {/snippet}
 
 <div class="editor" class:many={!isSingle}>
-  <PlanCard plan={shown} {faulty} {added} {unlocked} {control} />
+  <PlanCard plan={shown} {faulty} {unlocked} {control} />
   {#if canFold}
     <button class="button plain small" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>
       {m.pseudocode_whole()}<Icon name={isWhole ? 'up' : 'down'} />

@@ -15,7 +15,7 @@
   import Envelope from './Envelope.svelte';
   import OrderLabel from './OrderLabel.svelte';
   import { leastHeight, rowsIn } from './rows.ts';
-  import type { Action, Letter, Play, Scene, Stop } from './scene.ts';
+  import type { Action, Play, Scene, Stop } from './scene.ts';
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   let { scene, onmove, hinted, compact = false, ending, stars, tripMs = 950 }: Play & { scene: Scene } = $props();
@@ -79,19 +79,6 @@
       ?.focus({ preventScroll: true });
   }
 </script>
-
-{#snippet envelope(letter: Letter, from: Seat)}
-  {@const isMove = onmove !== undefined && letter.isHeld !== true}
-  <Envelope
-    {letter}
-    {from}
-    label={isMove ? labelOf(letter) : undefined}
-    hinted={letter.id === hinted}
-    sent={isMoving}
-    late={(scene.reply ?? scene.delivered) !== undefined}
-    onpress={isMove ? () => press(letter.id, from) : undefined}
-  />
-{/snippet}
 
 {#snippet powers(actions: readonly Action[], seat: Seat)}
   <div class="powers">
@@ -169,8 +156,17 @@
         </button>
       {/if}
       {#if letter}
+        {@const isMove = onmove !== undefined && letter.isHeld !== true}
         {#key `${letter.title} ${letter.detail}`}
-          {@render envelope(letter, from)}
+          <Envelope
+            {letter}
+            {from}
+            label={isMove ? labelOf(letter) : undefined}
+            hinted={letter.id === hinted}
+            sent={isMoving}
+            late={(scene.reply ?? scene.delivered) !== undefined}
+            onpress={isMove ? () => press(letter.id, from) : undefined}
+          />
         {/key}
       {:else if power && onmove}
         {@render powers([power], from)}

@@ -7,6 +7,7 @@
   import { offeredProtocols } from '../../protocol.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
+  import { sentences } from '../../ui/words/text.ts';
   import AttackScreen from './AttackScreen.svelte';
   import FilmScreen from './FilmScreen.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
@@ -23,7 +24,6 @@
   const { kit, id, puzzle, attempt, stage, rule } = $derived(run);
   const { flaw } = $derived(puzzle);
   const words = $derived(kit.puzzleWords(id));
-  const brief = $derived(words.headStart ?? words.brief);
   const protocols = offeredProtocols();
   const { outline } = $derived(protocolOfPuzzle(protocols, id));
   const knowsMoves = $derived(outline.puzzles?.some((one) => progress.isDone(one)));
@@ -69,7 +69,7 @@
     {attempt}
     {rule}
     task={kit.taskWords(id, attempt.position)}
-    intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
+    intro={sentences([words.headStart ?? words.brief, !knowsMoves && kit.howWords()])}
     firstHint={words.hint}
     won={{
       heading: scoreWords(attempt.spent, attempt.par(search.win?.length), attempt.isAided),

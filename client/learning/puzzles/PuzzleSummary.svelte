@@ -28,7 +28,7 @@
 {#snippet onward()}
   {#if !run.isPreview}
     <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}><Icon name="menu" /></button>
-    <div class="more floating" id="{uid}-more" popover>
+    <div class="more floating stack-2" id="{uid}-more" popover>
       <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
       {#if puzzle.flaw !== null}
         <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
@@ -36,11 +36,9 @@
       {#if attempt.isWon}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
     </div>
   {/if}
-  {#if isFromExam()}
-    <NextInCourse after={id} />
-  {:else if run.isPreview}
+  {#if run.isPreview && !isFromExam()}
     <a class="button primary" href={withBase(`/puzzles/${id}`)}>{m.puzzle_play()}</a>
-  {:else if run.Interlude !== undefined}
+  {:else if run.Interlude !== undefined && !isFromExam()}
     <button class="button primary" onclick={() => (run.stage = 'interlude')}>{m.puzzle_continue()}</button>
   {:else}
     <NextInCourse after={id} />
@@ -69,8 +67,6 @@
     position: fixed;
     inset: auto auto 4rem 50%;
     translate: -50%;
-    display: grid;
-    gap: var(--s-2);
     width: 16rem;
     margin: 0;
     padding: var(--s-3);

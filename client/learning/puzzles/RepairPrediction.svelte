@@ -61,11 +61,3 @@
     </div>
   {/snippet}
 </Screen>
-
-<style>
-  div {
-    display: flex;
-    flex: 1;
-    gap: var(--s-2);
-  }
-</style>

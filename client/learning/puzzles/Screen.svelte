@@ -22,6 +22,12 @@
     isWide?: boolean;
     /** The board shrinks to the room that the text and the controls leave. Not for a board with moves on it. */
     isFitted?: boolean;
+    /** Its change may remove the control that has the focus, which then starts again at the heading. */
+    moment?: unknown;
+    /** At such a moment, the text is brought out from under the buttons. */
+    reveals?: boolean;
+    /** The board doesn't give way to that text. */
+    isSteady?: boolean;
     board?: ComponentProps<typeof SceneBoard>;
     /** Takes the board's place. */
     picture?: Snippet;
@@ -36,6 +42,9 @@
     picture,
     isWide = false,
     isFitted = false,
+    moment,
+    reveals = false,
+    isSteady = false,
     children,
     actions,
   }: Props = $props();
@@ -49,6 +58,7 @@
   const isPlaying = $derived(board !== undefined || picture !== undefined);
   const isSideways = $derived(isPlaying && low.current && !phone.current && !laptop.current);
   let title = $state<HTMLElement>();
+  let text = $state<HTMLElement>();
   let bar = $state<HTMLElement>();
 
   /** On a short phone, the camps' names have given way to a verdict. */
@@ -73,19 +83,18 @@
     return m.puzzle_dawn({ orders: listed(orders), outcome: board.ending.words });
   });
 
-  /** The control that led here is gone, so the focus starts again at the heading. */
-  export function focus(): void {
+  function focus(): void {
     if (document.activeElement === document.body) title?.focus({ preventScroll: true });
   }
 
-  /** Brings this text out from under the buttons. Scrolling is the last resort, because it cuts off the rule. */
-  export async function reveal(text: HTMLElement, isSteady = false): Promise<void> {
-    const covered = text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
+  /** Scrolling is the last resort, because it cuts off the rule. */
+  async function reveal(): Promise<void> {
+    const covered = (text?.getBoundingClientRect().bottom ?? 0) - (bar?.getBoundingClientRect().top ?? Infinity);
     if (covered <= 0) return;
     if (maySqueeze && !isSteady && !isSqueezed) {
       isSqueezed = true;
       await tick();
-      return reveal(text);
+      return reveal();
     }
     scrollBy({ top: covered, behavior: prefersReducedMotion.current ? 'auto' : 'smooth' });
   }
@@ -93,6 +102,13 @@
   onMount(() => {
     focus();
     scrollTo(0, 0);
+  });
+
+  $effect(() => {
+    void moment;
+    // A board first tries to keep the focus among its own moves.
+    void tick().then(tick).then(focus);
+    if (reveals) void tick().then(reveal);
   });
 </script>
 
@@ -105,7 +121,7 @@
   class:sideways={isSideways}
 >
   <!-- The words come first, so that Tab leads from the heading to the board. -->
-  <div class={['say', { 'stack-2': !isPlaying }]}>
+  <div class={['say', { 'stack-2': !isPlaying }]} bind:this={text}>
     <svelte:element
       this={headingAs === 'page' ? 'h1' : 'h2'}
       class={['heading no-outline', headingAs, { 'heading-4': !isPlaying }]}
@@ -225,6 +241,12 @@
   }
   .actions > :global(.next > .button + .button.button) {
     flex-basis: 100%;
+  }
+  /* The answers to a question. */
+  .actions > :global([role='group']) {
+    display: flex;
+    flex: 1;
+    gap: var(--s-2);
   }
   .actions > :global(.square) {
     flex: none;

@@ -2,8 +2,7 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
 import type { Battle } from '../../ui/board/battle.ts';
-import type { Ending } from './scene.ts';
-import type { Scene } from './scene.ts';
+import type { Ending, Scene } from './scene.ts';
 
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
 const [NIGHT, CHARGE, CLASH] = [700, 950, 650];

@@ -26,6 +26,21 @@ export interface PuzzleWords {
   readonly takeaway: string;
 }
 
+/** Only a puzzle with a choice of repairs has a `question`, and one without a win has no `hint`. */
+export function puzzleWordsIn(textOf: (part: string) => string | undefined): PuzzleWords {
+  const takeaway = textOf('takeaway') ?? '';
+  return {
+    brief: textOf('brief') ?? '',
+    headStart: textOf('head-start'),
+    hint: textOf('hint') ?? '',
+    // With nothing to repair, the win itself leads to the takeaway.
+    why: textOf('why') ?? takeaway,
+    question: textOf('question') ?? '',
+    earned: textOf('earned') ?? '',
+    takeaway,
+  };
+}
+
 /** A question about one move of a game, which is asked in the position before it. */
 export interface Prediction {
   /** The move's id, which outlines its letter on the board. */

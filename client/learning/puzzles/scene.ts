@@ -121,7 +121,3 @@ export interface OwnScene {
   readonly Board: Component<Play & { view: unknown }>;
   readonly view: unknown;
 }
-
-export function ownScene<View>(Board: Component<Play & { view: View }>, view: View): OwnScene {
-  return { Board: Board as OwnScene['Board'], view };
-}

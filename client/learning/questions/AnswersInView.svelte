@@ -25,10 +25,4 @@
   });
 </script>
 
-<div class="stack-2" bind:this={whole} bind:clientHeight={height}>{@render children()}</div>
-
-<style>
-  div {
-    grid-template-columns: minmax(0, 1fr);
-  }
-</style>
+<div class="stack-2 one-column" bind:this={whole} bind:clientHeight={height}>{@render children()}</div>

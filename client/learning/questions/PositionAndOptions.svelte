@@ -15,12 +15,11 @@
   let { question, own = false, onRoad, fillsPage, children }: Props = $props();
 </script>
 
-<div class="stack-3" class:fills={fillsPage}><PositionView {question} {own} {onRoad} />{@render children()}</div>
+<div class="stack-3 one-column" class:fills={fillsPage}>
+  <PositionView {question} {own} {onRoad} />{@render children()}
+</div>
 
 <style>
-  div {
-    grid-template-columns: minmax(0, 1fr);
-  }
   @media (max-height: 500px) and (orientation: landscape) {
     .fills {
       /* Five camps need this much, and the page's margins too. */

@@ -41,7 +41,7 @@
   }
 </script>
 
-<div class="position stack-1">
+<div class="position stack-1 one-column">
   <p class="row-2 small">
     <Badge {seat} /><span>{sentences(setting)}</span>
   </p>
@@ -59,7 +59,7 @@
       {/each}
     </ol>
   {/if}
-  <div class="cards">
+  <div class="cards line-1">
     {#each loose as entry, index (index)}<Card
         title={entry.title}
         detail={entry.detail}
@@ -67,7 +67,7 @@
       />{/each}
     {#each aside as card, index (index)}<Card {...card} />{/each}
   </div>
-  <div class="papers">
+  <div class="papers line-1">
     {#if open !== null}<Slip {...open} />{/if}
     {#if notebook !== null}<Notebook lines={notebook} />{/if}
   </div>
@@ -77,8 +77,6 @@
   .position {
     --valley-height: 3rem;
     position: relative;
-    grid-template-columns: minmax(0, 1fr);
-    min-width: 0;
     max-width: 44rem;
     font-size: var(--text-2);
     break-inside: avoid;
@@ -103,10 +101,8 @@
   }
   .cards,
   .papers {
-    display: flex;
-    flex-wrap: wrap;
+    align-items: stretch;
     justify-content: center;
-    gap: var(--s-1);
   }
   .papers > :global(*) {
     flex: 1 1 0;

@@ -60,7 +60,7 @@
   });
 </script>
 
-<div class="question stack-2">
+<div class="question stack-2 one-column">
   <PositionAndOptions {question} {own} {fillsPage}>
     <OptionStamps
       {question}
@@ -97,9 +97,6 @@
 </div>
 
 <style>
-  .question {
-    grid-template-columns: minmax(0, 1fr);
-  }
   button {
     scroll-margin-bottom: var(--s-2);
   }

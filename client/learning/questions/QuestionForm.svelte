@@ -65,8 +65,8 @@
   {#if words !== null}<p id="{uid}-{id}-fault" class="fault-text small" role="alert">{words}</p>{/if}
 {/snippet}
 
-<div class="form" bind:this={form} {onfocusout}>
-  <div class="stack-3">
+<div class="form side-by-side" bind:this={form} {onfocusout}>
+  <div class="stack-3 one-column">
     <RichFields {rich} onrich={() => onchange({ ...question, rich: true })}>
       <LimitedField
         label={m.own_question_text()}
@@ -77,7 +77,7 @@
         oninput={(value: string) => onchange({ ...question, text: value })}
       />
       <fieldset
-        class="stack-1"
+        class="stack-1 one-column"
         role="radiogroup"
         tabindex="-1"
         aria-invalid={answerFault !== null && faults.options.every((one) => one === null)}
@@ -141,7 +141,7 @@
         oninput={(value: string) => onchange({ ...question, explanation: value })}
       />
     </RichFields>
-    <div class="stack-1">
+    <div class="stack-1 one-column">
       <label class="muted small" for="{uid}-concept">{m.own_question_concept()}</label>
       <select
         id="{uid}-concept"
@@ -156,7 +156,7 @@
       </select>
     </div>
   </div>
-  <div class="preview stack-3 breaks" role="group" aria-labelledby="{uid}-preview">
+  <div class="preview stack-3 one-column breaks" role="group" aria-labelledby="{uid}-preview">
     <p id="{uid}-preview" class="eyebrow">{m.own_question_preview()}</p>
     <p class="heading-4">{questionWords(protocols, asked)}</p>
     <PositionView question={asked} />
@@ -168,14 +168,7 @@
 
 <style>
   .form {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
-    align-items: start;
-    gap: var(--s-4);
-  }
-  .form > div,
-  .stack-1 {
-    grid-template-columns: minmax(0, 1fr);
+    --side: 18rem;
   }
   input[type='text'] {
     min-width: 0;

@@ -32,10 +32,10 @@
   }
 </script>
 
-<div class="list stack-3" bind:this={list}>
+<div class="stack-3 one-column" bind:this={list}>
   {#each questions as question, i (i)}
-    <section class="stack-2" aria-label={m.own_question_numbered({ number: i + 1 })}>
-      <header class="line-2">
+    <section class="ruled stack-2 one-column" aria-label={m.own_question_numbered({ number: i + 1 })}>
+      <header class="spread wrap-2">
         <b class="heading-3">{m.own_question_numbered({ number: i + 1 })}</b>
         <SureButton sure={m.own_question_remove_sure()} onsure={() => remove(i)}>{m.own_question_remove()}</SureButton>
       </header>
@@ -51,17 +51,3 @@
     <p><button class="add button" type="button" onclick={add}>{m.own_question_add()}</button></p>
   {/if}
 </div>
-
-<style>
-  .list,
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  section {
-    padding-top: var(--s-3);
-    border-top: 1px solid var(--edge);
-  }
-  header {
-    justify-content: space-between;
-  }
-</style>

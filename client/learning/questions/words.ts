@@ -12,7 +12,7 @@ import {
   type Misconception,
   type Concept,
 } from '../../../shared/learning/questions/concepts.ts';
-import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
+import type { Question } from '../../../shared/learning/questions/question.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { sentences } from '../../ui/words/text.ts';
@@ -64,15 +64,8 @@ export function optionFaces(
   question: PosedClassQuestion,
 ): readonly (OptionFace & { readonly id: string })[] {
   if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: withoutPictures(text) }));
-  return question.options.map((option) => ({ id: option.id, ...optionFace(protocols, question, option) }));
-}
-
-export function optionFace(
-  protocols: Presenters,
-  question: PosedQuestion,
-  option: PosedQuestion['options'][number],
-): OptionFace {
-  return presenterOf(protocols, question.concept)?.optionFace(question, option) ?? { title: '' };
+  const presenter = presenterOf(protocols, question.concept);
+  return question.options.map((option) => ({ id: option.id, title: '', ...presenter?.optionFace(question, option) }));
 }
 
 /** An option's letter, clear of the names that the question's protocol uses. */
@@ -80,22 +73,23 @@ export function optionLabel(protocols: Presenters, question: PosedClassQuestion,
   return optionLetter(question, option, isOwn(question) ? [] : presenterOf(protocols, question.concept)?.names);
 }
 
+/** The first line of what an option says. */
+function optionLine(protocols: Presenters, question: PosedClassQuestion, option: string): string {
+  const whole = faceWords(optionFaces(protocols, question).find(({ id }) => id === option) ?? { title: '' });
+  return whole.includes('\n') ? `${firstLine(whole)}…` : whole;
+}
+
 /** Gives the right option's letter and what it says. Show it with `AnswerText`, because it may hold a formula. */
 export function answerWords(protocols: Presenters, question: ClassQuestion): string {
-  const face = optionFaces(protocols, question).find(({ id }) => id === question.key);
   const letter = optionLabel(protocols, question, question.key);
-  const whole = face === undefined ? '' : faceWords(face);
-  const words = (whole.includes('\n') ? `${firstLine(whole)}…` : whole).replace(/[.。]$/, '');
+  const words = optionLine(protocols, question, question.key).replace(/[.。]$/, '');
   return words === '' ? m.question_answer_letter({ letter }) : m.question_answer_words({ letter, words });
 }
 
 /** One line by which an option can be told from the others. One that is only a picture goes by its place among them. */
 export function optionSummary(protocols: Presenters, question: PosedClassQuestion, option: string): string {
-  const faces = optionFaces(protocols, question);
-  const index = faces.findIndex(({ id }) => id === option);
-  const whole = faces[index] === undefined ? '' : faceWords(faces[index]);
-  const words = whole.includes('\n') ? `${firstLine(whole)}…` : whole;
-  return words || m.question_option_number({ number: index + 1 });
+  const number = question.options.findIndex(({ id }) => id === option) + 1;
+  return optionLine(protocols, question, option) || m.question_option_number({ number });
 }
 
 /** A card, a stamp or a notebook, read aloud. */
@@ -121,8 +115,6 @@ export function misconceptionWords(protocols: Presenters, misconception: Misconc
 /** Why the key is right, after what a wrong answer suggests that the student believes. */
 export function feedbackWords(protocols: Presenters, question: Question, answer: string): string {
   const misconception = question.explanation.misconceptions[answer];
-  const why = explanationWords(protocols, question);
-  if (misconception === undefined) return why;
-  const belief = misconceptionWords(protocols, misconception);
-  return m.puzzle_sentences({ first: m.question_belief({ belief }), second: why });
+  const belief = misconception && m.question_belief({ belief: misconceptionWords(protocols, misconception) });
+  return sentences([belief, explanationWords(protocols, question)]);
 }

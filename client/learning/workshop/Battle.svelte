@@ -37,7 +37,6 @@
   const outage = $derived(kit.outageOf(attack, down));
   const safety = new Search(board);
   const liveness = new Search(board);
-  let screen = $state<ReturnType<typeof Screen>>();
   let test = $state<'safety' | 'liveness'>('safety');
 
   const search = $derived(test === 'safety' ? safety : liveness);
@@ -120,11 +119,11 @@
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>
 {:else}
-  <Screen bind:this={screen} {heading} isFitted board={{ scene: board.sceneOf(attack, probe), tripMs: PROBE_MS }}>
+  <Screen {heading} isFitted reveals={isSafe} board={{ scene: board.sceneOf(attack, probe), tripMs: PROBE_MS }}>
     <SearchStatus {search} unbroken={words.unbroken} undecided={words.undecided} />
     {#if test === 'safety' && (isSafe || isUndecided)}
       <p class="small muted">{words.searched(attack)}</p>
-      {#if isSafe}<p {@attach (text: HTMLElement) => void untrack(() => screen?.reveal(text))}>{words.safe()}</p>{/if}
+      {#if isSafe}<p>{words.safe()}</p>{/if}
     {:else if search.result?.undo}<p>{m.sandbox_undo({ count: search.result.undo })}</p>{/if}
     {#snippet actions()}
       <button class="button" onclick={onleave}>{m.sandbox_back()}</button>

@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { acceptorsOf } from '../../../shared/engine/game/seats.ts';
+  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Charge from '../../ui/board/Charge.svelte';
   import Board from '../../ui/board/Board.svelte';
@@ -31,13 +32,7 @@
   ] as const;
 
   const dawn = new Dawn(() => CHARGE);
-  let title: HTMLElement;
   let showsPlan = $state(false);
-
-  onMount(() => {
-    title.focus({ preventScroll: true });
-    scrollTo(0, 0);
-  });
 </script>
 
 <section class="victory">
@@ -49,7 +44,7 @@
     </Board>
   </div>
   <div class="words">
-    <h2 class="heading-5 no-outline" tabindex="-1" bind:this={title}>{heading}</h2>
+    <h2 class="heading-5 no-outline" tabindex="-1" {@attach beginsScreen}>{heading}</h2>
     {@render stars()}
     <dl>
       {#each SALES as [when, buyers] (when)}

@@ -19,15 +19,13 @@ export interface Task extends Demands {
   readonly notes: (design: Design) => readonly string[];
 }
 
-/** For each line and choice, what the red army made of it. */
-export type Reasons = Readonly<Partial<Record<string, Partial<Record<string, () => string>>>>>;
-
 export interface WorkshopKit<T extends Types, D extends Design> extends Workshop<T, D> {
   /** Plays the attacks. In its plan of a design, every line that can be chosen has a gap. */
   readonly board: Kit<T>;
   /** Where each line stands in that plan, in reading order. */
   readonly lineIds: Readonly<Record<string, string>>;
-  readonly reasons: Readonly<Record<Fault['goal'], Reasons>>;
+  /** What the red army made of this choice. */
+  readonly reasonOf: (line: string, choice: string, goal: Fault['goal']) => string | undefined;
   /** The index of the position in which an attack exploits this line. By default, its film runs to the end. */
   readonly decisiveIn?: (positions: readonly T['position'][], line: string | undefined) => number;
   readonly words: {
@@ -46,7 +44,7 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
   readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => Work | null;
 }
 
-type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasons'>;
+type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasonOf'>;
 
 /** The lines that the student writes, in reading order. */
 export function linesIn({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
@@ -65,8 +63,8 @@ export function nearestAnswer(kit: Lines, task: Task, draft: Design): { answer: 
     .reduce((best, other) => (other.differing.length < best.differing.length ? other : best));
 }
 
-export function faultWords({ reasons }: Lines, design: Design, { line = '', goal }: Fault): string {
-  return reasons[goal][line]?.[design[line] ?? '']?.() ?? '';
+export function faultWords({ reasonOf }: Lines, design: Design, { line = '', goal }: Fault): string {
+  return reasonOf(line, design[line] ?? '', goal) ?? '';
 }
 
 export function planOf<T extends Types, D extends Design>(kit: WorkshopKit<T, D>, design: D): readonly PlanSection[] {

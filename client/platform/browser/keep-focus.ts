@@ -48,6 +48,12 @@ export function focusContent(): void {
   document.getElementById('content')?.focus({ preventScroll: true });
 }
 
+/** An attachment for the heading of a new screen, at which both the eye and a screen reader start. */
+export function beginsScreen(heading: HTMLElement): void {
+  heading.focus({ preventScroll: true });
+  scrollTo(0, 0);
+}
+
 /** Call it when the page shows another screen. Scrolls to the top, and restores a focus that is gone or hidden. */
 export async function showNewScreen(): Promise<void> {
   await tick();

@@ -8,7 +8,7 @@
   interface Props {
     faults: readonly LessonFault[];
     label: string;
-    onshow?: (fault: LessonFault) => void;
+    onshow?: (fault: LessonFault) => unknown;
   }
   let { faults, label, onshow }: Props = $props();
 

@@ -27,7 +27,7 @@
   }
 </script>
 
-<div class="pair" role="group" aria-label={label}>
+<div class="pair side-by-side" role="group" aria-label={label}>
   {#each LANGUAGES as [language, lang, words] (language)}
     {@const at = `${path}.${language}`}
     {@const fault = editing.faultAt(at) ?? whole}
@@ -49,13 +49,7 @@
 
 <style>
   .pair {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr));
-    gap: var(--s-2) var(--s-4);
-    min-width: 0;
-  }
-  .pair > div {
-    align-content: start;
+    --side: 15rem;
   }
   textarea {
     width: 100%;

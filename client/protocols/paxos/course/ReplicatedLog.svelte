@@ -1,11 +1,12 @@
 <script lang="ts">
   import Explorable from '../../../learning/course/Explorable.svelte';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
-  import SideQuestion from '../../../learning/course/SideQuestion.svelte';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
+  import Dialog from '../../../ui/parts/Dialog.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
   import { kindWords } from '../words/letters.ts';
   import { accept, commit, EMPTY_LOG, firstOpen, prepare, REPLICAS, reportedIn, type Proposer } from './log.ts';
   import LeadTheLog from './LeadTheLog.svelte';
@@ -41,6 +42,11 @@
     ['Paxos', m.log_systems_cassandra],
     ['Zab', m.log_systems_zab],
   ] as const;
+  /** What a student may wonder at the end. A tap opens the answer over the page. */
+  const QUESTIONS = [
+    { question: m.log_officer_question, answer: m.log_officer_answer },
+    { question: m.log_read_question, answer: m.log_read_answer },
+  ];
 
   /** The log holds the keys of the orders, so that it follows a change of language. */
   const ORDERS: Readonly<Record<string, () => string>> = {
@@ -66,6 +72,7 @@
   /** The order that the duel holds up. */
   let delayed = $state('');
   let tried = $state.raw<readonly string[]>([]);
+  let asked = $state.raw<(typeof QUESTIONS)[number]>();
   /** The student has gone to lead a log, and comes back to this page's end. */
   let isAway = false;
   keepPlace('replicated-log', {
@@ -180,8 +187,11 @@
         </div>
       </dl>
       <div class="questions">
-        <SideQuestion question={m.log_officer_question()} answer={m.log_officer_answer()} />
-        <SideQuestion question={m.log_read_question()} answer={m.log_read_answer()} />
+        {#each QUESTIONS as one (one)}
+          <button class="button plain" aria-haspopup="dialog" onclick={() => (asked = one)}>
+            <Icon name="ask" />{one.question()}
+          </button>
+        {/each}
       </div>
     </div>
   {:else}
@@ -223,6 +233,9 @@
       </div>{/if}
   {/snippet}
 </Explorable>
+{#if asked}<Dialog title={asked.question()} low onclose={() => (asked = undefined)}>
+    <p>{asked.answer()}</p>
+  </Dialog>{/if}
 
 <style>
   .choices {
@@ -244,6 +257,12 @@
   .questions {
     display: flex;
     padding-block: var(--s-1);
+  }
+  .questions .button {
+    flex: 1 1 0;
+    padding-inline: var(--s-2);
+    line-height: 1.15;
+    text-align: start;
   }
   dl {
     display: grid;

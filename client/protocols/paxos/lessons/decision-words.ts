@@ -4,36 +4,15 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import type { DecisionAct } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { isOwnNumber } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
+import { messageFor } from '../../../ui/words/by-id.ts';
 
 export function decisionWords({ act, n }: { readonly act: DecisionAct; readonly n: number }): string {
-  switch (act) {
-    case 'prepare':
-      return m.decide_prepare();
-    case 'accept':
-      return m.decide_accept({ n });
-    case 'claim':
-      return m.decide_claim();
-    case 'answer-prepare':
-      return m.decide_answer_prepare({ n });
-    case 'answer-accept':
-      return m.decide_answer_accept({ n });
-  }
+  return messageFor(`decide_${act}`, { n }) ?? '';
 }
 
 /** Where to look, then the rule. */
 export function helpWords(act: DecisionAct): readonly string[] {
-  switch (act) {
-    case 'prepare':
-      return [m.help_prepare_look(), m.help_prepare_rule()];
-    case 'accept':
-      return [m.help_accept_look(), m.help_accept_rule()];
-    case 'claim':
-      return [m.help_claim_look(), m.help_claim_rule()];
-    case 'answer-prepare':
-      return [m.help_answer_prepare_look(), m.help_answer_prepare_rule()];
-    case 'answer-accept':
-      return [m.help_answer_accept_look(), m.help_answer_accept_rule()];
-  }
+  return [messageFor(`help_${act}_look`) ?? '', messageFor(`help_${act}_rule`) ?? ''];
 }
 
 /** Explains from the player's letters why a decision was right. Empty for an action that is not a decision. */

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { tick } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RepairProps } from '../../../learning/puzzles/kit.ts';
   import Note from '../../../learning/puzzles/Note.svelte';
@@ -31,7 +30,6 @@
   let { heading, questions, onanswer }: Props = $props();
 
   const uid = $props.id();
-  let screen = $state<ReturnType<typeof Screen>>();
   let step = $state(0);
   let given = $state<string | null>(null);
   const { words, scene, hinted, answers } = $derived(questions[step] ?? questions[0]);
@@ -43,14 +41,9 @@
     if (isRight && step < questions.length - 1) step += 1;
     else onanswer(isRight);
   }
-
-  $effect(() => {
-    void [step, given];
-    void tick().then(screen?.focus);
-  });
 </script>
 
-<Screen bind:this={screen} {heading} isFitted board={{ scene: wrong?.scene ?? scene, hinted }}>
+<Screen {heading} moment={[step, given]} isFitted board={{ scene: wrong?.scene ?? scene, hinted }}>
   <div class="stack-1" id={uid} role="status">
     {#if !wrong?.scene}<p>{words}</p>{/if}
     {#if wrong}<Note>{wrong.objection}</Note>{/if}
@@ -60,7 +53,7 @@
     {#if wrong?.scene}
       <button class="button primary" onclick={({ detail }) => detail < 2 && (given = null)}>{m.stale_rewind()}</button>
     {:else}
-      <div class="answers" role="group" aria-labelledby={uid}>
+      <div role="group" aria-labelledby={uid}>
         {#each answers as one (one.id)}
           <button class="button" data-move={one.id} onclick={({ detail }) => detail < 2 && answer(one)}>
             {one.label}
@@ -70,17 +63,3 @@
     {/if}
   {/snippet}
 </Screen>
-
-<style>
-  .answers {
-    display: grid;
-    flex: 1;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    gap: var(--s-2);
-  }
-  .answers button {
-    padding: var(--s-1);
-    line-height: 1.15;
-  }
-</style>

@@ -4,9 +4,10 @@ import type { Challenge } from '../../../../shared/protocols/paxos/puzzles/chall
 import { puzzles, type Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { hasPromises } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { HEAD_STARTS, type PuzzleId, type RepairId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { HEAD_STARTS, type RepairId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Kit } from '../../../learning/puzzles/kit.ts';
+import { puzzleWordsIn, type Kit } from '../../../learning/puzzles/kit.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
 import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
 import Comeback from './Comeback.svelte';
@@ -15,7 +16,6 @@ import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import Siege from './Siege.svelte';
 import StaleAccept from './StaleAccept.svelte';
-import { failureWords, puzzleWords, taskWords } from './texts.ts';
 import { goalWords, hintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
@@ -50,6 +50,13 @@ function isChosenOpen({ plan, cast, goal }: Challenge, position?: Position): boo
   return plan.refused === undefined && plan.storage === undefined && cast.powers?.copy === undefined;
 }
 
+/** Two of the wrong repairs are also choices in the workshop. */
+function failureWords(repair: string): string {
+  if (repair === 'count_letters') return m.workshop_why_letters();
+  if (repair === 'one_number') return m.workshop_why_shared();
+  return messageFor(`puzzle_fix_${repair}_verdict`) ?? '';
+}
+
 const kit: Kit<Types> = {
   model: puzzles,
   searchScript,
@@ -63,9 +70,10 @@ const kit: Kit<Types> = {
       text: hintWords(challenge.plan, hint),
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
-  puzzleWords: (id) => puzzleWords(id as PuzzleId),
-  taskWords: (id, position) => taskWords(id as PuzzleId, position),
-  failureWords: (repair) => failureWords(repair as RepairId),
+  puzzleWords: (id) => puzzleWordsIn((part) => messageFor(`puzzle_${id}_${part}`)),
+  // A goal that counts the student's progress serves as its own task.
+  taskWords: (id, position) => messageFor(`puzzle_${id}_task`) ?? goalWords(puzzles.puzzle(id).goal, position),
+  failureWords,
   howWords: m.puzzle_how,
   goalWords: ({ goal }, position) => goalWords(goal, position),
   powerWords,

@@ -17,7 +17,7 @@ import {
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
-import { capitalised, listed } from '../../../ui/words/text.ts';
+import { capitalised, listed, sentences } from '../../../ui/words/text.ts';
 
 /** "#1 06:00", or the time alone in a plan without numbers. */
 export function proposalLabel(plan: Plan, { n, value }: Pair): string {
@@ -61,18 +61,14 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   if (reply?.kind === 'promise') {
     const report = reportWords(plan, general, n, reply.accepted);
     const again = move.kind === 'late' ? lateWords(before, move) : m.puzzle_turn_copy({ general });
-    if (move.kind === 'late' && request !== undefined) return m.puzzle_sentences({ first: again, second: report });
-    const answer = request === undefined ? again : report;
-    const second = reactionWords(before, after, officer);
-    return second === null ? answer : m.puzzle_sentences({ first: answer, second });
+    if (move.kind === 'late' && request !== undefined) return sentences([again, report]);
+    return sentences([request === undefined ? again : report, reactionWords(before, after, officer)]);
   }
   const vote =
     mind.accepted === null
       ? m.puzzle_turn_accept({ general, proposal })
       : m.puzzle_turn_switch({ general, proposal, earlier: proposalLabel(plan, mind.accepted) });
-  if (chose === undefined) return vote;
-  const second = m.puzzle_turn_chosen(chose);
-  return m.puzzle_sentences({ first: vote, second });
+  return sentences([vote, chose && m.puzzle_turn_chosen(chose)]);
 }
 
 /** Tells the arrival of a straggler, from the position in which it was still on its road. */

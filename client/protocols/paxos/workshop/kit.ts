@@ -4,7 +4,7 @@ import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts'
 import { DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { linesIn, nearestAnswer, type Reasons, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
+import { linesIn, nearestAnswer, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
 import { blankWork, type Work } from '../../../learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
@@ -44,6 +44,8 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
   },
 };
 
+type Reasons = Readonly<Partial<Record<string, Partial<Record<string, () => string>>>>>;
+
 const SPLITS: Reasons = {
   numbers: { shared: m.workshop_why_shared, forgotten: m.workshop_why_forgotten },
   ask: { 0: m.workshop_why_ask_nobody, 1: m.workshop_why_ask_one },
@@ -67,7 +69,7 @@ export const kit: WorkshopKit<Types, Design> = {
   ...workshop,
   board,
   lineIds: LINE_IDS,
-  reasons: { split: SPLITS, outage: OUTAGES },
+  reasonOf: (line, choice, goal) => (goal === 'split' ? SPLITS : OUTAGES)[line]?.[choice]?.(),
   decisiveIn,
   words: {
     searched: ({ cast: { generals, officers, powers = {} } }) =>

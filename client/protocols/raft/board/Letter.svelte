@@ -2,8 +2,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { logUnit } from './log-unit.ts';
   import Crest from './Crest.svelte';
-  import { placeName } from './places.ts';
-  import { colourOf } from './terms.ts';
+  import { colourOf, placeName } from './places.ts';
   import type { EntryView, LetterView } from './view.ts';
 
   /** A letter bears its sender's crest, a stamp with its term, and the entries that it is about, in their own colours. */

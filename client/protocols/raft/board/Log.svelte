@@ -1,8 +1,7 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { logUnit } from './log-unit.ts';
-  import { placeName } from './places.ts';
-  import { colourOf } from './terms.ts';
+  import { colourOf, placeName } from './places.ts';
   import type { ServerView } from './view.ts';
 
   /** One log, as the Raft paper draws it. A gold band runs under what the server has committed, up to its commit line. */

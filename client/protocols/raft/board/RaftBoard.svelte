@@ -115,7 +115,7 @@
             </div>
             {#if picking}
               <button
-                class="pick"
+                class="pick bare-button"
                 data-pick={id}
                 aria-label={m.raft_board_general({ who: server.name })}
                 aria-pressed={picking.isPicked(id)}
@@ -304,10 +304,7 @@
     display: grid;
     place-content: center end;
     padding: 0.3em;
-    border: 0;
     outline-offset: -3px;
-    background: none;
-    cursor: pointer;
   }
   .pick span {
     display: grid;

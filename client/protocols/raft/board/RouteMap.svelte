@@ -1,8 +1,7 @@
 <script lang="ts">
   import Army from './Army.svelte';
   import { countryOf, partingIn, roadOf } from './layout.ts';
-  import { landmarkOf, placeName } from './places.ts';
-  import { colourOf } from './terms.ts';
+  import { colourOf, landmarkOf, placeName } from './places.ts';
   import type { EntryView, ServerView } from './view.ts';
 
   /** Where the armies have marched, with dotted tracks to what is only written so far. The logs say the same in words. */

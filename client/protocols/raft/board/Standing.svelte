@@ -2,7 +2,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Crest from './Crest.svelte';
-  import { colourOf } from './terms.ts';
+  import { colourOf } from './places.ts';
   import type { ServerView } from './view.ts';
 
   /** A server's crest, role, term and vote. `answer`: how it took the letter that has just arrived. */

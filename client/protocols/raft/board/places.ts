@@ -1,4 +1,4 @@
-/** The name and the landmark of the place that an entry orders. */
+/** How an entry looks: the name and the landmark of the place that it orders, and the colour of its term. */
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { EntryView } from './view.ts';
 
@@ -24,3 +24,10 @@ const LANDMARKS = [
 export function landmarkOf({ place }: Pick<EntryView, 'place'>): string | undefined {
   return place === null ? undefined : LANDMARKS[place % LANDMARKS.length];
 }
+
+/** Bright under dark ink in both themes. Red, gold and violet mean other things. */
+const COLOURS = ['#86c8f4', '#b4dc6c', '#f6a6d2', '#5ed6c6', '#ffb380', '#bcc4d2'];
+const BEFORE_ANY_TERM = '#e3d6b8';
+
+/** Colours repeat, so a term's number always stands on its colour. */
+export const colourOf = (term: number): string => COLOURS[(term - 1) % COLOURS.length] ?? BEFORE_ANY_TERM;

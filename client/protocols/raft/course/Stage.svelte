@@ -11,21 +11,11 @@
     actions: Snippet;
   }
   let { heading, line, children, actions }: Props = $props();
-
-  let screen = $state<ReturnType<typeof Screen>>();
-  let text = $state<HTMLElement>();
-
-  // The control that was pressed may have gone, and on a short screen the buttons may cover the line.
-  $effect(() => {
-    void [heading, line];
-    screen?.focus();
-    if (text) void screen?.reveal(text);
-  });
 </script>
 
 <div>
-  <Screen bind:this={screen} {heading} headingAs="page" picture={children} {actions}>
-    <p role="status" bind:this={text}>{line}</p>
+  <Screen {heading} moment={[heading, line]} reveals headingAs="page" picture={children} {actions}>
+    <p role="status">{line}</p>
   </Screen>
 </div>
 

@@ -54,11 +54,11 @@
 {/snippet}
 
 <Page title={m.lab_replay()}>
-  <div class="story">
-    <h1 class="heading-4 breaks">{moral?.fault ?? error ?? m.raft_replay_passed()}</h1>
+  <div class="story stack-3 one-column">
+    <h1 class="heading-4 breaks full-row">{moral?.fault ?? error ?? m.raft_replay_passed()}</h1>
     <div class="stage stack-2" bind:this={stage}>
       <div class="board"><RaftBoard view={positionAfter(trial, beat?.played ?? 0)} /></div>
-      <div class="controls">
+      <div class="spread">
         <button class="button" aria-disabled={at === 0} aria-keyshortcuts="ArrowLeft" onclick={() => go(-1)}>
           {m.raft_replay_back()}
         </button>
@@ -73,14 +73,14 @@
         {#if beat?.slip}<p>{beat.slip}</p>{/if}
       </div>
     </div>
-    <div class="side">
+    <div class="stack-4 one-column">
       <div>
         {#if beat && !(isLast && trial.stalledAt !== null)}<MoveLines {trial} at={beat.played - 1} />{/if}
       </div>
       <ol class="moves small">
         {#each beats as { event }, i (i)}
           <li>
-            <button class="breaks" aria-current={i === at ? 'step' : undefined} onclick={() => jumpTo(i)}>
+            <button class="bare-button breaks" aria-current={i === at ? 'step' : undefined} onclick={() => jumpTo(i)}>
               <b>{i + 1}</b><span>{event} {@render mark(i)}</span>
             </button>
           </li>
@@ -101,26 +101,16 @@
 
 <style>
   .story {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-items: start;
     gap: var(--s-3) var(--s-5);
     max-width: 80rem;
     margin: 0 auto;
     padding: var(--s-3) var(--s-2);
   }
-  h1 {
-    grid-column: 1 / -1;
-  }
   .board {
     display: grid;
     min-height: 19rem;
     border: 1px solid var(--edge);
-  }
-  .controls {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
   }
   .beat {
     min-height: 6.5em;
@@ -138,20 +128,12 @@
     color: var(--paper);
     white-space: nowrap;
   }
-  .side {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-4);
-  }
   li button {
     display: grid;
     grid-template-columns: 2em 1fr;
     width: 100%;
     padding: var(--s-1) var(--s-2);
-    border: 0;
-    background: none;
     text-align: start;
-    cursor: pointer;
   }
   li button[aria-current] {
     background: var(--action);

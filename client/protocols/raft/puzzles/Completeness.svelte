@@ -4,8 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Crest from '../board/Crest.svelte';
-  import { placeName } from '../board/places.ts';
-  import { colourOf } from '../board/terms.ts';
+  import { colourOf, placeName } from '../board/places.ts';
   import { FIVE, holdersIn, logsUnder, MAJORITY, RIVAL, votersFor } from './completeness.ts';
 
   /**

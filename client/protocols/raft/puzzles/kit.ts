@@ -10,7 +10,7 @@ import {
 } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles, type Types } from '../../../../shared/protocols/raft/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Hint, Kit } from '../../../learning/puzzles/kit.ts';
+import { puzzleWordsIn, type Hint, type Kit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
@@ -21,8 +21,6 @@ import { predictionOf } from './prediction.ts';
 import { viewOf } from './view.ts';
 import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
-
-const textOf = (id: string, part: string): string => messageFor(`raft_puzzle_${id}_${part}`) ?? '';
 
 /** Where the armies should end up, then the next thing to bring about, and then the move itself. */
 function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
@@ -79,15 +77,8 @@ const kit: Kit<Types> = {
   highlight,
   predictionOf,
   hints,
-  puzzleWords: (id) => ({
-    brief: textOf(id, 'brief'),
-    hint: textOf(id, 'hint'),
-    why: textOf(id, 'why'),
-    question: textOf(id, 'question'),
-    earned: textOf(id, 'earned'),
-    takeaway: textOf(id, 'takeaway'),
-  }),
-  taskWords: (id) => textOf(id, 'task'),
+  puzzleWords: (id) => puzzleWordsIn((part) => messageFor(`raft_puzzle_${id}_${part}`)),
+  taskWords: (id) => messageFor(`raft_puzzle_${id}_task`) ?? '',
   failureWords: (repair) => messageFor(`raft_fix_${repair}_verdict`) ?? '',
   howWords: m.raft_board_how,
   goalWords: ({ isAboutProgress = false }) => (isAboutProgress ? m.raft_goal_stall() : m.raft_goal_part()),

@@ -54,25 +54,7 @@ export const kit: WorkshopKit<Types, Design> = {
   ...workshop,
   board: { ...board, planOf },
   lineIds: Object.fromEntries(SECTIONS.flatMap(([, ids]) => ids.map((id) => [id, id]))),
-  reasons: {
-    split: {
-      votes: { many: m.raft_flaw_votes_many },
-      whom: {
-        longest: m.raft_flaw_whom_longest,
-        'last-term': m.raft_flaw_whom_last_term,
-        anyone: m.raft_flaw_whom_anyone,
-      },
-      need: { 1: m.raft_flaw_need_1 },
-      quorum: { 1: m.raft_flaw_quorum_1 },
-      commit: { any: m.raft_flaw_commit_any },
-      stale: { obey: m.raft_flaw_stale_obey },
-      check: { length: m.raft_flaw_check_length },
-      write: { cut: m.raft_flaw_write_cut },
-      follow: { blind: m.raft_flaw_follow_blind },
-      store: { 'lose-vote': m.raft_flaw_store_lose_vote, 'lose-log': m.raft_flaw_store_lose_log },
-    },
-    outage: { need: { 3: m.raft_flaw_need_3 }, quorum: { 3: m.raft_flaw_quorum_3 } },
-  },
+  reasonOf: (line, choice) => messageFor(`raft_flaw_${line}_${choice}`),
   words: {
     searched: () => m.raft_workshop_searched(BOUND),
     split: m.raft_workshop_split,

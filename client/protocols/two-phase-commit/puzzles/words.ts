@@ -14,7 +14,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { terms } from '../../../platform/i18n/terms.svelte.ts';
 import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
 import type { Hint } from '../../../learning/puzzles/kit.ts';
-import { capitalised } from '../../../ui/words/text.ts';
+import { capitalised, sentences } from '../../../ui/words/text.ts';
 import { cast } from '../cast.ts';
 
 const COMMIT = {
@@ -97,7 +97,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   const { kind, camp } = after.move;
   const who = cast.label(seatAt(camp));
   const { letter, vote, state } = campIn(before, camp);
-  const both = (first: string, second: string): string => m.puzzle_sentences({ first: capitalised(first), second });
+  const both = (first: string, second: string): string => sentences([capitalised(first), second]);
   switch (kind) {
     case 'raid':
       return m.tpc_puzzle_turn_raid({ who });

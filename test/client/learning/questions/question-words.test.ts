@@ -5,7 +5,7 @@ import {
   explanationWords,
   faceWords,
   misconceptionWords,
-  optionFace,
+  optionFaces,
   questionWords,
 } from '../../../../client/learning/questions/words.ts';
 import { pictureOf } from '../../../../client/protocols/paxos/questions/picture.ts';
@@ -22,10 +22,7 @@ afterEach(() => {
 const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
-const optionWords = (question: Question, option: Question['options'][number]): string =>
-  faceWords(optionFace(OFFERED, question, option));
-const textsOf = (question: Question): readonly string[] =>
-  question.options.map((option) => optionWords(question, option));
+const textsOf = (question: Question): readonly string[] => optionFaces(OFFERED, question).map(faceWords);
 
 /** A strategy rates each option. It guesses among the options that it rates highest. */
 const STRATEGIES: Readonly<Record<string, (option: { id: string; text: string; index: number }) => number>> = {
@@ -41,9 +38,8 @@ const STRATEGIES: Readonly<Record<string, (option: { id: string; text: string; i
 
 function expectedScore(questions: readonly Question[], rate: (typeof STRATEGIES)[string]): number {
   const points = questions.map((question) => {
-    const ratings = question.options.map((option, index) =>
-      rate({ id: option.id, text: optionWords(question, option), index }),
-    );
+    const texts = textsOf(question);
+    const ratings = question.options.map(({ id }, index) => rate({ id, text: texts[index], index }));
     const picks = question.options.filter((_, index) => ratings[index] === Math.max(...ratings));
     return picks.some(({ id }) => id === question.key) ? 1 / picks.length : 0;
   });

@@ -4,7 +4,7 @@ import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
 import { idIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import { LessonIntake } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
-import { copyText, emptyText, nameOf } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
+import { nameOf, newText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
 import type { ScriptLesson } from '../../../../shared/compat/lessons/format.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
@@ -91,16 +91,16 @@ describe('new ones', () => {
     'a copy of %s is sound, and has an id of its own',
     (_, lesson) => {
       const own = shelf();
-      const text = copyText(lesson, own);
+      const text = newText(own, lesson);
       own.add(text);
       expect(idIn(text)).toBe(`${lesson.id}-2`);
-      expect(idIn(copyText(lesson, own))).toBe(`${lesson.id}-3`);
+      expect(idIn(newText(own, lesson))).toBe(`${lesson.id}-3`);
       expect(parseLesson(text)).toEqual({ ok: true, lesson: { ...lesson, id: `${lesson.id}-2` } });
     },
   );
 
   test('an empty one lacks its texts, and nothing else', () => {
-    const checked = parseLesson(emptyText(shelf()));
+    const checked = parseLesson(newText(shelf()));
     const faults = checked.ok ? [] : checked.faults;
     expect(new Set(faults.map(({ code }) => code))).toEqual(new Set(['no-language']));
     expect(faults.map(({ path }) => path)).toEqual(['title', 'idea', 'before.0', 'after.0', 'cards.0.text']);

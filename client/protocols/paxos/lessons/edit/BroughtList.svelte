@@ -1,31 +1,31 @@
 <script lang="ts">
   import { withBase } from '../../../../platform/browser/base.ts';
+  import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import { fileFaultWords } from '../../../../ui/words/files.ts';
   import FaultList from '../../../../learning/lessons/form/FaultList.svelte';
-  import type { Brought } from './lesson-intake.svelte.ts';
+  import type { Brought, LessonIntake } from './lesson-intake.svelte.ts';
 
   /** Lists the result for each file of the last import. */
-  interface Props {
-    brought: readonly Brought[];
-    onmend: (one: Brought) => void;
-    onreplace: (one: Brought) => void;
-    onboth: (one: Brought) => void;
-  }
-  let { brought, onmend, onreplace, onboth }: Props = $props();
+  let { intake }: { intake: LessonIntake } = $props();
 
   const about = (what: string, name: string): string => m.own_lesson_about({ what, name });
+
+  async function mend(one: Brought): Promise<void> {
+    const key = intake.mend(one);
+    if (key !== null) await goToOwnLesson(key);
+  }
 </script>
 
 <div role="status">
   <ul class="files stack-2" aria-label={m.own_lesson_brought()}>
-    {#each brought as one (one.number)}
+    {#each intake.brought as one (one.number)}
       {@const { name, fate } = one}
-      <li class={fate.state}>
+      <li class="stack-2 breaks {fate.state}">
         <b>{name}</b>
         {#if fate.state === 'kept'}
-          <span><Icon name="check" />{m.own_lesson_kept()}</span>
+          <span class="row-2"><Icon name="check" />{m.own_lesson_kept()}</span>
           <a
             class="tap-line bold"
             href={withBase(`/lessons/edit/${fate.key}`)}
@@ -34,23 +34,23 @@
             {m.own_lesson_open()}
           </a>
         {:else if fate.state === 'faulty'}
-          <span><Icon name="warn" />{m.own_lesson_not_brought({ count: fate.faults.length })}</span>
+          <span class="row-2"><Icon name="warn" />{m.own_lesson_not_brought({ count: fate.faults.length })}</span>
           <FaultList faults={fate.faults} label={about(m.own_lesson_faults_heading(), name)} />
-          <button class="button" aria-label={about(m.own_lesson_mend(), name)} onclick={() => onmend(one)}>
+          <button class="button" aria-label={about(m.own_lesson_mend(), name)} onclick={() => void mend(one)}>
             {m.own_lesson_mend()}
           </button>
         {:else if fate.state === 'known'}
-          <span><Icon name="warn" />{m.own_lesson_known({ id: fate.id })}</span>
-          <span class="acts">
-            <button class="button" aria-label={about(m.own_lesson_replace(), name)} onclick={() => onreplace(one)}>
+          <span class="row-2"><Icon name="warn" />{m.own_lesson_known({ id: fate.id })}</span>
+          <span class="wrap-2">
+            <button class="button" aria-label={about(m.own_lesson_replace(), name)} onclick={() => intake.replace(one)}>
               {m.own_lesson_replace()}
             </button>
-            <button class="button" aria-label={about(m.own_lesson_both(), name)} onclick={() => onboth(one)}>
+            <button class="button" aria-label={about(m.own_lesson_both(), name)} onclick={() => intake.keepBoth(one)}>
               {m.own_lesson_both()}
             </button>
           </span>
         {:else}
-          <span><Icon name="warn" />{fileFaultWords(fate.fault)}</span>
+          <span class="row-2"><Icon name="warn" />{fileFaultWords(fate.fault)}</span>
         {/if}
       </li>
     {/each}
@@ -59,14 +59,10 @@
 
 <style>
   .files > li {
-    display: grid;
     justify-items: start;
-    gap: var(--s-2);
-    min-width: 0;
     padding: var(--s-2) var(--s-3);
     border-left: 4px solid var(--line);
     background: var(--sunk);
-    overflow-wrap: anywhere;
   }
   .files > .kept {
     border-left-color: var(--army-3);
@@ -74,13 +70,5 @@
   .files > .faulty,
   .files > .failed {
     border-left-color: var(--violation);
-  }
-  span {
-    display: inline-flex;
-    align-items: center;
-    gap: var(--s-2);
-  }
-  .acts {
-    flex-wrap: wrap;
   }
 </style>

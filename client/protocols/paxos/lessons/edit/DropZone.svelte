@@ -1,20 +1,19 @@
 <script lang="ts">
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
-  import type { LessonFile } from './lesson-intake.svelte.ts';
+  import type { LessonIntake } from './lesson-intake.svelte.ts';
 
-  let { onfiles }: { onfiles: (files: readonly LessonFile[]) => void } = $props();
+  let { intake }: { intake: LessonIntake } = $props();
 
   let over = $state(false);
   let text = $state('');
   let empty = $state(false);
 
-  const asSubmissions = (files: Iterable<File>): LessonFile[] =>
-    [...files].map((file) => ({ name: file.name, content: file }));
+  const take = (files: Iterable<File>): void =>
+    void intake.take([...files].map((file) => ({ name: file.name, content: file })));
 
-  function choose(event: Event & { currentTarget: HTMLInputElement }): void {
-    const input = event.currentTarget;
-    onfiles(asSubmissions(input.files ?? []));
+  function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+    take(input.files ?? []);
     // The same file may be chosen again after it was changed.
     input.value = '';
   }
@@ -23,14 +22,14 @@
   function drop(event: DragEvent): void {
     event.preventDefault();
     over = false;
-    onfiles(asSubmissions(event.dataTransfer?.files ?? []));
+    take(event.dataTransfer?.files ?? []);
   }
 
   function takeText(event: SubmitEvent): void {
     event.preventDefault();
     empty = text.trim() === '';
     if (empty) return;
-    onfiles([{ name: m.pasted_name(), content: text }]);
+    void intake.take([{ name: m.pasted_name(), content: text }]);
     text = '';
   }
 </script>
@@ -46,15 +45,15 @@
   ondrop={drop}
 />
 
-<div class="card pad-4 stack-2">
-  <label class="zone" class:over>
+<section class="card pad-4 stack-2" aria-label={m.own_lesson_bring()}>
+  <label class="zone stack-1 pad-4" class:over>
     <input class="hidden" type="file" multiple aria-label={m.own_lesson_bring()} onchange={choose} />
     <Icon name="slip" />
     <strong class="heading-4">{over ? m.library_drop_now() : m.own_lesson_drop()}</strong>
     <span class="muted">{m.own_lesson_drop_hint()}</span>
   </label>
   <details>
-    <summary class="tap-line">{m.own_lesson_paste()}</summary>
+    <summary class="unfolds bold">{m.own_lesson_paste()}</summary>
     <form class="stack-2" onsubmit={takeText}>
       <textarea
         class="code-text"
@@ -65,18 +64,15 @@
         aria-invalid={empty}
         aria-describedby={empty ? 'paste-empty' : null}></textarea>
       {#if empty}<p id="paste-empty" class="small fault-text" role="alert">{m.own_lesson_paste_empty()}</p>{/if}
-      <button class="button primary">{m.library_paste_keep()}</button>
+      <button class="button">{m.library_paste_keep()}</button>
     </form>
   </details>
   <p class="small quiet">{m.own_lesson_privacy()}</p>
-</div>
+</section>
 
 <style>
   .zone {
-    display: grid;
     justify-items: center;
-    gap: 0.15rem;
-    padding: 1.4rem 1rem 1.25rem;
     border: 2px dashed var(--line);
     border-radius: var(--r-control);
     text-align: center;
@@ -99,12 +95,5 @@
     width: 2.25rem;
     height: 2.25rem;
     color: var(--ink-2);
-  }
-  summary {
-    font-weight: 600;
-    text-decoration: underline;
-    text-decoration-thickness: 1px;
-    text-underline-offset: 4px;
-    cursor: pointer;
   }
 </style>

@@ -6,7 +6,6 @@
   import { route } from '../../../../platform/browser/navigation.ts';
   import LessonEditor from './LessonEditor.svelte';
   import { nameOf } from './new-lesson.ts';
-  import NotLasting from './NotLasting.svelte';
   import { ownLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
 
   const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
@@ -23,7 +22,7 @@
     </RoomNote>
   {:else}
     <article class="page-body stack-5">
-      <NotLasting own={ownLessons} />
+      {#if !ownLessons.lasting}<p class="callout" role="alert">{m.own_lesson_not_lasting()}</p>{/if}
       {#key kept.key}<LessonEditor own={ownLessons} {kept} />{/key}
     </article>
   {/if}

@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Goal } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
-  import { RULES, type RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
+  import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
   import { timeIn } from '../../words/typed-time.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { goalWords } from '../../../../ui/words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
+  import PickField from '../../../../learning/lessons/form/PickField.svelte';
   import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
 
@@ -54,13 +55,7 @@
     {#if kind === 'chosen'}
       <PlainField {editing} path="{path}.value" label={m.own_goal_time()} parse={timeIn} />
     {:else if kind === 'break'}
-      <SelectField
-        label={m.own_goal_rule()}
-        path="{path}.rule"
-        value={editing.textAt(`${path}.rule`)}
-        options={RULE_OPTIONS}
-        onchoose={(rule: RuleId) => editing.set(`${path}.rule`, rule)}
-      />
+      <PickField {editing} path="{path}.rule" label={m.own_goal_rule()} options={RULE_OPTIONS} />
     {:else if kind === 'delay'}
       <PlainField {editing} path="{path}.for" label={m.own_goal_seconds()} unit={1000} />
       <PlainField {editing} path="{path}.budget" label={m.own_goal_budget()} unit={1} />

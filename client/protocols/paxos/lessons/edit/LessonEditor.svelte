@@ -63,14 +63,10 @@
     </button>
   </div>
 </header>
-<div class="desk">
-  <section class="faults no-gap" aria-label={m.own_lesson_faults_heading()}>
+<div class="desk stack-4 one-column">
+  <section class="no-gap" aria-label={m.own_lesson_faults_heading()}>
     {#if editing.faults.length > 0}
-      <FaultList
-        faults={editing.faults}
-        label={m.own_lesson_faults_heading()}
-        onshow={(fault: LessonFault) => void show(fault)}
-      />
+      <FaultList faults={editing.faults} label={m.own_lesson_faults_heading()} onshow={show} />
     {/if}
   </section>
   <div class="form stack-3">
@@ -85,43 +81,27 @@
       <p>{m.own_lesson_no_form()}</p>
     {/if}
   </div>
-  <div class="text"><JsonField {editing} bind:this={json} /></div>
+  <div class="text sticky-top"><JsonField {editing} bind:this={json} /></div>
 </div>
 
 <style>
+  .desk {
+    align-items: start;
+    gap: var(--s-4) var(--s-6);
+  }
   .form {
     gap: var(--s-6);
-    align-content: start;
   }
-  .desk {
-    display: grid;
-    grid-template: 'form faults' auto 'form text' 1fr / minmax(0, 1fr) minmax(0, 1fr);
-    gap: var(--s-4) var(--s-6);
-    align-items: start;
-  }
-  .faults {
-    grid-area: faults;
-  }
-  .form {
-    grid-area: form;
-  }
-  .text {
-    grid-area: text;
-    position: sticky;
-    top: var(--s-4);
-    min-width: 0;
-  }
-  @media not all and (min-width: 62rem) {
+  @media (min-width: 62rem) {
     .desk {
-      grid-template: 'faults' auto 'form' auto 'text' auto / minmax(0, 1fr);
+      grid-template: auto 1fr / minmax(0, 1fr) minmax(0, 1fr);
+    }
+    .form {
+      grid-area: 1 / 1 / 3;
     }
     .text {
-      position: static;
-    }
-  }
-  @media (max-height: 500px) {
-    .text {
-      position: static;
+      --pinned: var(--s-4);
+      grid-area: 2 / 2;
     }
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
+  import type { Lesson } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
   import { PAXOS_LESSONS } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
   import { withBase } from '../../../../platform/browser/base.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -11,9 +12,8 @@
   import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { localized } from '../../../../ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
-  import { LessonIntake, type Brought, type LessonFile, parseLesson } from './lesson-intake.svelte.ts';
-  import { copyText, emptyText, nameOf } from './new-lesson.ts';
-  import NotLasting from './NotLasting.svelte';
+  import { LessonIntake, parseLesson } from './lesson-intake.svelte.ts';
+  import { nameOf, newText } from './new-lesson.ts';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
 
@@ -33,23 +33,8 @@
     return checked.ok ? m.own_lesson_sound() : m.own_lesson_faults({ count: checked.faults.length });
   }
 
-  function changed({ at }: OwnLesson): string {
-    const when = dateWords(at);
-    return m.own_lesson_changed({ when });
-  }
-
-  async function write(text: string): Promise<void> {
-    await goToOwnLesson(own.add(text));
-  }
-
-  function copy(): void {
-    const lesson = PAXOS_LESSONS.find(({ id }) => id === model) ?? null;
-    if (lesson !== null) void write(copyText(lesson, own));
-  }
-
-  async function mend(one: Brought): Promise<void> {
-    const key = intake.mend(one);
-    if (key !== null) await goToOwnLesson(key);
+  async function write(lesson?: Lesson): Promise<void> {
+    await goToOwnLesson(own.add(newText(own, lesson)));
   }
 
   async function remove(lesson: OwnLesson): Promise<void> {
@@ -72,8 +57,8 @@
       <h1 class="heading-6">{m.own_lessons_title()}</h1>
       <p class="readable muted large">{m.own_lessons_words()}</p>
     </header>
-    <NotLasting {own} />
-    <div class="ways stack-4">
+    {#if !own.lasting}<p class="callout" role="alert">{m.own_lesson_not_lasting()}</p>{/if}
+    <div class="ways side-by-side">
       <section class="card stack-4 pad-4" aria-labelledby="new-heading">
         <h2 class="heading-5" id="new-heading">{m.own_lesson_new()}</h2>
         <SelectField
@@ -83,30 +68,23 @@
           onchoose={(id: string) => (model = id)}
         />
         <p class="wrap-2">
-          <button class="button primary" onclick={copy}><Icon name="copy" />{m.own_lesson_copy()}</button>
-          <button class="button" onclick={() => void write(emptyText(own))}>{m.own_lesson_empty()}</button>
+          <button class="button primary" onclick={() => void write(PAXOS_LESSONS.find(({ id }) => id === model))}>
+            <Icon name="copy" />{m.own_lesson_copy()}
+          </button>
+          <button class="button" onclick={() => void write()}>{m.own_lesson_empty()}</button>
         </p>
       </section>
-      <section class="stack-4" aria-label={m.own_lesson_bring()}>
-        <DropZone onfiles={(files: readonly LessonFile[]) => void intake.take(files)} />
-      </section>
+      <DropZone {intake} />
     </div>
-    {#if intake.brought.length > 0}
-      <BroughtList
-        brought={intake.brought}
-        onmend={(one: Brought) => void mend(one)}
-        onreplace={(one: Brought) => intake.replace(one)}
-        onboth={(one: Brought) => intake.keepBoth(one)}
-      />
-    {/if}
+    {#if intake.brought.length > 0}<BroughtList {intake} />{/if}
     <section class="stack-4" aria-labelledby="own-heading">
       <h2 class="heading-5" id="own-heading" tabindex="-1" bind:this={heading}>{m.library_kept_heading()}</h2>
       {#if own.all.length === 0}<p class="quiet">{m.own_lessons_none()}</p>{/if}
-      <ul class="stack-4">
+      <ul class="tiles">
         {#each own.all as lesson (lesson.key)}
-          <li class="card stack-2">
+          <li class="card pad-4 stack-2">
             <h3 class="heading-4 breaks"><a href={withBase(`/lessons/edit/${lesson.key}`)}>{nameOf(lesson)}</a></h3>
-            <p class="small quiet">{standing(lesson)}&ensp;{changed(lesson)}</p>
+            <p class="small quiet">{standing(lesson)}&ensp;{m.own_lesson_changed({ when: dateWords(lesson.at) })}</p>
             <p class="wrap-2">
               <button
                 class="button"
@@ -134,15 +112,13 @@
 
 <style>
   .ways {
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
-    align-items: start;
+    --side: 22rem;
   }
   ul {
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr));
+    --tile: 20rem;
   }
   li {
     align-content: start;
-    padding: var(--s-3) var(--s-4) var(--s-4);
   }
   h3 a {
     color: inherit;

@@ -46,7 +46,7 @@
 </script>
 
 <div class="stack-2" role="group" aria-label={name}>
-  <div class="fields stack-2">
+  <div class="fields side-by-side">
     <PickField {editing} path="{path}.do" label={name} options={stepOptions()} onchoose={chooseKind} />
     {#if isTurn}
       <PickField
@@ -89,7 +89,7 @@
     </div>
   {/each}
   <details open={unfolded || hasOptions} ontoggle={(event) => (unfolded = event.currentTarget.open)}>
-    <summary class="small">{m.own_step_more()}</summary>
+    <summary class="unfolds small">{m.own_step_more()}</summary>
     <div class="stack-2">
       {#key narrated.length}
         <SelectField
@@ -112,7 +112,7 @@
         fresh={{ match: { kind: editing.hasPaxos ? 'promise' : 'announce' }, do: 'capture' }}
       >
         {#snippet children(rule: string, i: number)}
-          <div class="fields stack-2">
+          <div class="fields side-by-side">
             <PickField
               {editing}
               path="{rule}.match.kind"
@@ -143,16 +143,11 @@
 
 <style>
   .fields {
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr));
-    align-items: start;
+    --side: 13rem;
+    gap: var(--s-2);
   }
   .narration {
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: start;
-  }
-  summary {
-    min-height: var(--touch);
-    align-content: center;
-    cursor: pointer;
   }
 </style>

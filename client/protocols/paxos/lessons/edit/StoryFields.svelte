@@ -8,7 +8,7 @@
   import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
   import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
-  import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
+  import PickField from '../../../../learning/lessons/form/PickField.svelte';
   import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
 
   /** Edits a lesson's texts. */
@@ -32,11 +32,9 @@
   <TextPair {editing} path="idea" label={m.own_lesson_idea()} />
   {#each [['before', m.own_lesson_before()], ['after', m.own_lesson_after()]] as const as [path, heading] (path)}
     <ListOf {editing} {path} {heading} entry={paragraph} fresh={{}}>
-      {#snippet children(place: string, i: number)}<TextPair
-          {editing}
-          path={place}
-          label={paragraph(i + 1)}
-        />{/snippet}
+      {#snippet children(place: string, i: number)}
+        <TextPair {editing} path={place} label={paragraph(i + 1)} />
+      {/snippet}
     </ListOf>
   {/each}
   <TextPair {editing} path="headline" label={m.own_lesson_headline()} rows={1} optional />
@@ -48,13 +46,7 @@
     fresh={{ cites: 'quorum', text: {} }}
   >
     {#snippet children(path: string, i: number)}
-      <SelectField
-        label={m.own_lesson_cites()}
-        path="{path}.cites"
-        value={editing.textAt(`${path}.cites`)}
-        options={CITATIONS}
-        onchoose={(cites: Citation) => editing.set(`${path}.cites`, cites)}
-      />
+      <PickField {editing} path="{path}.cites" label={m.own_lesson_cites()} options={CITATIONS} />
       <TextPair {editing} path="{path}.text" label={m.own_lesson_card({ number: i + 1 })} rows={2} />
     {/snippet}
   </ListOf>

@@ -43,11 +43,7 @@ const FRAME: Lesson = {
   expect: { outcome: ['consensus'] },
 };
 
-export function emptyText(own: OwnLessons): string {
-  return withFreeId(writeJson(FRAME), own);
-}
-
-export function copyText(lesson: Lesson, own: OwnLessons): string {
+export function newText(own: OwnLessons, lesson = FRAME): string {
   return withFreeId(writeJson(lesson), own);
 }
 
