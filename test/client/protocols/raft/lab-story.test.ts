@@ -38,7 +38,7 @@ test('a move shows what the program read, answered and had stored at that point'
   const played = await raft.play(setup, variant('textbook'), steps);
   render(LabStory, { trial: await recordedGame(raft.save(played)) });
   await fireEvent.keyDown(window, { key: 'ArrowRight' });
-  expect([...document.querySelectorAll('.side dd')].map((line) => JSON.parse(line.textContent))).toMatchObject([
+  expect([...document.querySelectorAll('dd[translate=no]')].map((line) => JSON.parse(line.textContent))).toMatchObject([
     { type: 'requestVote', from: 'A' },
     { send: [{ to: 'A', voteGranted: true }] },
     // The program's store begins with its term, vote and log.
