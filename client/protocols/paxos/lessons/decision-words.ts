@@ -7,12 +7,12 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { messageFor } from '../../../ui/words/by-id.ts';
 
 export function decisionWords({ act, n }: { readonly act: DecisionAct; readonly n: number }): string {
-  return messageFor(`decide_${act}`, { n }) ?? '';
+  return messageFor(`decide_${act}`, { n });
 }
 
 /** Where to look, then the rule. */
 export function helpWords(act: DecisionAct): readonly string[] {
-  return [messageFor(`help_${act}_look`) ?? '', messageFor(`help_${act}_rule`) ?? ''];
+  return [messageFor(`help_${act}_look`), messageFor(`help_${act}_rule`)];
 }
 
 /** Explains from the player's letters why a decision was right. Empty for an action that is not a decision. */

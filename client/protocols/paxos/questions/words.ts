@@ -12,7 +12,7 @@ const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
 /** The question itself, for a heading. */
 export function questionWords({ prompt }: Pick<PosedQuestion, 'prompt'>): string {
   const facts = { ...prompt, who: 'army' in prompt ? generalLabel(prompt.army) : '' };
-  return messageFor(`question_ask_${prompt.form}`, facts) ?? '';
+  return messageFor(`question_ask_${prompt.form}`, facts);
 }
 
 export function explanationWords({ position, explanation }: Question): string {
@@ -51,5 +51,5 @@ export function reasonWords(reason: Reason, armies: number): string {
 
 /** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
 export function misconceptionWords(misconception: Misconception): string {
-  return messageFor(`belief_${misconception}`) ?? '';
+  return messageFor(`belief_${misconception}`);
 }

@@ -42,7 +42,7 @@ function explanationWords({ position, explanation: { reason } }: Question): stri
   // In Figure 8, the one general who lacks the leader's first entry. Stored questions name only the leader.
   const firsts = positionAfter(position.moves).generals.map(({ log }) => termAt(log, 1));
   const rival = NAMES[firsts.findIndex((term) => term !== firsts[reason.who])] ?? '';
-  return messageFor(`raft_because_${reason.code}`, { who: NAMES[reason.who], rival }) ?? '';
+  return messageFor(`raft_because_${reason.code}`, { who: NAMES[reason.who], rival });
 }
 
 const presenter: Presenter<PosedQuestion, Question, Misconception> = {
@@ -51,7 +51,7 @@ const presenter: Presenter<PosedQuestion, Question, Misconception> = {
   questionWords,
   optionFace: (_question, option) => faceOf(option),
   explanationWords,
-  misconceptionWords: (misconception) => messageFor(`raft_belief_${misconception}`) ?? '',
+  misconceptionWords: (misconception) => messageFor(`raft_belief_${misconception}`),
 };
 
 export default presenter;
