@@ -13,7 +13,7 @@ test('lessons look right @picture', async ({ page }) => {
   await lookAround(page, 'lessons');
   await page
     .getByRole('group')
-    .getByText(/Failures and real systems|故障与真实系统/)
+    .getByText(/Failures and delays|故障与拖延/)
     .click();
   await page.getByRole('link', { name: /The lost notebook|丢失的记录本/ }).click();
   await expect(page.getByRole('button', { name: /^(Start|开始)$/ })).toBeVisible();

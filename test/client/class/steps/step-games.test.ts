@@ -61,7 +61,7 @@ describe('the dashboard', () => {
 test.each([PLAY, MISSIONS])('leaving $kind warns only while its games are under way', async (step) => {
   const { nextWarning, backWarning } = viewsOf(step);
   const running = { ...(await classWith('on', 'playing')).at, step };
-  expect(nextWarning(running)).toContain('can’t be resumed');
+  expect(nextWarning(running)).toContain('for good');
   expect(backWarning(running)).toContain('pauses the games');
   const over = { ...(await classWith('on', 'over')).at, step };
   expect([nextWarning(over), backWarning(over)]).toEqual(['', '']);
