@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { lookAround } from './table/look.ts';
 
 test.use({ locale: 'en-US' });
@@ -29,10 +29,15 @@ async function withReplay(page, [role, file, ...traits], look) {
   expect(printed).toContain('Stopped serving the replay on Ctrl+C.');
 }
 
-test('a failed game opens straight in the replay, with no game server, until Ctrl+C @ci', async ({ page }) => {
+test('a failed game opens straight in the replay, with no game server, until Ctrl+C @ci', async ({
+  page,
+  tolerate,
+}) => {
   await withReplay(page, ['proposer', 'paxos.mjs', 'votes-one'], async () => {
     await expect(page.getByRole('heading', { name: 'Your program’s game' })).toBeVisible();
     await expect(page.locator('.desk .rounds')).toBeVisible();
+    // The code for “What if?” may still be loading when the server stops.
+    tolerate(NO_NETWORK);
   });
 });
 

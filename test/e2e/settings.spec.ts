@@ -36,8 +36,8 @@ test.describe('theme', () => {
     await page.goto('/judge');
     const dark = await paper();
     await page.emulateMedia({ colorScheme: 'light' });
+    await expect.poll(paper).not.toBe(dark);
     const light = await paper();
-    expect(light).not.toBe(dark);
     await page.getByRole('button', { name: 'Dark theme' }).click();
     expect(await paper()).toBe(dark);
     await page.reload();

@@ -198,7 +198,7 @@ test.each([true, false])('closing homework asks first, and says whether it shows
   const assignment = { ...ASSIGNMENT, task: { kind: 'own', count: 2, sealed } };
   render(AssignmentDialog, { model, view, assignment, onresults: vi.fn(), onclose: vi.fn() });
   await press('Close now');
-  screen.getByText(/or get 0/);
+  screen.getByText(/counts as 0/);
   expect(screen.queryByText(/^Students see the answers/) !== null).toBe(sealed);
   await press('Keep it open');
   expect(taught).toEqual([]);

@@ -86,7 +86,7 @@ describe('why the highest report', () => {
     await ask(2);
     expect(status()).toContain('General 5 still reports 06:00');
     await press('Continue', /^No/, 'Continue', '#2, 08:00');
-    expect([status(), canContinue()]).toEqual([expect.stringContaining('both 06:00 and 08:00 are chosen'), false]);
+    expect([status(), canContinue()]).toEqual([expect.stringContaining('06:00 and 08:00 are both chosen'), false]);
     await press('#3, 06:00', 'Continue');
     await ask(3, 4, 5);
     await press('#3, 06:00');

@@ -1,5 +1,5 @@
 import { cleanup, render, screen } from '../../support/render.ts';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf, type PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
@@ -39,10 +39,15 @@ const GENERAL: PlayerLog = {
   ],
 };
 
+// The page retries every stored game, and an earlier file may have left some.
+async function forgetGames(): Promise<void> {
+  for (const { id } of await library.list()) await library.remove(id);
+}
+beforeAll(forgetGames);
 afterEach(async () => {
   cleanup();
   localStorage.clear();
-  for (const { id } of await library.list()) await library.remove(id);
+  await forgetGames();
 });
 
 /** Opens the page in a browser that has only this player's own log. */
@@ -53,7 +58,7 @@ async function retry(log: PlayerLog): Promise<void> {
   vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({});
   vi.spyOn(navigation, 'searchOf').mockReturnValue(null);
   render(RetryPage);
-  await vi.waitFor(() => expect(document.querySelector('.seat, .page .primary')).not.toBeNull(), 10_000);
+  await vi.waitFor(() => expect(document.querySelector('.seat, main a.primary')).not.toBeNull(), 10_000);
 }
 
 const line = () => document.querySelector('.desk h2')?.textContent.trim();
