@@ -74,7 +74,7 @@ test('a class sees each room’s road and rank, and a latecomer joins people', a
   await expect(late.page.getByRole('toolbar', { name: /^The road/ })).toBeVisible();
 
   await openInstructorLink(page, `/desk/${code}#${instructor.token}`);
-  await expect(page.getByText('Let them play.')).toBeVisible();
+  await expect(page.getByText('Let them play two nights')).toBeVisible();
   const card = page.getByRole('listitem', { name: 'Room 1' });
   await expect(card).toContainText('Night 2: The long road');
   await expect(card.getByRole('img', { name: '0 of 3 stars so far' })).toBeVisible();

@@ -232,7 +232,7 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
   const students = await enterByName(origin, code);
 
   await press(page, /Start briefing|开始讲解/);
-  for (const [i, title] of ['The problem', 'The roles', 'Phase 1', 'Phase 2', 'A second', 'What this'].entries()) {
+  for (const [i, title] of ['The problem', 'Roles', 'Phase 1', 'Phase 2', 'A second', 'What this'].entries()) {
     await expect(wall.getByRole('heading', { name: title })).toBeVisible();
     for (let move = 1; move <= ([0, 0, 3, 2, 3][i] ?? 0); move += 1) {
       await useClicker(wall);

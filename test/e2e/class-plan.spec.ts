@@ -27,6 +27,8 @@ const next = (page: Page) => page.locator('.pace').getByRole('button').last();
 async function lookAtWall(wall: Page, scene: string): Promise<void> {
   for (const size of WALLS) {
     await wall.setViewportSize(size);
+    // The tiles measure their room in one frame, and take their size in the next.
+    await wall.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
     await look(wall, `wall-${scene}`, `${size.width}`);
   }
 }

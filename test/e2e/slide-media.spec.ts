@@ -59,7 +59,7 @@ test('a slide takes formulas, cells and a pasted photo, refuses bad files, and i
   for (const [buffer, words] of [
     [SCRIPTED_SVG, 'SVG isn’t accepted'],
     [Buffer.from('\0\0\0\x18ftypheic'), 'can’t read HEIC'],
-    [png(1).subarray(0, 50), 'incomplete'],
+    [png(1).subarray(0, 50), 'is damaged'],
     [EXECUTABLE, 'isn’t a usable picture'],
     [png(1, 50_000), 'too large'],
   ]) {

@@ -21,7 +21,7 @@
     writing-mode: vertical-rl;
     background: var(--ink);
     color: var(--raised);
-    font: 700 var(--text-1) / 1.25 var(--font-body);
+    font: 700 var(--text-1) / 1.35 var(--font-body);
     white-space: nowrap;
     pointer-events: none;
   }
