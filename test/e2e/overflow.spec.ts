@@ -98,7 +98,7 @@ test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, 
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\/[A-Z0-9]+$/);
   await page.getByRole('button', { name: /^(Start briefing|开始讲解)$/ }).click();
-  await page.getByRole('button', { name: /(Agenda|教案)$/ }).click();
+  await page.getByRole('button', { name: /(Agenda|(?<!查看|修改)教案)$/ }).click();
   await fits(page, 'the plan of a class');
   const tabs = page.getByRole('tab');
   await expect(tabs).toHaveCount(5);

@@ -50,7 +50,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
 
     test('words, definitions and all rules fit one sheet', async ({ page }) => {
       await page.goto('/glossary');
-      const why = page.locator('#G1 .why');
+      const why = page.locator('#G1 p.screen-only');
       await expect(page.getByRole('button', { name: /^(Print|打印)$/ })).toBeVisible();
       await expect(why).toBeVisible();
       await onPaper(page);
