@@ -14,7 +14,7 @@ const QUICK = [
   'shared/protocols/paxos/{general-rules,officer-rules,march/rules,play/bots,play/help-fog,replay/why,table/table}',
   'shared/protocols/{raft/puzzles,two-phase-commit/{referee,scenes}}',
   'shared/learning/{course/course,lessons/{check,goals,ladder,score}}',
-  'shared/class/{decide,marks,seating,steps,struggle}',
+  'shared/class/{decide,marks,scope-marks,seating,steps,struggle}',
   'shared/host/{battle,idempotent-requests,registry,retention,snapshots,stream-writer,viewer-stream}',
   'server/{store/store-sqlite,http/app,socket/{door,fog,game,mistakes,class/class}}',
   'client/protocols/paxos/desk/desk-battle',

@@ -12,7 +12,7 @@ import {
 } from '../../shared/compat/class/commands.ts';
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
-import { unpacked } from '../../shared/compat/wire/steps.ts';
+import { unpacked } from '../../shared/compat/wire/step-ids.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import { BONUS_SINCE } from '../../shared/wire/wire.ts';

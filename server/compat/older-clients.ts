@@ -25,7 +25,8 @@ import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
-import { fitted, packed, stepsForVersion } from '../../shared/compat/wire/steps.ts';
+import { packed } from '../../shared/compat/wire/step-ids.ts';
+import { fitted, stepsForVersion } from '../../shared/compat/wire/steps.ts';
 
 export const OLDER_CLIENTS = {
   ...OLDER_PROGRAMS,

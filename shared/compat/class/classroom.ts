@@ -23,7 +23,7 @@ import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from '
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
 import { anyInstruction } from './instructions.ts';
 import { forHost, forLog } from './log.ts';
-import { withoutBattles } from '../wire/steps.ts';
+import { withKnownSteps } from '../wire/steps.ts';
 
 export class MixedClassroom extends Classroom {
   readonly older: OlderStudents;
@@ -54,7 +54,7 @@ export class MixedClassroom extends Classroom {
 
   override viewFor(viewer: ClassViewer): ClassView | null {
     const [view, { version }] = [super.viewFor(viewer), viewer];
-    const known = view && this.older.withoutMarch(withoutAbsence(withoutBattles(view, version), version), version);
+    const known = view && this.older.withoutMarch(withoutAbsence(withKnownSteps(view, version), version), version);
     return known && viewForVersion(withOldFields(withoutDays(known, version), this.state), version);
   }
 

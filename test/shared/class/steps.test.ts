@@ -10,6 +10,7 @@ import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { planSteps, STEP_KINDS } from '../../../shared/class/steps/table.ts';
 import { upgrade } from '../../../shared/compat/rounds/stored-plans.ts';
+import { packed, unpacked } from '../../../shared/compat/wire/step-ids.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
@@ -198,6 +199,15 @@ describe('editing the plan', () => {
     const oldKind = (kind) => (kind === 'battles' ? 'play' : known.includes(kind) ? kind : 'arrive');
     expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map(oldKind));
     expect(JSON.stringify(shown)).not.toContain('Because');
+  });
+
+  test("a copied step's id keeps its meaning, because users' files hold it", () => {
+    const concepts = `majorities promising accepting reporting choosing chosen knowing unreliable progress
+      unanimity doubt asking recovery blocking`.split(/\s+/);
+    const steps = [step('battles', { story: true, optional: true, sets: true }), step('ticket', { concepts })];
+    const plan = packed(PROTOCOLS, steps, 8);
+    expect(plan.map(({ id }) => id)).toEqual(['v9-0-0124', 'v9-1-356789abcdefghi']);
+    expect(unpacked(PROTOCOLS, { plan })).toEqual({ plan: steps });
   });
 
   test('a new kind of step comes with a new WIRE_VERSION, because an older server refuses it', () => {

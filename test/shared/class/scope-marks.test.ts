@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { blueprint, coveringBlueprint } from '../../../shared/class/questions/blueprint.ts';
 import type { ClassEvent } from '../../../shared/class/model/class.ts';
+import { SCHEME } from '../../../shared/class/model/marks.ts';
 import { meetingsOf, marksFor } from '../../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
 import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../support/class-decisions.ts';
@@ -144,6 +145,34 @@ describe('a meeting', () => {
     expect(decideAnyStudent(PROTOCOLS, course.state, { type: 'pose' }, 's1', 0)).toEqual({ ok: true, events: [] });
     expect(quizAtStep(paxos.outline, course.state, 's2', 0)?.size).toBe(8);
     expect(course.meeting?.marks['s1']?.understanding).toBe(67);
+  });
+});
+
+describe('homework', () => {
+  const marksOf = ({ state }) => marksFor(PROTOCOLS, state, { assignment: 1 }, 'p1');
+  function courseWith(task) {
+    const course = new Course();
+    course.teach({ type: 'assign', task, title: null, until: null, scheme: SCHEME });
+    return course;
+  }
+
+  test.each([
+    ['rrrrrrww', 67, 100],
+    ['rrr', 38, 50],
+    ['rwwwwwww', 0, 100],
+  ])('of eight questions, answered %s, gives understanding %i and participation %i', (results, ...marks) => {
+    const course = courseWith({ kind: 'questions', concepts: PAXOS, count: 8 });
+    course.answer('p1', results);
+    expect([marksOf(course).understanding, marksOf(course).participation]).toEqual(marks);
+  });
+
+  test('from the course weighs the whole exam as one item', () => {
+    const items = ['no-report', 'one-reply', 'no-promise'];
+    const course = courseWith({ kind: 'course', items, concepts: PAXOS.slice(0, 4) });
+    course.answer('p1', 'rr');
+    expect(marksOf(course).understanding).toBe(13);
+    course.log({ type: 'solved', assignment: 1, person: 'p1', puzzle: 'no-report' });
+    expect(marksOf(course).understanding).toBe(38);
   });
 });
 
