@@ -4,10 +4,10 @@ import { InProcessServer } from '../../../bench/support/in-process-server.ts';
 import { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
-import { newToken } from '../../../client/platform/net/new-token.ts';
 import { withPatches } from '../../../client/platform/net/patched-socket.ts';
 import { playedIn } from '../../../shared/class/protocol.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
+import { ClassPresence } from '../../../shared/host/class/class-presence.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { PoorLine } from './poor-line.ts';
 import { OFFERED } from './render.ts';
@@ -55,10 +55,10 @@ export class LectureHall {
 
   /** A dashboard, a projector and the students' phones. */
   async class(plan, students) {
-    const place = await this.#ask('openClass', { token: newToken(), plan });
+    const place = await this.#ask('openClass', { token: this.#token(), plan });
     const pages = [this.open('desk', place), this.open('desk', place)];
     for (let i = 0; i < students; i += 1) {
-      const request = { code: place.code, name: `Student ${i}`, token: newToken() };
+      const request = { code: place.code, name: `Student ${i}`, token: this.#token() };
       pages.push(this.open('student', await this.#ask('attend', request)));
     }
     await this.pass(1000);
@@ -79,6 +79,17 @@ export class LectureHall {
     await this.server.settle();
   }
 
+  /** A class sends its views a moment after a change. A game may end in that moment, which is another change. */
+  async flush() {
+    const changed = vi.spyOn(ClassPresence.prototype, 'changed');
+    do {
+      changed.mockClear();
+      this.server.clock.advance(100);
+      for (let packets = 0; packets < 4; packets += 1) await this.carry();
+    } while (changed.mock.calls.length > 0);
+    changed.mockRestore();
+  }
+
   async until(holds) {
     for (let passed = 0; !holds(); passed += TICK_MS) {
       if (passed > 600_000) throw new Error(`After ten minutes, this still isn't so: ${holds}`);
@@ -96,6 +107,11 @@ export class LectureHall {
   async close() {
     for (const { model } of this.pages) model.close();
     await this.server.host.stop();
+  }
+
+  /** A class's link decides its road, so a seed's run repeats only if its tokens do. */
+  #token() {
+    return Array.from({ length: 32 }, () => this.dice.below(36).toString(36)).join('');
   }
 
   async #ask(name, request) {

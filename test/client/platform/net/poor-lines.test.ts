@@ -68,9 +68,7 @@ async function expectCaughtUp() {
   const pages = [...hall.pages];
   for (const { line } of pages) line.mend();
   await hall.pass(3000 - TICK_MS);
-  // The class sends its views a moment after a change.
-  hall.server.clock.advance(100);
-  for (let packets = 0; packets < 4; packets += 1) await hall.carry();
+  await hall.flush();
   for (const model of pages.flatMap((page) => [page.model, ...roomsOf(page)])) expect(model.pending).toEqual([]);
   // Read them first, because the arrival of a fresh page makes the server send every view again.
   const shown = pages.map(shownBy);
