@@ -302,3 +302,12 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await expect(button(page, 'Next question')).toBeVisible();
   await check(page, 'commit-question');
 });
+
+test('on a short phone, an answer’s explanation is scrolled clear of the pinned button', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 540 });
+  await page.goto('/practice?concept=reporting');
+  await page.locator('[data-option]').first().click();
+  const [result, next] = [page.locator('.question > .result'), button(page, 'Next question')];
+  const bottomOf = ({ y, height }) => y + height;
+  await expect.poll(async () => (await next.boundingBox()).y - bottomOf(await result.boundingBox())).toBeGreaterThan(0);
+});

@@ -66,7 +66,7 @@
   });
 </script>
 
-<div class="quiz stack-3 one-column breaks">
+<div class="stack-3 one-column breaks">
   {#if current !== null}
     {#key id}
       <p class="muted small">
@@ -102,9 +102,3 @@
     </button>
   {/if}
 </div>
-
-<style>
-  .quiz :global(.question > .result) {
-    scroll-margin-bottom: calc(var(--touch) + var(--s-4));
-  }
-</style>

@@ -13,7 +13,7 @@
 </script>
 
 <div class={step} role="group" aria-label={label}>
-  {#if !bare}<span class="eyebrow" aria-hidden="true">{label}</span>{/if}
+  {#if !bare}<span class="eyebrow row-label" aria-hidden="true">{label}</span>{/if}
   {@render children?.()}
 </div>
 

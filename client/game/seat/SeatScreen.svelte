@@ -260,7 +260,7 @@
     overflow-wrap: anywhere;
   }
   /* The two answers to a warning lie where the stamps were. */
-  .isWarning :global(:is(.stamp, ol)) {
+  .isWarning :global(:is(.stamp, .row-label, ol)) {
     visibility: hidden;
     pointer-events: none;
   }

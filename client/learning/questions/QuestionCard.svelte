@@ -102,7 +102,8 @@
   }
   .result {
     position: relative;
-    scroll-margin-bottom: var(--s-4);
+    /* Leaves room for the button that follows, which may be pinned. */
+    scroll-margin-bottom: calc(var(--touch) + var(--s-4));
     line-height: 1.4;
   }
   .right {

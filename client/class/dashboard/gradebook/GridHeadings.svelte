@@ -117,6 +117,7 @@
   }
   th .sorter:only-child {
     width: min-content;
+    word-break: keep-all;
   }
   u,
   th .sorter:only-child {

@@ -123,6 +123,9 @@
         <u class="bold">{m.notes_short()}</u><Icon name={showsNotes ? 'down' : 'up'} />
         <span class="one-line" id="{uid}-line" data-cuts>{showsNotes ? '' : line}</span>
       </button>
+      {#if model.may('co-instructor')}<button class="bare-button text-button bold" onclick={onedit}>
+          {m.plan_edit()}
+        </button>{/if}
       <div class="row-2" role="group" aria-labelledby="{uid}-wall">
         <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
         {#each [...HELD_SCENES, null] as scene (scene)}
@@ -137,9 +140,6 @@
           {/if}
         {/each}
       </div>
-      {#if model.may('co-instructor')}<button class="bare-button text-button bold" onclick={onedit}>
-          {m.plan_edit()}
-        </button>{/if}
     </div>
     <div class="steps folds"><PlanSteps {meeting} {pace} {since} {timer} /></div>
     <PaceButtons {pace} />
