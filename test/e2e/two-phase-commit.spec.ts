@@ -109,6 +109,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await expect(first.page.locator('.field').getByText('unsure, from Bo')).toBeAttached();
   await first.press(first.stamp('Write “aborted”'));
   await expect(first.warning).toContainText('You said yes and haven’t received an “abort” letter.');
+  await expect(first.page.locator('.row-label').first()).toHaveCSS('visibility', 'hidden');
   await inspect(first, 'general-warned');
   await inspectWritingFreely(first, 'general-freely');
 
