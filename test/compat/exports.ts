@@ -101,6 +101,7 @@ export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: A
     ...(await courseExports(code, await dashboardOf(code, steps, ask, 'dean'))),
     ...(await sectionExports(code, await dashboardOf(code, steps, ask, 'head'))),
     ...(await battleExports(code, await dashboardOf(code, steps, ask, 'captain'))),
+    ...(await setExports(await dashboardOf(code, steps, ask, 'marshal'))),
     commitActs: code.csvOf([[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
     worksheetGrades: await term.detailed('homework_1'),
     gradebook: code.gradeFile({ ...book, gradeBy: 'participation' }, sheet).text,
@@ -129,6 +130,12 @@ async function battleExports(code: ExportCode, course: Awaited<ReturnType<typeof
     battleActs: code.csvOf([[game, moves]], code.byAlias(gradebook.rows)),
     battleGrades: await detailed('meeting_1'),
   };
+}
+
+/** This class is marked under the second scheme, and has a latecomer and blank answers. */
+async function setExports(course: Awaited<ReturnType<typeof dashboardOf>>) {
+  if (course === null) return {};
+  return { setGrades: await course.detailed('meeting_1'), setHomeworkGrades: await course.detailed('homework_1') };
 }
 
 /** This class has sections, uploaded marks, work on Raft and a night of the march. */

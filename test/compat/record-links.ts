@@ -90,6 +90,6 @@ export function linksOf(code: ReleaseCode, returned: readonly Step[]): Links {
   const { label, proof } = answerIn(stepsOf('browser'), 'finishSignIn');
   const { classes } = answerIn(stepsOf('founder'), 'accountClasses');
   code.rememberAccount({ label, proof, classes, started: [] });
-  code.noteStarted({ code: '234567', token: 'a-class-that-was-started-here---' });
+  code.noteStarted({ code: '234567', token: 'a-class-that-was-started-here---', tied: true });
   return { games, storage: Object.fromEntries(['side-lines', 'account'].map((key) => [key, storage.get(key)])) };
 }

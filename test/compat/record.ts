@@ -18,6 +18,7 @@ import { linksOf } from './record-links.ts';
 import { OWN_STEPS } from './scenario-course.ts';
 import { PICTURE, RICH_STEPS } from './scenario-sections.ts';
 import { BATTLE_STEPS } from './scenario-series.ts';
+import { SET_STEP } from './scenario-sets.ts';
 import { SCENE_LESSON } from './scenario-term.ts';
 import { firstVisit, returnVisit } from './scenario.ts';
 import { parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
@@ -145,6 +146,13 @@ async function supplementOf(code: ReleaseCode, returned: readonly Step[]): Promi
   };
 }
 
+/** The material of the first class that gave it, with the later classes' meetings that have a calendar day. */
+function materialIn(returned: readonly Step[]): object {
+  const [first, ...later] = returned.flatMap((step) => (step.request === 'material' ? step.answer.material : []));
+  const dated = later.flatMap(({ meetings }) => meetings).filter(({ dates }) => dates?.some(({ day }) => day));
+  return { ...first, meetings: [...first.meetings, ...dated] };
+}
+
 async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   const storeIn = (folder: string) => code.sqliteStore(path.join(folder, 'three-armies.db'), () => Date.now());
   const [data, copy] = [path.join(output, 'sqlite'), path.join(scratch, 'copy')];
@@ -163,7 +171,9 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   const { result: files } = await record(code, exporting, ({ perform }) => exportsOf(code, steps, perform));
   fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
   fs.writeFileSync(path.join(output, 'progress-file.json'), code.progress.text());
-  const added = [...(code.WIRE_VERSION >= 7 ? RICH_STEPS : []), ...(code.WIRE_VERSION >= 9 ? BATTLE_STEPS : [])];
+  const added = Object.entries({ 7: RICH_STEPS, 9: BATTLE_STEPS, 10: [SET_STEP] }).flatMap(([since, more]) =>
+    code.WIRE_VERSION >= Number(since) ? more : [],
+  );
   const planned = OWN_STEPS.toSpliced(-1, 0, ...added);
   const plan = code.writePlan?.(
     { protocol: 'paxos', steps: planned, lessons: [SCENE_LESSON] },
@@ -171,7 +181,7 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   );
   if (plan !== undefined) fs.writeFileSync(path.join(output, 'plan-file.json'), plan);
   const classFile = code.writeClassFile?.({
-    material: code.inLocalTime(answerIn(steps, 'material').material),
+    material: code.inLocalTime(materialIn(steps)),
     pictures: { [PICTURE.id]: PICTURE.data },
   });
   if (classFile !== undefined) fs.writeFileSync(path.join(output, 'class-file.json'), classFile);

@@ -117,6 +117,45 @@ async function battlesMeeting(recording: Recording, code: string, meeting: numbe
   for (const student of [Zoe, Mia, Kim]) await student.send('hang up');
 }
 
+/**
+ * Under the second scheme, Kim comes after the vote, and Abe closes his page before the start. Of the ticket's questions, Zoe
+ * answers all, Mia two and Kim none.
+ */
+async function secondSchemeMeeting(recording: Recording, code: string, meeting: number): Promise<void> {
+  const { teacher, Zoe, Mia, Abe, Kim } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Kim');
+  const enter = async ({ send, token }: typeof Zoe) => (await send('enterClass', { code, token })).class;
+  const steps = [
+    ...[{ kind: 'arrive' }, { kind: 'battles', sets: true }, { kind: 'vote', question: RICH_QUESTION }],
+    ...[{ kind: 'ticket', concepts: ['promising'] }, { kind: 'end' }],
+  ].map((step) => ({ ...step, minutes: null }));
+  await teacher.teach('add-meeting', { id: 'sets', topic: 'Sets', protocol: 'paxos', steps });
+  await teacher.teach('next-meeting', { from: meeting - 1 });
+  for (const student of [Zoe, Mia, Abe]) await enter(student);
+  await Abe.send('hang up');
+  await teacher.wait(60_000);
+  await teacher.teach('go', { from: 0, to: 1, scheme: 2 });
+  const [room = ''] = (await enter(teacher)).rooms;
+  for (const student of [Zoe, Mia]) await student.enter(room);
+  await Zoe.act('prepare', { to: ['A1', 'A2', 'A3'], n: 1 });
+  await teacher.wait(60_000);
+  await teacher.teach('go', { from: 1, to: 2 });
+  await Zoe.study('vote', { discussion: (await enter(teacher)).discussion?.number, option: 'b' });
+  await teacher.wait(60_000);
+  await teacher.teach('go', { from: 2, to: 3 });
+  await enter(Kim);
+  await Kim.study('pose');
+  for (const [student, count] of [[Zoe, (await enter(Zoe)).quiz?.size ?? 0] as const, [Mia, 2] as const]) {
+    for (let left = count; left > 0; left -= 1) {
+      await student.study('pose');
+      const current = (await enter(student)).quiz?.current;
+      await student.study('pick', { question: current?.id, option: current?.question.options[left % 2]?.id });
+    }
+  }
+  await teacher.wait(60_000);
+  await teacher.teach('go', { from: 3, to: 4 });
+  for (const student of [Zoe, Mia, Kim]) await student.send('hang up');
+}
+
 /** A game, then a meeting whose only student is removed afterwards, and last one that stops during its exit ticket. */
 async function meetings(recording: Recording, code: string): Promise<void> {
   const { teacher, Zoe, Mia, Abe, Yan, Rex } = clientsOf(recording, 'teacher', 'Zoe', 'Mia', 'Abe', 'Yan', 'Rex');
@@ -136,6 +175,7 @@ async function meetings(recording: Recording, code: string): Promise<void> {
   const canPrepare = recording.offers('teach add-meeting');
   if (canPrepare) await preparedMeeting(recording, code);
   if (recording.offers('records excuse')) await battlesMeeting(recording, code, 4);
+  if (recording.wireVersion >= 10) await secondSchemeMeeting(recording, code, 5);
   const { meeting } = (await teacher.send('enterClass', { code, token: teacher.token })).class;
   await teacher.teach('next-meeting', { from: meeting });
   await teacher.teach('remove', { student: 's5' });
@@ -207,7 +247,10 @@ async function homework(recording: Recording, code: string): Promise<number> {
     { kind: 'puzzles', puzzles: PUZZLES },
   ];
   const own = { lesson: lesson.id, own: true };
-  const kinds = [own, ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : [])];
+  const kinds = [
+    ...[own, ...(recording.offers('beginWorksheet') ? tasks.map((task) => ({ task })) : [])],
+    ...(recording.wireVersion >= 10 ? [{ task: { ...tasks[0], count: 3 }, scheme: 2 }] : []),
+  ];
   let assignment = 0;
   for (const kind of kinds) {
     for (const terms of TERMS) {

@@ -38,7 +38,10 @@ async function team(recording: Recording): Promise<{ code: string; proof: string
   const { founder, browser } = clientsOf(recording, 'founder', 'browser');
   const { token } = founder;
   const proof = await signIn(founder, 'owner');
-  const { code } = await founder.send('openClass', { token, proof, plan: [{ kind: 'arrive', minutes: null }] });
+  const opening = { token, proof, plan: [{ kind: 'arrive', minutes: null }] };
+  const mustTie = recording.wireVersion >= 10;
+  if (mustTie) await founder.send('openClass', { ...opening, proof: 'x'.repeat(proof.length), mustTie }, 'cannot-tie');
+  const { code } = await founder.send('openClass', { ...opening, ...(mustTie && { mustTie }) });
   await founder.send('enterClass', { code, token });
   await founder.teach('name-class', { name: 'CS 438' });
   for (const name of ['helper', 'leaver']) {

@@ -7,6 +7,7 @@ import { materialFirstVisit, materialReturnVisit } from './scenario-material.ts'
 import { roomsFirstVisit, roomsReturnVisit, unfinishedMarch } from './scenario-rooms.ts';
 import { sectionsFirstVisit, sectionsReturnVisit, unfinishedMeeting } from './scenario-sections.ts';
 import { seriesFirstVisit, seriesReturnVisit, unfinishedSeries } from './scenario-series.ts';
+import { setsFirstVisit, setsReturnVisit, unfinishedSet } from './scenario-sets.ts';
 import { signInFirstVisit, signInReturnVisit } from './scenario-sign-in.ts';
 import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
 
@@ -308,6 +309,7 @@ export async function firstVisit(recording: Recording) {
   const campus = recording.offers('beginSignIn') ? await signInFirstVisit(recording) : null;
   const cunning = recording.wireVersion >= 9 ? await cunningFirstVisit(recording) : null;
   const coached = recording.wireVersion >= 9 ? await seriesFirstVisit(recording) : null;
+  const scored = recording.wireVersion >= 10 ? await setsFirstVisit(recording) : null;
   const finished = await finishedRoom(recording);
   const unfinished = await unfinishedRoom(recording);
   const course = await classRound(recording);
@@ -320,6 +322,7 @@ export async function firstVisit(recording: Recording) {
   if (rooms !== null) await unfinishedMarch(recording, rooms);
   const sections = taught && (await unfinishedMeeting(recording, taught));
   const series = coached && (await unfinishedSeries(recording, coached));
+  const sets = scored && (await unfinishedSet(recording, scored));
   return {
     finished,
     unfinished,
@@ -334,6 +337,7 @@ export async function firstVisit(recording: Recording) {
     campus,
     cunning,
     series,
+    sets,
   };
 }
 
@@ -353,6 +357,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
     campus,
     cunning,
     series,
+    sets,
   } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
@@ -396,6 +401,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   if (battles !== null) await battlesReturnVisit(recording, battles);
   if (prepared !== null) await materialReturnVisit(recording, prepared);
   if (series !== null) await seriesReturnVisit(recording, series);
+  if (sets !== null) await setsReturnVisit(recording, sets);
   if (cunning !== null) await cunningReturnVisit(recording, cunning);
   if (campus !== null) await signInReturnVisit(recording, campus);
 }

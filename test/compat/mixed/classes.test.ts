@@ -7,7 +7,7 @@ import { Client, RELEASES } from './clients.ts';
 import { openMixedClass } from './mixed-class.ts';
 import { numberOf } from '../release-numbers.ts';
 
-const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march', 8: 'march', 9: 'march' };
+const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march', 8: 'march', 9: 'march', 10: 'march' };
 /** The plan with which dashboards have opened a class since 0.3.0. */
 const HOUR = Object.entries({ arrive: 3, brief: 7, 'warm-up': 5, missions: 18, discuss: 8, ticket: 6, end: 3 }).map(
   ([kind, minutes]) => ({ kind, minutes }),
@@ -89,13 +89,16 @@ test.each(RELEASES.filter(({ wire }) => wire >= 9))(
 );
 
 describe('a student who stays connected into the next meeting', () => {
-  test.each([1, 2, 3, 4, 5, 7, 8, 9])('with version %i is seated, or else told of their absence', async (version) => {
-    const one = await openMixedClass(PLANS.free, Math.max(4, version));
-    const ada = await one.addOlder('Ada', version);
-    await one.teach({ type: 'next-meeting', from: 1 });
-    await one.goTo('play');
-    expect(ada.view).toMatchObject(version < 5 ? { place: { role: 'player' } } : { absent: true, place: null });
-  });
+  test.each([1, 2, 3, 4, 5, 7, 8, 9, 10])(
+    'with version %i is seated, or else told of their absence',
+    async (version) => {
+      const one = await openMixedClass(PLANS.free, Math.max(4, version));
+      const ada = await one.addOlder('Ada', version);
+      await one.teach({ type: 'next-meeting', from: 1 });
+      await one.goTo('play');
+      expect(ada.view).toMatchObject(version < 5 ? { place: { role: 'player' } } : { absent: true, place: null });
+    },
+  );
 
   test('attends only when their own section meets', async () => {
     const one = await openMixedClass(PLANS.free);
