@@ -124,8 +124,8 @@ export const plan: ClassPart<Planning> = {
     planned({ plan }, event) {
       const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
       const { startedAs: before, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
-      const isSameStep = steps[gamesAt(next)]?.kind === plan.steps[gamesAt(plan)]?.kind;
-      const startedAs = event.startedAs ?? (isSameStep ? before : undefined);
+      const startedAs =
+        event.startedAs ?? (before && afterEdit(before, plan.steps[gamesAt(plan)], steps[gamesAt(next)]));
       return { plan: startedAs ? { ...next, startedAs } : next };
     },
     stepped: (state, event) => ({ plan: stepped(state, event) }),
@@ -136,6 +136,14 @@ export const plan: ClassPart<Planning> = {
   },
   follows: { 'meeting-ended': ({ plan, round }, { steps }) => ({ plan: newPlan(steps, round + 1, plan.steps) }) },
 };
+
+/** A running step takes the changes to the plan's step, except for the fields that it was started without. */
+function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep): StoredStep | undefined {
+  if (edited === undefined || edited.kind !== old?.kind) return undefined;
+  if (edited.kind !== startedAs.kind) return startedAs;
+  const fields = Object.entries(edited).filter(([field]) => field in startedAs || !(field in old));
+  return Object.fromEntries(fields) as StoredStep;
+}
 
 function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Plan {
   if (event.afresh) return newPlan(plan.steps, round, plan.previous);

@@ -9,7 +9,7 @@ import { ringOf } from '../../engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { isPaused, stepId, type BattlesStep } from '../model/plan.ts';
+import { isPaused, stepAt, stepId, type BattlesStep } from '../model/plan.ts';
 import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playing } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
@@ -78,18 +78,18 @@ export function startsBattles({ plan }: ClassState): boolean {
   return gamesIn(plan) === 'battles' && !isPaused(plan) && plan.nightsHeld !== true;
 }
 
-export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (plan.steps[plan.at] ?? {});
+export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (stepAt(plan) ?? {});
 
 /** The story's scenes come first, if the step has them. */
 export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
-  const step = plan.steps[plan.at] ?? {};
+  const step = stepAt(plan) ?? {};
   const scene = 'story' in step ? outline.story?.scenes[earlier] : undefined;
   return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
 }
 
 /** Players keep their roles from one set to the next, and so meet each trick from the other side. */
 function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): boolean {
-  const step = plan.steps[plan.at] ?? {};
+  const step = stepAt(plan) ?? {};
   const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
   return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
 }

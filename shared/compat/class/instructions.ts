@@ -64,7 +64,7 @@ function policyIn(state: ClassState, command: ClassCommand, version: number, isP
   // Battles are repeated like the `play` step that the sender takes them for.
   const nextPlan: Policy['nextPlan'] = (outline, stored) => {
     const last = command.type === 'next-meeting' && sittings === undefined ? withoutRounds(stored, version) : stored;
-    const shown = last.map((step) => (step.kind === 'battles' ? policy.shown(step) : step));
+    const shown = last.map((step) => (policy.shown(step).kind === step.kind ? step : policy.shown(step)));
     return policy.nextPlan(outline, shown).map((step) => last[shown.indexOf(step)] ?? step);
   };
   if (command.type !== 'go') return { ...policy, nextPlan };

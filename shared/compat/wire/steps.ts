@@ -37,6 +37,7 @@ function kindShownTo<Kind extends string>(version: number, kind: Kind): Kind | S
 
 /** Earlier releases sent every client the other fields, and it may pass them on. */
 export const HIDDEN = ['story', 'optional', 'sets'];
+const STARTED_WITHOUT = HIDDEN.filter((field) => field !== 'optional');
 
 /** The same object, unless the step has something that this version isn't shown. */
 export function shownTo<One extends StoredStep>(version: number, step: One, hidden = HIDDEN): One {
@@ -47,8 +48,7 @@ export function shownTo<One extends StoredStep>(version: number, step: One, hidd
 }
 
 /** A step stays optional whoever starts it, so that nobody loses a mark for a game that they were told wouldn't count. */
-export const startedBy = (version: number, step: StoredStep): StoredStep =>
-  version < CLASS_BATTLES_SINCE ? shownTo(version, step, ['story', 'sets']) : step;
+export const startedBy = (version: number, step: StoredStep): StoredStep => shownTo(version, step, STARTED_WITHOUT);
 
 export function stepsForVersion<One extends StoredStep>(steps: readonly One[], version: number): readonly One[] {
   const shown = steps.map((step) => shownTo(version, step));
