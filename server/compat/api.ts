@@ -12,8 +12,10 @@ import {
 } from '../../shared/compat/class/commands.ts';
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
+import { withFittingSettings } from '../../shared/compat/wire/room-settings.ts';
 import { unpacked } from '../../shared/compat/wire/step-ids.ts';
-import type { BaseProtocols } from '../../shared/full-protocol.ts';
+import { roomSettings } from '../../shared/engine/room/settings-schema.ts';
+import { isPlayable, type BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import { BONUS_SINCE } from '../../shared/wire/wire.ts';
 import { checkAccess, checkNeed, MANAGE, RUN, type Need } from '../socket/access.ts';
@@ -69,15 +71,15 @@ export const COMPAT = {
   host: MIXED_HOST,
   createApi(protocols: BaseProtocols): Api {
     const handlers = { ...HANDLERS, ...OLDER_CLIENTS, ...OLDER_MARKS, sheets };
-    const all = allSchemas(protocols);
-    const unpack = v.transform((request: unknown) => unpacked(protocols, request));
-    const schemas = {
-      ...all,
-      teach: v.pipe(v.unknown(), unpack, all.teach),
-      openClass: v.pipe(v.unknown(), unpack, all.openClass),
-    } as RequestSchemas;
+    const schemas = allSchemas(protocols);
+    const settings = roomSettings(protocols.filter(isPlayable));
+    const translate: Required<Api>['translate'] = (name, request, { version, class: place }) => {
+      const hasSteps = name === 'teach' || name === 'openClass';
+      const whole = hasSteps ? unpacked(protocols, request, version, place?.classroom.decided) : request;
+      return hasSteps || name === 'open' || name === 'arrange' ? withFittingSettings(settings, whole, version) : whole;
+    };
     const beforeBonus = { ...schemas, uploads: olderUploads(schemas.uploads) };
     const schemasFor = (version: number): RequestSchemas => (version < BONUS_SINCE ? beforeBonus : schemas);
-    return { schemas, schemasFor, checkAccess: checkAnyAccess, handlers };
+    return { schemas, schemasFor, translate, checkAccess: checkAnyAccess, handlers };
   },
 };

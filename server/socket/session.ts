@@ -64,6 +64,8 @@ export interface Api {
   readonly schemas: RequestSchemas;
   /** Takes the place of `schemas` where a client's wire version makes a difference. */
   readonly schemasFor?: (version: number) => RequestSchemas;
+  /** Rewrites a request before it is validated. Like the schemas, it must cope with any JSON value. */
+  readonly translate?: (name: RequestName, request: unknown, session: Session) => unknown;
   readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
@@ -240,7 +242,7 @@ export class Session implements RoomReader {
   ): { readonly ok: true; readonly payload: Requests[Name] } | Refused {
     const schemas = this.deps.schemasFor?.(this.version) ?? this.deps.schemas;
     const schema: v.GenericSchema<unknown, Requests[Name]> = schemas[name];
-    const parsed = v.safeParse(schema, args[0], FIRST_FAULT);
+    const parsed = v.safeParse(schema, this.deps.translate?.(name, args[0], this) ?? args[0], FIRST_FAULT);
     if (parsed.success && args.length === 2) return { ok: true, payload: parsed.output };
     const at = parsed.issues ? (v.getDotPath(parsed.issues[0]) ?? '') : '';
     return refused('bad-request', { request: name, at: at.slice(0, 60) });

@@ -95,7 +95,7 @@ export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'pur
 export type Slide = (typeof SLIDES)[number];
 
 /** Lengths are in characters. `size` is that of the whole plan as JSON, which has to fit into one request. */
-export const PLAN_LIMITS = { steps: 40, minutes: 180, title: 80, notes: 3000, size: 48_000 } as const;
+export const PLAN_LIMITS = { steps: 40, minutes: 180, id: 40, title: 80, notes: 3000, size: 48_000 } as const;
 
 /** The slides in one step, and the characters on one slide. */
 export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;

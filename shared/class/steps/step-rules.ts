@@ -80,7 +80,7 @@ export function stepSchema<const Kind extends string, const Fields extends v.Obj
   return v.strictObject({
     kind: v.literal(kind),
     minutes: v.nullable(v.pipe(number, v.maxValue(PLAN_LIMITS.minutes))),
-    id: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/))),
+    id: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]+$/), v.maxLength(PLAN_LIMITS.id))),
     title: v.exactOptional(v.pipe(v.string(), v.maxLength(PLAN_LIMITS.title))),
     notes: v.exactOptional(notesText),
     ...fields,

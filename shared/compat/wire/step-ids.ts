@@ -2,11 +2,16 @@
  * An older client may copy material to a class that doesn't have the original, perhaps by way of a file. Its steps have no
  * ids, so a step that loses something on the way gets one that says what, such as `v9-3-04` for a set of battles.
  */
-import { PLAN_LIMITS, type Step } from '../../class/model/plan.ts';
+import type { ClassState } from '../../class/model/class.ts';
+import type { MeetingKey } from '../../class/model/meetings.ts';
+import { PLAN_LIMITS, type Step, type StoredStep } from '../../class/model/plan.ts';
+import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
+import { sittingOf } from '../../class/state/sittings.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import { packedDay } from './days.ts';
-import { HIDDEN, shownTo } from './steps.ts';
+import { changedAt, isRaw, type Raw } from './raw-request.ts';
+import { HIDDEN, shownTo, stepsForVersion } from './steps.ts';
 
 /** The digits come last, also in an id that carries a day. */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
@@ -31,22 +36,28 @@ export function packed(protocols: Outlined, steps: readonly Step[], version: num
   });
 }
 
-/** Where a request has steps. */
-const PATHS = [['plan'], ['command', 'steps'], ['command', 'material', 'meetings', 'steps']];
+const digitsOf = (id: unknown): string | undefined => (typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined);
 
-type Raw = Readonly<Record<string, unknown>>;
-const isRaw = (value: unknown): value is Raw => typeof value === 'object' && value !== null && !Array.isArray(value);
-const digitsOf = ({ id }: Raw): string | undefined => (typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined);
-
-/** Takes a request that has yet to be validated, because a client that duplicates a packed step also duplicates its id. */
-export function unpacked(protocols: Outlined, request: unknown): unknown {
-  function within(value: unknown, path: readonly string[]): unknown {
-    const [field, ...rest] = path;
-    if (field === undefined) return Array.isArray(value) ? unpackedSteps(protocols, value) : value;
-    if (Array.isArray(value)) return value.map((one: unknown) => (isRaw(one) ? within(one, path) : one));
-    return isRaw(value) && field in value ? { ...withDays(value), [field]: within(value[field], rest) } : value;
-  }
-  return PATHS.reduce(within, request);
+/**
+ * Restores the packed steps and days of a request. It has yet to be validated, because a client that repeats a packed step also
+ * repeats its id. `state` is that of the sender's class.
+ */
+export function unpacked(protocols: Outlined, request: unknown, version: number, state?: ClassState): unknown {
+  const withSteps = (field: string) => (parent: Raw) => {
+    const { [field]: steps, type, meeting } = parent;
+    if (!Array.isArray(steps)) return parent;
+    const edited =
+      type === 'set-steps' &&
+      state &&
+      findMeeting(meetingsIn(state), (meeting ?? sittingOf(state).meeting) as MeetingKey);
+    const stored = stepsForVersion(edited ? edited.steps : [], version);
+    return { ...withDays(parent), [field]: unpackedSteps(protocols, steps, stored) };
+  };
+  const places = [['command'], ['command', 'material', 'meetings']];
+  return places.reduce(
+    (raw, path) => changedAt(raw, path, withSteps('steps')),
+    changedAt(request, [], withSteps('plan')),
+  );
 }
 
 /** Changes only a meeting, which has both dates and steps. */
@@ -61,13 +72,27 @@ function withDays(value: Raw): Raw {
   return { ...value, dates: dates.map(restored) };
 }
 
-function unpackedSteps(protocols: Outlined, steps: readonly unknown[]): readonly unknown[] {
-  // A step without an id is known by its index, which another may have as its id.
-  const needsIds = steps.some((step) => isRaw(step) && 'id' in step && digitsOf(step) === undefined);
+/**
+ * A packed id may have taken the place of the client's own, so the step keeps it, and is the same step when it is sent again.
+ * Among steps that have no ids, it is known by its index as they are. `stored`: the plan that these steps replace.
+ */
+function unpackedSteps(
+  protocols: Outlined,
+  steps: readonly unknown[],
+  stored: readonly StoredStep[],
+): readonly unknown[] {
+  if (steps.length > PLAN_LIMITS.steps) return steps;
+  const ids = steps.map((step) => (isRaw(step) ? step['id'] : undefined));
   return steps.map((step, at) => {
-    const digits = isRaw(step) ? digitsOf(step) : undefined;
-    if (digits === undefined) return step;
-    return { ...unpackedStep(protocols, step as Raw, digits), ...(needsIds && { id: `copied-${at}` }) };
+    const [sent, digits] = [ids[at], digitsOf(ids[at])];
+    if (!isRaw(step) || typeof sent !== 'string' || digits === undefined) return step;
+    const repeats = ids.slice(0, at).filter((one) => one === sent).length;
+    const id = repeats > 0 || sent.length > PLAN_LIMITS.id ? `${sent.slice(0, PLAN_LIMITS.id - 3)}_${repeats}` : sent;
+    const known = stored.find((one) => one.id === id);
+    // The class's step may have been edited since the digits were written.
+    if (known?.kind === step['kind']) return { ...step, id };
+    const keepsId = known !== undefined || !ids.includes(undefined) || ids.includes(String(at));
+    return { ...unpackedStep(protocols, step, digits), ...(keepsId && { id }) };
   });
 }
 

@@ -207,11 +207,11 @@ describe('editing the plan', () => {
     const steps = [step('battles', { story: true, optional: true, sets: true }), step('ticket', { concepts })];
     const plan = packed(PROTOCOLS, steps, 8);
     expect(plan.map(({ id }) => id)).toEqual(['v9-0-0124', 'v9-1-356789abcdefghi']);
-    expect(unpacked(PROTOCOLS, { plan })).toEqual({ plan: steps });
+    expect(unpacked(PROTOCOLS, { plan }, 8)).toMatchObject({ plan: steps });
   });
 
   test('a new kind of step comes with a new WIRE_VERSION, because an older server refuses it', () => {
-    const kindsByVersion = { 4: 10, 5: 10, 6: 10, 7: 10, 8: 10, 9: 11, 10: 11 };
+    const kindsByVersion = { 4: 10, 5: 10, 6: 10, 7: 10, 8: 10, 9: 11, 10: 11, 11: 11 };
     const advice = `Increment WIRE_VERSION if it has been released, and set its count in kindsByVersion to ${STEP_KINDS.length}.`;
     expect(kindsByVersion[WIRE_VERSION], advice).toBe(STEP_KINDS.length);
   });
