@@ -25,6 +25,7 @@ import { OLDER_PROGRAMS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
+import { quizForVersion } from '../../shared/compat/wire/skips.ts';
 import { packed } from '../../shared/compat/wire/step-ids.ts';
 import { fitted, stepsForVersion } from '../../shared/compat/wire/steps.ts';
 
@@ -107,6 +108,14 @@ export const OLDER_CLIENTS = {
       ...answer,
       assignment: { ...answer.assignment, ...(isAnnounced && { meetingOn: true }), ...(script && lessonCard(script)) },
     };
+  },
+
+  worksheet: async (session, request) => {
+    const answer = await ASSIGNMENT.worksheet(session, request);
+    if (!answer.ok || answer.worksheet.quiz === null) return answer;
+    const picked = request.command?.type === 'pick' ? request.command.question : undefined;
+    const quiz = quizForVersion(answer.worksheet.quiz, session.version, picked);
+    return { ...answer, worksheet: { ...answer.worksheet, quiz } };
   },
 
   study: (session, request) => {

@@ -16,7 +16,7 @@ import { headChecksum, isIntact, nameChecksum, rowChecksum } from './row-checksu
  * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
  * it with LOG_VERSION, so that an older server refuses the file.
  */
-export const VERSION = 11;
+export const VERSION = 12;
 
 export const NAMES_TABLE = `CREATE TABLE IF NOT EXISTS names (
     stream TEXT NOT NULL,
@@ -84,6 +84,8 @@ const STEPS: Readonly<Record<number, string>> = {
   9: '',
   // Version 10 has the same tables, and logs up to version 7.
   10: '',
+  // Version 11 has the same tables, and logs up to version 8.
+  11: '',
 };
 
 function migrate(db: Database.Database, version: number): void {

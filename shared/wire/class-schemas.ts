@@ -75,6 +75,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
   const workCommands = [
     v.strictObject({ type: v.literal('pose') }),
     v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
+    v.strictObject({ type: v.literal('skip'), question: shortId }),
     v.strictObject({ type: v.literal('solve'), ...puzzleMoves }),
   ] as const;
 

@@ -56,7 +56,11 @@ const warning = v.strictObject({ sentence: word, facts, isMistake: v.boolean(), 
 const messenger = { letter: letterId, copy: number };
 
 export const ENGINE_COMMANDS = v.variant('type', [
-  v.strictObject({ type: v.literal('choose'), step: numberOrNone, option: v.pipe(v.string(), v.maxLength(40)) }),
+  v.strictObject({
+    type: v.literal('choose'),
+    step: numberOrNone,
+    option: v.nullable(v.pipe(v.string(), v.maxLength(40))),
+  }),
   v.strictObject({ type: v.picklist(['capture', 'hold', 'release', 'copy']), ...messenger }),
   v.strictObject({ type: v.literal('delay'), ...messenger, by: milliseconds }),
   v.strictObject({ type: v.picklist(['raid', 'recover']), seat }),

@@ -36,7 +36,7 @@ import type { MeetingView } from './meeting-view.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 10;
+export const WIRE_VERSION = 11;
 export const OLDEST_WIRE_VERSION = 1;
 /** The default limit on the size of one message. */
 export const MESSAGE_BYTES = 192 * 1024;
@@ -90,6 +90,10 @@ export const EARLIER_ACTIVITIES_SINCE = 10;
 export const SLOW_FOR_RED_SINCE = 10;
 /** The first version that knows sets of battles, in which the red army also captures and raids. */
 export const SETS_SINCE = 10;
+/** The first version that knows the second marking scheme, whose first step makes the disconnected absent. */
+export const SCHEME_SINCE = 10;
+/** The first version whose students can skip a question. */
+export const SKIPS_SINCE = 11;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

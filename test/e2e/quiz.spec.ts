@@ -79,11 +79,16 @@ test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
   await phone.reload();
   await expect(phone.locator('[data-option].picked')).toBeVisible();
   await look(phone, 'ticket-answered', 'phone');
-  for (let i = 1; i < 5; i += 1) {
+  for (let i = 1; i < 4; i += 1) {
     await phone.getByRole('button', { name: 'Next question' }).click();
     await answer(phone);
   }
+  await phone.getByRole('button', { name: 'Next question' }).click();
+  await phone.getByRole('button', { name: 'Skip question' }).click();
   await expect(wall.getByText('1 of 1 finished')).toBeVisible();
+  await look(phone, 'ticket-skipped', 'phone');
+  await phone.getByRole('button', { name: 'Go back to the skipped question' }).click();
+  await answer(phone);
   await look(wall, 'ticket', 'projector');
   await expect(page.getByRole('grid').getByRole('button', { name: /^answered$/ })).toHaveCount(5);
   await look(page, 'ticket-progress', 'laptop');

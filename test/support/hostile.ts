@@ -134,6 +134,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['results', { assignment: 1 }],
   ['teach', { id: ID, command: { type: 'show-solution', on: true } }],
   ['study', { id: ID, command: { type: 'pose' } }],
+  ['study', { id: ID, command: { type: 'skip', question: 'ticket-1-s1-1' } }],
   ['study', { id: ID, command: { type: 'pick', question: 'ticket-1-s1-1', option: 'yes' } }],
   ['study', { id: ID, command: { type: 'solve', puzzle: 'no-report', moves: ['s10'] } }],
   ['beginWorksheet', { code: 'ZZZZ99', assignment: 1, name: 'Ann', token: TOKEN }],

@@ -210,7 +210,7 @@ export class TermClass {
 }
 
 /** Null if no question is open. */
-function pick(quiz: QuizView | null, isRight: boolean) {
+export function pick(quiz: QuizView | null, isRight: boolean) {
   if (quiz?.current?.answer !== null) return null;
   const { id, question } = quiz.current;
   const key = protocolIn(PROTOCOLS, {}).questions.solve(question);

@@ -224,7 +224,7 @@ export class ClassModel {
       'study',
       { id, command: { ...command, ...(round !== null && { round }) } },
       (reply) => {
-        if (!reply.ok && CLOSED.has(reply.code) && command.type !== 'pose') this.#noteLate();
+        if (!reply.ok && CLOSED.has(reply.code) && command.type !== 'pose' && command.type !== 'skip') this.#noteLate();
       },
     );
   }

@@ -9,14 +9,14 @@
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
   import { schemeWords } from '../../ui/words/marks.ts';
-  import { sentenceGap } from '../../ui/words/text.ts';
+  import { sentences } from '../../ui/words/text.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
   interface Props {
     quiz: QuizView;
     send: (command: QuizCommand) => Promise<Refusal | null>;
-    /** Shown after the last answer. */
+    /** Shown after the last question. */
     children?: Snippet;
   }
   let { quiz, send, children }: Props = $props();
@@ -26,11 +26,23 @@
   let refusal = $state.raw<Refusal | null>(null);
   /** The option that is on its way to the server, so that a second tap can't send another. */
   let picked = $state.raw<{ readonly question: string; readonly option: string } | null>(null);
+  /** The number of the skipped question to which the student has gone back, or a higher one after the last of them. */
+  let revisited = $state<number | null>(null);
   let heading = $state<HTMLElement>();
 
-  const { current, size, answered, right } = $derived(quiz);
+  const { size, answered, right, skipped = [] } = $derived(quiz);
+  const blank = $derived(skipped.filter(({ answer }) => answer === null));
+  const passed = $derived(answered + blank.length);
+  /** The question on screen. There is none before the first, or once the last has been skipped. */
+  const current = $derived.by(() => {
+    if (revisited !== null) return skipped.find(({ number }) => number === revisited) ?? null;
+    const latest = quiz.current;
+    if (latest === null || blank.some((one) => one.id === latest.id)) return null;
+    return { ...latest, number: passed + Number(latest.answer === null) };
+  });
   const id = $derived(current?.id);
-  const number = $derived(current?.answer === null ? answered + 1 : answered);
+  const nextBlank = $derived(blank.find(({ number }) => number > (revisited ?? size))?.number);
+  const isDone = $derived(passed >= size && current?.answer !== null && nextBlank === undefined);
   const wasAnsweredElsewhere = $derived(
     picked !== null && picked.question === id && (current?.answer ?? picked.option) !== picked.option,
   );
@@ -50,11 +62,17 @@
 
   /** It takes the place of the button that confirms, so a double tap would skip the explanation. */
   function next({ detail }: MouseEvent): void {
-    if (!busy && detail < 2) void run({ type: 'pose' });
+    if (!busy && detail < 2) goOn({ type: 'pose' });
+  }
+
+  /** The server has nothing to note about a question that is skipped again. */
+  function goOn(command: QuizCommand): void {
+    if (revisited === null) void run(command);
+    else revisited = nextBlank ?? size + 1;
   }
 
   $effect(() => {
-    if (id === undefined) untrack(() => void run({ type: 'pose' }));
+    if (id === undefined && passed < size) untrack(() => void run({ type: 'pose' }));
   });
 
   const asked = $derived(current === null ? '' : questionWords(protocols, current.question));
@@ -68,6 +86,7 @@
 
 <div class="stack-3 one-column breaks">
   {#if current !== null}
+    {@const { number } = current}
     {#key id}
       <p class="muted small">
         {m.practice_position({ number, count: size })}{#if number === 1}<br />{schemeWords(quiz)}{/if}
@@ -79,6 +98,7 @@
           question={current.question}
           answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
           onanswer={(option: string) => pick(current.id, option)}
+          onskip={() => busy || goOn({ type: 'skip', question: current.id })}
           fillsPage
           confirms
         />
@@ -86,14 +106,18 @@
     {/key}
   {/if}
   <Fault of={refusal} />
-  {#if answered >= size}
+  {#if isDone}
+    {@const score = right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
     <div class="card stack-2 pad-4">
-      <p class="bold">
-        {m.quiz_done()}{sentenceGap()}{right === null
-          ? m.homework_sealed()
-          : m.practice_score({ right, count: answered })}
+      <p class="bold no-outline" tabindex="-1" {@attach (end: HTMLElement) => void (current === null && end.focus())}>
+        {answered === 0 ? m.quiz_done() : sentences([m.quiz_done(), score])}
       </p>
       {#if right !== null && right > 0 && right < answered}<p class="small muted">{m.quiz_mark_lower()}</p>{/if}
+      {#if blank.length > 0}
+        <button class="button" onclick={({ detail }) => detail < 2 && (revisited = blank[0]?.number ?? null)}>
+          {m.quiz_back_to_skipped({ count: blank.length })}
+        </button>
+      {/if}
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}

@@ -43,7 +43,7 @@
   let refused = $state.raw<Refused | null>(null);
   let sending = false;
 
-  /** In homework, the answer is marked. */
+  /** In homework, the answer is marked, so it is confirmed and can be left blank. */
   const confirms = $derived((model.view?.attempt ?? null) !== null);
 
   /** The step whose question is due. */
@@ -75,7 +75,7 @@
   });
 
   /** The explanation is shown only once the answer is in the log, so reloading the page gives no second try. */
-  async function choose(option: string): Promise<void> {
+  async function choose(option: string | null): Promise<void> {
     if (asked === null || sending) return;
     const { step, question } = asked;
     sending = true;
@@ -85,6 +85,7 @@
       if (due !== step) asked = null;
       return;
     }
+    if (option === null) return goOn();
     const right = option === question.key;
     // A plain lesson comes before any concept of its protocol, so its answers count towards none.
     const concept = cast.isPlain?.(play.header) === true ? null : question.concept;
@@ -101,7 +102,14 @@
 </script>
 
 {#snippet card(question: Question, own: boolean)}
-  <QuestionCard {question} {answer} {own} {confirms} onanswer={(option: string) => void choose(option)} />
+  <QuestionCard
+    {question}
+    {answer}
+    {own}
+    {confirms}
+    onanswer={(option: string) => void choose(option)}
+    onskip={() => void choose(null)}
+  />
   {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
   {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}
 {/snippet}

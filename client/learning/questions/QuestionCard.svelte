@@ -22,8 +22,18 @@
     /** The answer is marked and final, so a tap only chooses it, and a button confirms it. */
     confirms?: boolean;
     onanswer: (id: string) => void;
+    /** With `confirms`, this offers to leave the question unanswered. */
+    onskip?: (() => void) | undefined;
   }
-  let { question, answer: selected, own = false, fillsPage = false, confirms = false, onanswer }: Props = $props();
+  let {
+    question,
+    answer: selected,
+    own = false,
+    fillsPage = false,
+    confirms = false,
+    onanswer,
+    onskip,
+  }: Props = $props();
 
   const protocols = offeredProtocols();
   let chosen = $state<string | null>(null);
@@ -71,16 +81,23 @@
     />
   </PositionAndOptions>
   {#if confirms && selected === null}
-    <button
-      class="button"
-      class:primary={chosen !== null}
-      type="button"
-      aria-disabled={chosen === null}
-      bind:this={confirmer}
-      onclick={confirm}
-    >
-      {m.question_confirm()}
-    </button>
+    <div class="line-2">
+      <button
+        class="button confirmer"
+        class:primary={chosen !== null}
+        type="button"
+        aria-disabled={chosen === null}
+        bind:this={confirmer}
+        onclick={confirm}
+      >
+        {m.question_confirm()}
+      </button>
+      {#if onskip}
+        <button class="button plain" type="button" onclick={({ detail }) => detail < 2 && onskip()}>
+          {m.question_skip()}
+        </button>
+      {/if}
+    </div>
   {/if}
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
@@ -97,7 +114,8 @@
 </div>
 
 <style>
-  button {
+  .confirmer {
+    flex: 1;
     scroll-margin-bottom: var(--s-2);
   }
   .result {

@@ -169,6 +169,11 @@ export function isUnanswered({ source }: Evidence): boolean {
   return source.kind !== 'move' && source.option === null;
 }
 
+/** The option that was picked, if the evidence is an answer. */
+export function optionOf(evidence: Evidence | undefined): string | null {
+  return evidence === undefined || evidence.source.kind === 'move' ? null : evidence.source.option;
+}
+
 export function firstAttempts(known: readonly Evidence[], added: readonly Evidence[]): readonly Evidence[] {
   const byItem = new Map<string, Evidence>();
   for (const one of [...known, ...added]) {

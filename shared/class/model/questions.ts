@@ -95,13 +95,15 @@ export interface Generated {
 }
 
 /** `own` is an index in `Quiz.own`. */
-export type Posed = Generated | { readonly own: number };
+export type Posed = (Generated | { readonly own: number }) & { readonly skipped?: true };
 
-/** The questions posed so far, by `quizId`. All but the last of each are answered. */
+/** The questions posed so far, by `quizId`. All but the last of each are answered or skipped. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
 
 export type QuizCommand =
-  /** Asks for the next question. Does nothing while one is unanswered, or after the last. */
+  /** Asks for the next question. Does nothing while one is waiting for its answer, or after the last. */
   | { readonly type: 'pose' }
+  /** Leaves the question with this id unanswered, and asks for the next. It can still be answered later. */
+  | { readonly type: 'skip'; readonly question: string }
   /** Answers the question with this id. The first answer is final. */
   | { readonly type: 'pick'; readonly question: string; readonly option: string };

@@ -19,9 +19,9 @@ import {
   type PosedClassQuestion,
   type QuizCommand,
 } from '../model/questions.ts';
-import type { ClassDecision } from '../model/decision.ts';
+import { done, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
-import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from '../model/evidence.ts';
+import { answerEvidence, isUnanswered, optionOf, workIn, type Evidence, type Scope } from '../model/evidence.ts';
 import type { Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import { EXTRA_TIME_MS } from '../model/plan.ts';
@@ -56,23 +56,28 @@ export interface Quiz {
   readonly blueprint: ((protocols: Outlined) => readonly Concept[]) | null;
 }
 
+/** A question as its student sees it: with its key and explanation once it is answered, unless the homework is sealed. */
+export interface QuizQuestion {
+  readonly id: string;
+  readonly question: PosedClassQuestion | ClassQuestion;
+  readonly answer: string | null;
+}
+
 export interface QuizView extends Schemed {
   readonly purpose: Quiz['purpose'];
   readonly size: number;
   readonly answered: number;
   /** Null while homework is sealed. */
   readonly right: number | null;
-  /** The latest question, with its key and explanation once it is answered, unless sealed. Null before the first. */
-  readonly current: {
-    readonly id: string;
-    readonly question: PosedClassQuestion | ClassQuestion;
-    readonly answer: string | null;
-  } | null;
+  /** The latest question. Null before the first. */
+  readonly current: QuizQuestion | null;
+  /** The questions that the student has skipped, if any, including those answered since. `number` counts from 1. */
+  readonly skipped?: readonly (QuizQuestion & { readonly number: number })[];
 }
 
 /** The exit ticket of the current meeting, for the instructor. */
 export interface TicketView {
-  /** How many students are in the meeting, and how many of them have answered every question. */
+  /** How many students are in the meeting, and how many of them have answered or skipped every question. */
   readonly students: number;
   readonly finished: number;
   /** How many have been shown a question, but have not finished. */
@@ -117,12 +122,12 @@ export function quizAtStep(
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
-/** Whether the student has more to answer of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
+/** Whether the student has yet to reach the end of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
   const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
-  return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
+  return isOn && posedIn(state, ticket).length > 0 && passedIn(state, ticket) < ticket.size;
 }
 
 /** The pseudonym under which a student has got furthest in this meeting's ticket. */
@@ -149,21 +154,18 @@ export function decideQuiz(
 ): ClassDecision {
   if (quiz === null) return { ok: false, code: 'not-offered' };
   const posed = posedIn(state, quiz);
-  const isWaiting = answersTo(state, quiz).length < posed.length;
-  if (command.type === 'pose') {
-    if (isWaiting || posed.length >= quiz.size) return { ok: true, events: [] };
-    const own = posed.length - (quiz.size - quiz.own.length);
-    const next = own < 0 ? draw(protocols, state, quiz, generatedIn(posed)) : { own };
-    // The answers so far may date from a release that didn't fix tickets.
-    return {
-      ok: true,
-      events: [{ type: 'posed', quiz: quizId(quiz), ...next }, ...(own < 0 ? [] : fixing(state, quiz))],
-    };
-  }
+  if (command.type === 'pose')
+    return done(...(passedIn(state, quiz) < posed.length ? [] : posing(protocols, state, quiz)));
   const index = posed.findIndex((_, i) => questionId(quiz, i) === command.question);
   const asked = posed[index];
   if (asked === undefined) return { ok: false, code: 'not-offered' };
-  if (!isWaiting || index < posed.length - 1) return { ok: true, events: [] };
+  if (answerTo(state, quiz, asked) !== undefined) return done();
+  if (command.type === 'skip') {
+    if (quiz.purpose === 'prediction') return { ok: false, code: 'not-offered' };
+    return asked.skipped
+      ? done()
+      : done({ type: 'skipped', quiz: quizId(quiz), index }, ...posing(protocols, state, quiz));
+  }
   const answer = evidenceFor(protocols, quiz, asked, command.option);
   if (answer === null) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
@@ -171,8 +173,20 @@ export function decideQuiz(
   const events: ClassEvent[] = [
     { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
   ];
-  if (isTicket && index === 0) events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
-  return { ok: true, events: [...events, ...fixing(state, quiz)] };
+  if (isTicket && answersTo(state, quiz).length === 0)
+    events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
+  return done(...events, ...fixing(state, quiz));
+}
+
+/** Poses the next question, if there is one. */
+function posing(protocols: QuestionSources, state: ClassState, quiz: Quiz): readonly ClassEvent[] {
+  const posed = posedIn(state, quiz);
+  if (posed.length >= quiz.size) return [];
+  const generated = generatedIn(posed);
+  const event = { type: 'posed', quiz: quizId(quiz) } as const;
+  if (posed.length < quiz.size - quiz.own.length) return [{ ...event, ...draw(protocols, state, quiz, generated) }];
+  // The student may have skipped every question so far, or answered them under a release that didn't fix tickets.
+  return [{ ...event, own: posed.length - generated.length }, ...fixing(state, quiz)];
 }
 
 function fixing(
@@ -199,14 +213,14 @@ export function closeTicket(outline: Outline, state: ClassState, now: number): r
   return closing(state, current, now, { who, anybodyTookPart }, offeringTicket(outline, state, who));
 }
 
-/** In a ticket that counts, a student who answered nothing has missed the question that they were shown. */
+/** In a ticket that counts, a student who answered nothing has missed the first question that they were shown. */
 export function offeringTicket(outline: Outline, state: ClassState, who: readonly Student[]): readonly ClassEvent[] {
   const tickets = who.map((student) => ticketOf(outline, state, student));
   const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
   const scope = { meeting: state.meeting };
   const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
     if (answersTo(state, quiz).length > 0) return [];
-    const evidence = generatedIn(posedIn(state, quiz))
+    const evidence = generatedIn(posedIn(state, quiz).slice(0, 1))
       .filter(({ seed }) => evidenceOf(state, quiz, seed) === undefined)
       .map(({ concept, seed }): Evidence => {
         return {
@@ -223,7 +237,7 @@ export function offeringTicket(outline: Outline, state: ClassState, who: readonl
   return [...fixed, ...unanswered, ...offering(state, 'ticket', who)];
 }
 
-const LATEST = memo<ClassQuestion | undefined>();
+const SHOWN = memo<readonly (ClassQuestion | undefined)[]>();
 
 export function quizView(protocols: QuestionSources, state: ClassState, quiz: Quiz): QuizView {
   const posed = posedIn(state, quiz);
@@ -236,14 +250,21 @@ export function quizView(protocols: QuestionSources, state: ClassState, quiz: Qu
     right: answers.filter(({ right }) => right).length,
     ...schemeOf(state, quiz.scope),
   };
-  const last = posed.at(-1);
-  const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(protocols, quiz, last));
-  if (question === undefined) return { ...counts, current: null };
-  const id = questionId(quiz, posed.length - 1);
-  const source = answers[posed.length - 1]?.source;
-  const answer = source === undefined || source.kind === 'move' ? null : source.option;
-  if (answer !== null) return { ...counts, current: { id, question, answer } };
-  return { ...counts, current: { id, question: withoutKey(question), answer } };
+  if (posed.length === 0) return { ...counts, current: null };
+  const questions = SHOWN(posed.some((one) => 'own' in one) ? [posed, quiz.own] : [posed], () =>
+    posed.map((one) => (one.skipped || one === posed.at(-1) ? questionIn(protocols, quiz, one) : undefined)),
+  );
+  function shown(index: number): QuizQuestion | null {
+    const [one, question] = [posed[index], questions[index]];
+    if (one === undefined || question === undefined) return null;
+    const answer = optionOf(answerTo(state, quiz, one));
+    return { id: questionId(quiz, index), question: answer === null ? withoutKey(question) : question, answer };
+  }
+  const skipped = posed.flatMap((one, i) => {
+    const question = one.skipped && shown(i);
+    return question ? { ...question, number: i + 1 } : [];
+  });
+  return { ...counts, current: shown(posed.length - 1), ...(skipped.length > 0 && { skipped }) };
 }
 
 const TICKETS = memo<TicketView>();
@@ -257,8 +278,8 @@ export function ticketView(outline: Outline, state: ClassState): TicketView {
 }
 
 function countTickets(outline: Outline, state: ClassState): TicketView {
-  const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(outline, state, student)));
-  const all = byStudent.flat();
+  const tickets = [...state.students.keys()].map((student) => ticketOf(outline, state, student));
+  const all = tickets.flatMap((quiz) => answersTo(state, quiz));
   const revisit = conceptsOf(outline).map((concept) => {
     const answers = all.filter((one) => one.concept === concept);
     const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
@@ -268,11 +289,9 @@ function countTickets(outline: Outline, state: ClassState): TicketView {
   });
   const { size, own, fixed } = ticketContents(outline, state);
   return {
-    students: byStudent.length,
-    finished: byStudent.filter(({ length }) => length >= size).length,
-    finishing: [...state.students.keys()].filter((student) =>
-      isFinishing(outline, state, ticketOf(outline, state, student)),
-    ).length,
+    students: tickets.length,
+    finished: tickets.filter((quiz) => passedIn(state, quiz) >= size).length,
+    finishing: tickets.filter((quiz) => isFinishing(outline, state, quiz)).length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
@@ -327,7 +346,6 @@ function evidenceOf(state: ClassState, { scope, who }: Quiz, seed: string): Evid
   return evidenceIn(state, scope, who).find(({ source }) => source.kind === 'question' && source.seed === seed);
 }
 
-/** In the order of the questions. */
 export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
   const posed = posedIn(state, quiz);
   if (posed.length === 0) return [];
@@ -341,6 +359,21 @@ export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
 }
 
 const ANSWERS = memo<readonly Evidence[]>();
+
+export function answerTo(state: ClassState, quiz: Quiz, posed: Posed): Evidence | undefined {
+  return answersTo(state, quiz).find(({ source }) =>
+    'own' in posed
+      ? source.kind === 'own' && source.index === posed.own
+      : 'seed' in source && source.seed === posed.seed,
+  );
+}
+
+/** How many questions the student has answered or skipped. */
+export function passedIn(state: ClassState, quiz: Quiz): number {
+  const posed = posedIn(state, quiz);
+  const last = posed.at(-1);
+  return posed.length - Number(last !== undefined && !last.skipped && answerTo(state, quiz, last) === undefined);
+}
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
 function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {

@@ -2,11 +2,11 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
-import type { Evidence } from '../model/evidence.ts';
+import { optionOf } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassQuestion, Posed } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
-import { answersTo, posedIn, questionIn, ticketOf } from './quiz.ts';
+import { answerTo, passedIn, posedIn, questionIn, ticketOf } from './quiz.ts';
 
 /** A row has one of these characters for each column, which keeps a large class's grid small on the wire. */
 export const TICKET_CELLS = { right: 'r', wrong: 'w', working: '?', blank: '-' } as const;
@@ -45,7 +45,9 @@ export function ticketGrid(
   const planned = blueprint && placesOf(blueprint(protocols).map((concept) => ({ concept })));
   const tickets = [...holders].map(([student, holder]) => {
     const quiz = ticketOf(outline, state, holder);
-    return { student, places: placesOf(posedIn(state, quiz)), answers: answersTo(state, quiz) };
+    const posed = posedIn(state, quiz);
+    const answers = posed.map((one) => answerTo(state, quiz, one));
+    return { student, places: placesOf(posed), answers, passed: passedIn(state, quiz) };
   });
   // A ticket from an earlier release has no blueprint, and picks its concepts for each student.
   const generated = [...(planned ?? []), ...tickets.flatMap(({ places }) => places.filter((one) => 'concept' in one))];
@@ -53,9 +55,10 @@ export function ticketGrid(
     [...generated, ...ownPlaces].map((place) => [keyOf(place), { ...place, tally: {} }]),
   );
   const order = [...(planned ?? []), ...ownPlaces];
-  const rows = tickets.map(({ student, places, answers }) => {
+  const rows = tickets.map(({ student, places, answers, passed }) => {
     const cells = new Map<string, string>();
     for (const [i, answer] of answers.entries()) {
+      if (answer === undefined) continue;
       const key = keyOf(places[i]);
       cells.set(key, answer.right ? TICKET_CELLS.right : TICKET_CELLS.wrong);
       const [tally, choice] = [
@@ -64,9 +67,9 @@ export function ticketGrid(
       ];
       if (tally && choice) tally[choice] = (tally[choice] ?? 0) + 1;
     }
-    // A phone asks for the first question by itself, so only an answer shows that a student has begun.
-    const next = places[answers.length] ?? (planned ? order[answers.length] : undefined);
-    if (answers.length > 0) cells.set(keyOf(next), TICKET_CELLS.working);
+    // A phone asks for the first question by itself, so only an answer or a skip shows that a student has begun.
+    const next = places[passed] ?? (planned ? order[passed] : undefined);
+    if (passed > 0) cells.set(keyOf(next), TICKET_CELLS.working);
     return [student, [...columns.keys()].map((key) => cells.get(key) ?? TICKET_CELLS.blank).join('')] as const;
   });
   return { columns: [...columns.values()], rows: Object.fromEntries(rows) };
@@ -82,10 +85,9 @@ export function askedAt(
 ): AskedQuestion | null {
   const quiz = ticketOf(outline, state, holder);
   const posed = posedIn(state, quiz);
-  const index = placesOf(posed).findIndex((place) => keyOf(place) === keyOf(column));
-  const question = posed[index] && questionIn(protocols, quiz, posed[index]);
-  const answer = answersTo(state, quiz)[index];
-  return question === undefined ? null : { question, answer: answer === undefined ? null : optionOf(answer) };
+  const asked = posed[placesOf(posed).findIndex((place) => keyOf(place) === keyOf(column))];
+  const question = asked && questionIn(protocols, quiz, asked);
+  return asked && question ? { question, answer: optionOf(answerTo(state, quiz, asked)) } : null;
 }
 
 function placesOf(posed: readonly (Posed | { readonly concept: Concept })[]): readonly Place[] {
@@ -102,5 +104,3 @@ function keyOf(place: Place | undefined): string {
   if (place === undefined) return '';
   return 'own' in place ? `own ${place.own}` : `${place.concept} ${place.nth}`;
 }
-
-const optionOf = ({ source }: Evidence): string | null => (source.kind === 'move' ? null : source.option);

@@ -16,7 +16,7 @@ import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isTaking, isUniform } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
-import { decideQuiz, quizView, type Quiz, type QuizView } from './quiz.ts';
+import { decideQuiz, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
 import type { Section } from '../model/sections.ts';
 
 /** A worksheet as its owner sees it. */
@@ -55,7 +55,8 @@ export function decideWorksheet(
     command.type === 'solve' || command.type === 'design'
       ? decideSolve(protocols, task, sheet, command)
       : decideQuiz(protocols, state, quizOf(state, task, sheet, student), command);
-  if (!decision.ok || decision.events.length === 0 || command.type === 'pose') return decision;
+  if (!decision.ok || decision.events.length === 0 || command.type === 'pose' || command.type === 'skip')
+    return decision;
   return { ok: true, events: [...decision.events, ...participation(protocols, state, task, sheet)] };
 }
 
@@ -118,14 +119,16 @@ export function worksheetView(
   return { quiz: view && isSealed ? sealed(view) : view, solved: sheet.solved };
 }
 
-function sealed({ purpose, size, answered, current, scheme }: QuizView): QuizView {
+function sealed({ purpose, size, answered, current, skipped, scheme }: QuizView): QuizView {
+  const unkeyed = <One extends QuizQuestion>(one: One): One => ({ ...one, question: withoutKey(one.question) });
   return {
     ...(scheme && { scheme }),
     purpose,
     size,
     answered,
     right: null,
-    current: current && { ...current, question: withoutKey(current.question) },
+    current: current && unkeyed(current),
+    ...(skipped && { skipped: skipped.map(unkeyed) }),
   };
 }
 

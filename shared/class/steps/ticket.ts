@@ -16,6 +16,8 @@ interface Tickets {
   studentCommands: QuizCommand;
   events:
     | (Posed & { readonly type: 'posed'; readonly quiz: string })
+    /** `index` counts the quiz's questions from 0. */
+    | { readonly type: 'skipped'; readonly quiz: string; readonly index: number }
     | {
         readonly type: 'ticket-begun';
         readonly size: number;
@@ -32,11 +34,15 @@ declare module '../model/class.ts' {
 
 export const ticketPart: ClassPart<Tickets> = {
   state: { quizzes: new Map() },
-  studentCommands: { pose: decideTicket, pick: decideTicket },
+  studentCommands: { pose: decideTicket, skip: decideTicket, pick: decideTicket },
   events: {
     posed({ quizzes }, event) {
       const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
       return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]) };
+    },
+    skipped({ quizzes }, { quiz, index }) {
+      const posed = (quizzes.get(quiz) ?? []).map((one, i): Posed => (i === index ? { ...one, skipped: true } : one));
+      return { quizzes: withEntry(quizzes, quiz, posed) };
     },
     'ticket-begun'({ term, meeting }, { size, concepts, questions }) {
       const ticketSizes = { ...term.ticketSizes, [meeting]: size };

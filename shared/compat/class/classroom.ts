@@ -4,13 +4,14 @@ import type { ClassCommand, InternalClassCommand } from '../../class/model/class
 import type { Student } from '../../class/model/people.ts';
 import { stepId } from '../../class/model/plan.ts';
 import { shownPlan } from '../../class/state/shown-plan.ts';
+import { schemeOf } from '../../class/state/sittings.ts';
 import type { Answer } from '../../host/base/stream-writer.ts';
 import type { Decision } from '../../host/class/class-log.ts';
 import type { ClassViewer } from '../../host/class/class-presence.ts';
 import { Classroom } from '../../host/class/classroom.ts';
 import type { Room } from '../../host/room/room.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { WIRE_VERSION } from '../../wire/wire.ts';
+import { SCHEME_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import { AttemptsWithScripts } from '../lessons/attempts.ts';
 import { OlderStudents } from '../mixed/older-students.ts';
 import { withOlderClients } from '../mixed/seating.ts';
@@ -18,6 +19,7 @@ import { pauseForPoll, polledGames, RoomsWithPolls } from '../poll/rooms.ts';
 import { needsUpgrade, upgrade } from '../rounds/stored-plans.ts';
 import { withoutDays } from '../wire/days.ts';
 import { viewForVersion } from '../wire/own-questions.ts';
+import { withoutSkips } from '../wire/skips.ts';
 import { withOldFields, withoutAbsence } from '../wire/views.ts';
 import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from './commands.ts';
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
@@ -46,6 +48,7 @@ export class MixedClassroom extends Classroom {
     if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
       this.log.append(null, () => forLog(upgrade(this.decided)));
     this.older.callRoll();
+    if (isInTime && version < SCHEME_SINCE) this.#recallDisconnected(command);
     await super.teach(id, command as ClassCommand, answer, step, version);
     pauseForPoll(this.#running(), this.decided);
     this.older.callRoll();
@@ -55,7 +58,9 @@ export class MixedClassroom extends Classroom {
   override viewFor(viewer: ClassViewer): ClassView | null {
     const [view, { version }] = [super.viewFor(viewer), viewer];
     const known = view && this.older.withoutMarch(withoutAbsence(withKnownSteps(view, version), version), version);
-    return known && viewForVersion(withOldFields(withoutDays(known, version), this.state), version);
+    return (
+      known && viewForVersion(withOldFields(withoutDays(withoutSkips(known, version), version), this.state), version)
+    );
   }
 
   protected override decideStudent(student: Student, command: AnyStudentCommand): Decision {
@@ -78,6 +83,15 @@ export class MixedClassroom extends Classroom {
         return forHost(withOlderClients(protocols, state, command.type, decision, context.playing, older.versions));
       },
     };
+  }
+
+  /** An older program doesn't know that a moment offline at the first step makes a student absent, so it can still seat them. */
+  #recallDisconnected(command: AnyClassCommand): void {
+    const { decided, presence } = this;
+    if (schemeOf(decided, { meeting: decided.meeting }).scheme === undefined) return;
+    const students = command.type === 'swap' ? command.students : command.type === 'move' ? [command.student] : [];
+    for (const student of students)
+      if (presence.whereabouts(student).is === 'away' && presence.wasJustHere(student)) this.term.welcome(student);
   }
 
   #running(): readonly Room[] {

@@ -12,7 +12,8 @@ export interface Move {
 export interface ChooseCommand {
   readonly type: 'choose';
   readonly step: number;
-  readonly option: string;
+  /** Null skips the question. */
+  readonly option: string | null;
 }
 
 /** The commands with which the director runs a scene. */

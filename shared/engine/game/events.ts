@@ -126,12 +126,12 @@ export interface Cued<C = Cue> extends Stamp {
   readonly cue: C;
 }
 
-/** A person answers the question of a step with one of its options. */
+/** A person answers the question of a step with one of its options, or skips it with null. */
 export interface Chose extends Stamp {
   readonly type: 'chose';
   readonly seat: Seat;
   readonly step: number;
-  readonly option: string;
+  readonly option: string | null;
 }
 
 /**

@@ -33,7 +33,7 @@ export type SeenWorld<C = Cue> =
   /** A step of the scene has something to say to this seat. The other steps pass unseen. */
   | (At & { readonly type: 'narrated'; readonly text: Text })
   | (At & { readonly type: 'cued'; readonly cue: C })
-  | (At & { readonly type: 'chose'; readonly step: number; readonly option: string });
+  | (At & { readonly type: 'chose'; readonly step: number; readonly option: string | null });
 
 /** What a player sees: also its own moves, and the letters that reach it. A protocol may reveal events of other types. */
 export type PlayerEvent =

@@ -58,7 +58,7 @@ export function markScene(
   for (const event of events as readonly GameEvent[]) {
     evolve(protocol, state, event);
     if (event.type === 'cued' && event.seat === role && view !== undefined) question = questionAt(protocol, view);
-    if (event.type === 'chose' && event.seat === role) {
+    if (event.type === 'chose' && event.seat === role && event.option !== null) {
       marks.set(event.step, event.option === question?.key ? 'right' : 'wrong');
     }
   }

@@ -103,6 +103,52 @@ test('an exit ticket says what a wrong answer costs, and sends only the answer t
   expect(() => line().take('study')).toThrow('study');
 });
 
+test('a student skips questions of the exit ticket, and can go back to them after the last one', async () => {
+  const keyed = ['a', 'b', 'c'].map((seed) => generateQuestion('progress', seed));
+  const asked = (number, answer = null) => {
+    const { key: _, explanation: __, ...posed } = keyed[number - 1];
+    return { id: `ticket-1-s1-${number}`, question: answer === null ? posed : keyed[number - 1], answer };
+  };
+  const ticket = (current, ...skipped) => {
+    const answered = Number(skipped.some(({ answer }) => answer !== null));
+    const listed = skipped.length > 0 && { skipped: skipped.map((one, i) => ({ ...one, number: i + 1 })) };
+    const quiz = { purpose: 'ticket', size: 3, answered, right: answered, current, ...listed };
+    return studentView({ activity: { kind: 'ticket', games: 'none' }, quiz });
+  };
+  async function pressAndExpect(name, command) {
+    await press(button(name));
+    await flush();
+    const sent = line().take('study');
+    expect(sent.request.command).toEqual(command);
+    sent.answer({ ok: true });
+  }
+  await come(ticket(asked(1)));
+  await vi.dynamicImportSettled();
+  await flush();
+  await fireEvent.click(button('Skip question'), { detail: 2 });
+  await press(document.querySelector('[data-option]'));
+  await pressAndExpect('Skip question', { type: 'skip', question: 'ticket-1-s1-1' });
+  await show(ticket(asked(2), asked(1)));
+  expect(screen.getByText('Question 2 of 3')).toBeTruthy();
+  expect(button('Confirm my answer').getAttribute('aria-disabled')).toBe('true');
+
+  await show(ticket(asked(3), asked(1), asked(2), asked(3)));
+  expect(document.activeElement.textContent.trim()).toBe('You’re done.');
+  await press(button('Go back to 3 skipped questions'));
+  await press(button('Skip question'));
+  expect(screen.getByText('Question 2 of 3')).toBeTruthy();
+  const { key } = keyed[1];
+  await press(document.querySelector(`[data-option="${key}"]`));
+  await pressAndExpect('Confirm my answer', { type: 'pick', question: 'ticket-1-s1-2', option: key });
+  await show(ticket(asked(3), asked(1), asked(2, key), asked(3)));
+  expect(screen.getByText(explanationWords(OFFERED, keyed[1]))).toBeTruthy();
+  await press(button('Next question'));
+  await press(button('Skip question'));
+  expect(screen.getByText('You’re done. You got 1 of 1 right.')).toBeTruthy();
+  expect(button('Go back to 2 skipped questions')).toBeTruthy();
+  expect(() => line().take('study')).toThrow('study');
+});
+
 test('the wrap-up shows the ticket’s mark and explains its last answer, instead of the last game', async () => {
   const question = generateQuestion('progress', 'a seed');
   const graded = { size: 5, answered: 5, right: 4 };

@@ -460,6 +460,7 @@ describe('in a class', () => {
         if (i === 0) await instructor.rule({ type: 'plan', steps: [{ kind: 'ticket', minutes: 5 }] });
         await study({ type: 'pose' });
       },
+      skip: () => study({ type: 'skip', question: 'ticket-1-s1-1' }),
       pick: (i) => study({ type: 'pick', question: 'ticket-1-s1-1', option: i % 2 === 0 ? 'yes' : 'no' }),
       solve: async (i) => {
         if (i === 0) await instructor.rule({ type: 'plan', steps: [{ kind: 'warm-up', minutes: 5 }] });

@@ -288,6 +288,17 @@ describe('what came of it', () => {
     expect((await results()).map(({ result }) => result?.answers)).toEqual([['wrong'], [null]]);
   });
 
+  test('a scene goes on past a skipped question, which is marked like one that was never answered', async () => {
+    const [skipping, early] = [await playing('Li'), await playing('Wang')];
+    for (const player of [skipping, early]) await follow(player, () => player.view.cue?.task === 'ask');
+    await skipping.do({ type: 'choose', step: skipping.view.cue.step, option: null });
+    await end(early);
+    await scored(2);
+    expect((await results()).map(({ result }) => result.answers)).toEqual([[null], [null]]);
+    const { marks } = await instructor.request('marks', { scope: { assignment: 1 } });
+    expect(marks.p1).toMatchObject({ understanding: marks.p2.understanding, byConcept: marks.p2.byConcept });
+  });
+
   test('in a version-1 lesson, the first answer counts, once its moment has come', async () => {
     await handOutScripted();
     const player = await playing('Li', newToken(), 2);
