@@ -68,11 +68,15 @@ export class TermKeeper {
     if (students.length > 0) void this.record({ type: 'went-home', students });
   }
 
-  /** Those who reconnect are welcomed again. A plan may open with an activity, and whoever has done that has come. */
+  /**
+   * Makes the students who aren't connected absent, until they reconnect. A seat waits for its student, and one who has done
+   * the activity with which the plan opens has come.
+   */
   sendDisconnectedHome(): void {
     const { students: present, portfolio, meeting } = this.#log.decided;
-    const students = [...present.keys()].filter(
-      (student) => this.#presence.whereabouts(student).is !== 'here' && !workIn(portfolio, { meeting }).has(student),
+    const work = workIn(portfolio, { meeting });
+    const students = [...present].flatMap(([student, { place }]) =>
+      place === null && this.#presence.whereabouts(student).is !== 'here' && !work.has(student) ? [student] : [],
     );
     if (students.length > 0) void this.record({ type: 'went-home', students });
   }

@@ -1,4 +1,6 @@
 /** Seeded classes as today's pages make them. Whatever the pages learn to store belongs here, so that older programs meet it. */
+import { newToken } from '../../../server/system/random-ids.ts';
+import { SCHEME } from '../../../shared/class/model/marks.ts';
 import { withIds } from '../../../shared/class/model/plan.ts';
 import type { Dice } from '../../../shared/engine/game/dice.ts';
 import { BattleClass } from '../../support/battle-class.ts';
@@ -50,14 +52,23 @@ export async function prepare(live: BattleClass, dice: Dice): Promise<void> {
   await live.teach({ type: 'save-draft', homework: homework('Second', 'later') });
 }
 
+export async function skipQuestions(live: BattleClass, { line, student }, count: number): Promise<void> {
+  const study = (command: object) => line.ask('study', { id: newToken(), command });
+  await study({ type: 'pose' });
+  for (let number = 1; number <= count; number += 1)
+    await study({ type: 'skip', question: `ticket-1-${student}-${number}` });
+  await live.pass(1);
+}
+
 /** A class that has had a meeting with steps of these kinds. Most of its students did nothing, and some have been excused. */
 export async function taughtClass(dice: Dice, kinds: readonly string[]): Promise<BattleClass> {
   const live = await BattleClass.open(`${dice.below(1e6)}`);
   await live.teach({ type: 'set-steps', steps: planOf(dice, kinds) });
   await live.arrive(5, 'idle');
   await live.arrive(1);
-  await live.next();
+  await live.teach({ type: 'go', from: 0, to: 1, ...(dice.below(2) === 0 && { scheme: SCHEME }) });
   while (live.desk.view.agenda.at <= kinds.length) {
+    if (kinds[live.desk.view.agenda.at - 1] === 'ticket') await skipQuestions(live, live.people[0], 2);
     await live.pass(50);
     const { counting } = live.desk.view;
     if (counting) await live.teach({ type: 'count-activity', activity: counting.activity, on: true });

@@ -12,41 +12,9 @@ import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
 import { BattleClass } from '../../support/battle-class.ts';
 import { seedsFrom } from '../../support/seeds.ts';
-import { RELEASES } from './clients.ts';
-import { anyStep, prepare, STEP_FIELDS, taughtClass } from './page-class.ts';
-
-const VERSIONS = Array.from({ length: RELEASES.at(-1).wire }, (_, i) => i + 1);
-
-/** The version that introduced each kind of step and each field, if that was after 4. */
-const SINCE = { rich: 7, puzzle: 7, clock: 7, firstNight: 8, battles: 9, story: 9, optional: 9, concepts: 9 };
-const knows = (version, name) => (SINCE[name] ?? 1) <= version;
-
-/** An instructor's program. It fails the test if it is refused. */
-async function programOf(live, version, { code, token } = live) {
-  const line = live.server.connect(version);
-  const ask = async (name, request = {}) => {
-    const answer = await line.ask(name, request);
-    expect(answer, `${name} ${JSON.stringify(request)} of version ${version}`).toMatchObject({ ok: true });
-    return answer;
-  };
-  const view = async () => (await ask('enterClass', { code, token })).class;
-  await view();
-  const teach = async (command) => {
-    await ask('teach', { id: newToken(), command });
-    await live.pass(2);
-  };
-  /** What is left of steps once the program has read them into its own types. */
-  const read = (steps) =>
-    steps.map((step) => {
-      expect(knows(version, step.kind), step.kind).toBe(true);
-      return Object.fromEntries(Object.entries(step).filter(([field]) => knows(version, field)));
-    });
-  const go = async (to) => {
-    const from = (await view()).plan.at;
-    await teach({ type: version < 4 ? 'step' : 'go', from, to });
-  };
-  return { version, ask, view, teach, read, go };
-}
+import { OlderStudent } from './clients.ts';
+import { anyStep, prepare, skipQuestions, STEP_FIELDS, taughtClass } from './page-class.ts';
+import { knows, programOf, VERSIONS } from './program.ts';
 
 test('the classes below have every field of every kind of step', () => {
   const fieldsOf = (kind) => Object.keys(rulesOf({ kind }).schema(PROTOCOLS).entries).slice(5);
@@ -197,6 +165,58 @@ describe('reading and writing back loses nothing', () => {
       const { meetings: listed } = await (await programOf(live, undefined, copy)).view();
       if (version >= 9) expect(listed[2].dates).toEqual(live.desk.view.meetings[1].dates);
     }
+  });
+});
+
+describe('a copy of a meeting’s steps can be edited while it runs', () => {
+  /** The ways in which a program may give ids to the steps of `material`, which had none in its release. */
+  const WAYS = {
+    'as a default': (step, i) => ({ id: `own-${i}`, ...step }),
+    'in place of any other': (step, i) => ({ ...step, id: `own-${i}` }),
+    'not at all': (step) => step,
+  };
+  const cases = seedsFrom(0, 20).flatMap((seed) =>
+    VERSIONS.filter((one) => one >= 8).flatMap((version) => Object.keys(WAYS).map((way) => [version, way, seed])),
+  );
+
+  test.each(cases)('by version %s, which adds its own ids %s: seed %s', async (version, way, seed) => {
+    const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
+    await prepare(live, dice);
+    const { ask, view, teach, go } = await programOf(live, version);
+    const copied = dice.pick((await ask('material', { part: 0 })).material.meetings).steps;
+    // A program may also repeat a step.
+    let own = [...copied, dice.pick(copied)].map(WAYS[way]);
+    await teach({ type: 'set-steps', steps: own });
+    await live.arrive(2, 'idle');
+    const expected = live.desk.view.agenda.steps.map(({ id: _, ...step }) => step);
+
+    for (let at = 1; at < own.length; at += 1) {
+      await go(at);
+      const { id } = (await view()).agenda.steps[at];
+      if (way !== 'not at all' && at < own.length - 1) expect(id).toBe(own[at].id);
+      // A step without an id is known by its index, so nothing could ever be inserted before it.
+      const place = way === 'not at all' ? own.length : dice.pick([1, own.length]);
+      if (dice.below(2) === 0 || own.length > 20) continue;
+      const added = { kind: 'discuss', minutes: 20 + at };
+      own = own.toSpliced(place, 0, { ...added, id: `added-${at}` });
+      expected.splice(place, 0, added);
+      await teach({ type: 'set-steps', steps: own });
+      at += Number(place <= at);
+      const { agenda } = live.desk.view;
+      expect([agenda.at, agenda.steps.map(({ id: _, ...step }) => step)]).toEqual([at, expected]);
+    }
+  });
+
+  test('by a page, whose changes to a copied step last', async () => {
+    const live = await BattleClass.open('edited', { story: true, sets: true });
+    const { ask, view, teach } = await programOf(live, 8);
+    const { steps } = (await ask('material', { part: 0 })).material.meetings[0];
+    await teach({ type: 'set-steps', steps: steps.map(WAYS['as a default']) });
+    const { story, ...edited } = live.desk.view.agenda.steps[1];
+    expect([story, edited]).toMatchObject([true, { kind: 'battles', sets: true }]);
+    await live.teach({ type: 'set-steps', steps: live.desk.view.agenda.steps.with(1, edited) });
+    await teach({ type: 'set-steps', steps: (await view()).agenda.steps });
+    expect(live.desk.view.agenda.steps[1]).toEqual(edited);
   });
 });
 
@@ -385,6 +405,26 @@ describe('a command that is answered ok has its released effect', () => {
     await program.teach({ type: 'set-steps', steps: edited, replaces: digestOf(steps) });
     expect([live.desk.view.agenda.steps, live.rooms[0].playing]).toEqual([edited, true]);
   });
+
+  test.each(VERSIONS.filter((one) => one >= 3))(
+    'version %s answers the questions that a page has skipped',
+    async (version) => {
+      const live = await BattleClass.open('skipped');
+      const [student] = await live.arrive(1, 'idle');
+      await live.teach({ type: 'go', from: 0, to: 3 });
+      await skipQuestions(live, student, 3);
+      const program = await Object.assign(new OlderStudent(live.server, version), { token: student.token }).attend(
+        live.code,
+        student.name,
+      );
+      for (let turn = 0; turn < 16; turn += 1) {
+        await program.tick();
+        await live.pass(1);
+      }
+      expect(program.view.quiz).toMatchObject({ size: 8, answered: 8 });
+      expect(program.view.quiz).not.toHaveProperty('skipped');
+    },
+  );
 
   test('battles that become the current step by a change of plan are played as they are shown', async () => {
     const { live, program } = await arrived(0, 3);
