@@ -22,6 +22,9 @@ export function digestOf(seen: object): string {
   return bytesToHex(sha256(utf8ToBytes(canonical(seen)))).slice(0, 16);
 }
 
+export const digestOfTopics = (meetings: readonly { readonly topic: string | null }[]): string =>
+  digestOf(meetings.map(({ topic }) => topic));
+
 /** The steps of prepared plans have their indices as ids, so two plans may use one id for different kinds. */
 export const keyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
 

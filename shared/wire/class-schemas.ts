@@ -38,6 +38,7 @@ const assignmentTerms = {
   records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
+  after: v.exactOptional(numberOrNone),
   meeting: v.exactOptional(v.nullable(meetingKey)),
   scheme,
 };
@@ -95,6 +96,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       from: number,
       meeting: number,
       section: v.exactOptional(v.nullable(section)),
+      unbegun: v.exactOptional(v.literal(true)),
       recess: v.exactOptional(v.literal(true)),
     }),
     v.strictObject({ type: v.literal('name-class'), name: topic, seen: v.exactOptional(topic) }),
@@ -195,6 +197,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       type: v.literal('add-material'),
       material: materialSchema(protocols, moment),
       first: v.exactOptional(v.boolean()),
+      seen: replaces,
     }),
     v.strictObject({
       type: v.literal('set-steps'),

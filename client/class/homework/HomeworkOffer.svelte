@@ -3,7 +3,7 @@
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
   import { questionSet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { DraftView } from '../../../shared/wire/class-view.ts';
+  import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
@@ -47,9 +47,10 @@
   const toMeet = $derived(sectionsToMeet(view, meeting));
 
   let forms = $state<HomeworkForms>();
-  const count = $derived(view.assignments.length);
-  /** The answer comes before the view that has the homework, and a second press in between would assign it twice. */
-  let isSending = $derived((void count, false));
+  const lastIn = ({ assignments }: DeskView): number => assignments.at(-1)?.assignment ?? 0;
+  const last = $derived(lastIn(view));
+  /** The button waits for the view that has the homework, which comes after the answer. */
+  let isSending = $derived((void last, false));
 
   const deadlineOf = (until: number | null): number | null =>
     (until ?? 0) > Date.now() ? until : usualDeadline(view, meeting, Date.now());
@@ -64,8 +65,12 @@
   async function assign(draft: DraftView | null): Promise<void> {
     if (isSending) return;
     isSending = true;
+    const after = last;
     const homework = await contentsOf(draft);
-    if (homework === null) return void (isSending = false);
+    if (homework === null) {
+      isSending = false;
+      return model.withdrawRefusalIf((now) => lastIn(now) > after);
+    }
     const { title, until, leftOut } = homework;
     const refusal = await model.teach({
       type: 'assign',
@@ -73,6 +78,7 @@
       title,
       until: deadlineOf(until),
       meeting,
+      after,
       ...(leftOut && { leftOut }),
       ...(draft && { draft: draft.id }),
     });

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { digestOf } from '../../../shared/class/plan-edits.ts';
+  import { NO_MATERIAL } from '../../../shared/class/model/material.ts';
+  import { digestOf, digestOfTopics } from '../../../shared/class/plan-edits.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { newId } from '../../platform/net/new-id.ts';
   import { sentences } from '../../ui/words/text.ts';
@@ -28,9 +29,13 @@
   function commands(): readonly Parameters<ClassModel['teach']>[0][] {
     const material = fromWeek(unit, week);
     const [[first], [homework], meeting] = [material.meetings, material.homework, currentKey(view)];
-    if (!isSpare || view.meeting === 1 || !first || !homework) return [{ type: 'add-material', material, first: true }];
+    const seen = digestOfTopics(view.meetings);
+    if (!isSpare || view.meeting === 1 || !first || !homework)
+      return [{ type: 'add-material', material, first: true, seen }];
     const steps = first.steps.map((step) => ({ ...step, id: newId() }));
     return [
+      // This adds nothing, but stops the rest if a colleague has changed the term.
+      { type: 'add-material', material: NO_MATERIAL, seen },
       { type: 'set-steps', meeting, protocol: first.protocol, steps, replaces: digestOf(view.agenda.steps) },
       { type: 'set-topic', meeting, topic: first.topic },
       { type: 'save-draft', homework: { ...homework, meeting } },
@@ -42,7 +47,11 @@
     if (stage !== 'idle') return;
     stage = 'sending';
     const period = days;
-    for (const command of commands()) if ((await model.teach(command)) !== null) return void (stage = 'idle');
+    for (const command of commands()) {
+      if ((await model.teach(command)) === null) continue;
+      stage = 'idle';
+      return model.withdrawRefusalIf((now) => hasUnit(now, unitMaterial(protocols)));
+    }
     if (period !== null) await model.teach({ type: 'keep', days: period });
     stage = 'added';
   }

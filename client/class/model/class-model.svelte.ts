@@ -80,6 +80,9 @@ export class ClassModel {
     : { meeting: 0, at: 0 };
   /** The pending request to enter counts as attending. */
   #isArriving = false;
+  /** The answer to the instructor's latest command. Commands are answered in order. */
+  #lastAnswer: Promise<unknown> = Promise.resolve();
+  #withdrawal: { readonly refusal: Refused | Offline | null; readonly isDone: (view: DeskView) => boolean } | undefined;
 
   /** The model takes ownership of the connection. */
   constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
@@ -157,21 +160,32 @@ export class ClassModel {
     return stage === 'prepared' || (stage === 'begun' && this.may('co-instructor'));
   }
 
-  readonly teach = async (command: ClassCommand): Promise<Refused | null> => {
+  /** Whether the user must say who is meeting before this command is sent. */
+  needsSittingFor(command: ClassCommand): boolean {
     const endsSitting = command.type === 'hold-meeting' || command.type === 'next-meeting';
     const storesMarks = endsSitting && this.#sitting?.unconfirmed === 'begun' && this.#sitting.held;
-    if (this.needsSitting && (storesMarks || BEGINS_WORK.includes(command.type))) {
-      const sends =
-        this.resume === null &&
-        (await new Promise<boolean>((resolve) => (this.resume = resolve)).finally(() => (this.resume = null)));
-      if (!sends) return refused('unknown-section');
-    }
+    return this.needsSitting && (storesMarks || BEGINS_WORK.includes(command.type));
+  }
+
+  /** Asks who is meeting. Resolves to false if the user doesn't say. */
+  async askSitting(): Promise<boolean> {
+    if (this.resume !== null) return false;
+    return new Promise<boolean>((resolve) => (this.resume = resolve)).finally(() => (this.resume = null));
+  }
+
+  readonly teach = async (command: ClassCommand): Promise<Refused | null> => {
+    if (this.needsSittingFor(command) && !(await this.askSitting())) return refused('unknown-section');
     const step = WITHIN_STEP.has(command.type) ? stepIn(this.view) : null;
-    // However a meeting or a homework was prepared, one of these begins it.
-    const sent: ClassCommand =
-      command.type === 'go' || command.type === 'assign' ? { ...command, scheme: SCHEME } : command;
-    return this.#noting(this.#outbox.add({ kind: 'teach', command: sent }, step), step !== null);
+    const answer = this.#outbox.add({ kind: 'teach', command: completed(command, this.view) }, step);
+    this.#lastAnswer = answer;
+    return this.#noting(answer, step !== null);
   };
+
+  /** Takes the last refusal back as soon as a view shows that a colleague has already done what was refused. */
+  withdrawRefusalIf(isDone: (view: DeskView) => boolean): void {
+    this.#withdrawal = { refusal: this.refusal, isDone };
+    this.#withdrawRefusal();
+  }
 
   readonly study = (command: StudentCommand): Promise<Refused | null> =>
     this.#noting(
@@ -205,6 +219,16 @@ export class ClassModel {
     this.#outbox.close();
     this.#setRooms(new Map());
     this.#connection.close();
+  }
+
+  /** Closes once the instructor's commands are answered, including any that the page sends while it is taken down. */
+  closeWhenAnswered(): void {
+    queueMicrotask(() => void this.#lastAnswer.then(() => this.close()));
+  }
+
+  #withdrawRefusal(): void {
+    const { refusal, isDone } = this.#withdrawal ?? {};
+    if (refusal === this.refusal && this.view?.role === 'instructor' && isDone?.(this.view)) this.refusal = null;
   }
 
   /** `isOfScreen`: the command belongs to this step or round, so its refusal means nothing on the next screen. */
@@ -261,6 +285,7 @@ export class ClassModel {
   #show(view: ClassView): void {
     if (screenOf(view) !== screenOf(this.view)) [this.refusal, this.wasLate] = [null, false];
     this.view = view;
+    this.#withdrawRefusal();
     this.seenAt = performance.now();
     const codes = view.role === 'instructor' ? view.rooms : view.place === null ? [] : [view.place.room];
     this.#setRooms(new Map(codes.map((code) => [code, this.#enterRoom(code)])));
@@ -280,6 +305,15 @@ export class ClassModel {
     this.rooms = rooms;
     for (const [code, room] of before) if (rooms.get(code) !== room) room.close();
   }
+}
+
+/** Adds the fields that every command of its kind gets, whichever control sends it. */
+function completed(command: ClassCommand, view: ClassView | null): ClassCommand {
+  // However a meeting or a homework was prepared, one of these begins it.
+  if (command.type === 'go' || command.type === 'assign') return { ...command, scheme: SCHEME };
+  const isUnbegun = view?.role === 'instructor' && view.agenda.elapsed === null;
+  const starts = command.type === 'hold-meeting' && command.section !== undefined;
+  return starts && isUnbegun ? { ...command, unbegun: true } : command;
 }
 
 /** Identifies the round of voting. It keeps a first vote that was delayed from counting as the second. */

@@ -10,7 +10,7 @@ import { solvableItems } from '../course-work.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
-import { done, refuse } from '../model/decision.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
   contentsOf,
   MOST_ASSIGNMENTS,
@@ -111,6 +111,8 @@ interface Assigning extends Schemed {
   /** The draft that it replaces. */
   readonly draft?: number;
   readonly meeting?: MeetingKey | null;
+  /** The last assignment that the sender saw, or 0. The command does nothing if its homework has been assigned since. */
+  readonly after?: number;
 }
 
 declare module '../model/class.ts' {
@@ -143,6 +145,8 @@ export const homework: ClassPart<Assignments> = {
       draftIn(state, command.draft) ? done({ ...command, type: 'draft-dropped' }) : refuse('changed-meanwhile'),
     assign(state, command, { protocols, policy: { countedBy } }) {
       const { title, until, records, leftOut = false, draft, scheme } = command;
+      const overtaken = ifOvertaken(state, command);
+      if (overtaken !== null) return overtaken;
       const whole = inheriting(command, draftIn(state, draft));
       const homework = admit(protocols, state, whole, draft);
       const { meeting = null } = whole;
@@ -246,6 +250,18 @@ export function withTerms(
   change: Partial<AssignmentTerms & { script: Lesson }>,
 ): Pick<ClassState, 'assignments'> {
   return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
+}
+
+/** The decision on a press that a colleague has overtaken, by assigning its homework or by preparing another. */
+function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
+  if (after === undefined || draftIn(state, draft) !== undefined) return null;
+  const meetings = meetingSummaries(state);
+  const followsMeeting = (one: Pick<Draft, 'meeting'>): boolean =>
+    positionIn(meetings, one.meeting) === positionIn(meetings, meeting);
+  const since = state.assignments.slice(after).filter(({ gone, records }) => !gone && !records);
+  // The title identifies homework that has been moved to another meeting.
+  if (since.some((one) => followsMeeting(one) || (title !== null && one.title === title))) return done();
+  return state.drafts?.some(({ homework }) => followsMeeting(homework)) ? refuse('changed-meanwhile') : null;
 }
 
 /** A draft keeps its meeting unless the command names one, and a deleted lesson lives on for as long as its draft names it. */

@@ -1,12 +1,12 @@
 /** Adds material to a class through the commands that an instructor would send, so the same rules and limits apply. */
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
-import { done, type ClassDecision } from '../model/decision.ts';
+import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import { uploadColumn } from '../model/marks.ts';
 import type { Material, Weights } from '../model/material.ts';
 import type { MeetingKey } from '../model/meetings.ts';
 import { FIRST_STEPS, preparedPlans, withIds, type Step, type StoredStep } from '../model/plan.ts';
-import { digestOf } from '../plan-edits.ts';
+import { digestOf, digestOfTopics } from '../plan-edits.ts';
 import { withoutId } from '../plan-file.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { hasSittingBegun } from '../state/games.ts';
@@ -15,7 +15,13 @@ import { decideUpload } from './marks.ts';
 
 interface AddedMaterial {
   /** Adds all of it or nothing. With `first`, its first meeting takes the place of the untouched one of a new class. */
-  commands: { readonly type: 'add-material'; readonly material: Material; readonly first?: boolean };
+  commands: {
+    readonly type: 'add-material';
+    readonly material: Material;
+    readonly first?: boolean;
+    /** The digest of the meetings' topics as the sender saw them. A colleague may have added the same material since. */
+    readonly seen?: string;
+  };
 }
 
 declare module '../model/class.ts' {
@@ -27,6 +33,8 @@ declare module '../model/class.ts' {
 export const material: ClassPart<AddedMaterial> = {
   commands: {
     'add-material'(state, command, { protocols, decide, after }) {
+      if (command.seen !== undefined && command.seen !== digestOfTopics(meetingSummaries(state)))
+        return refuse('changed-meanwhile');
       const events: ClassEvent[] = [];
       let now = state;
       for (const change of changesFor(protocols, state, command)) {

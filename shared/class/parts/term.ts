@@ -42,6 +42,8 @@ interface Sittings {
         readonly from: number;
         readonly meeting: number;
         readonly section?: Section | null;
+        /** The sender saw no step taken in sitting `from`, and so doesn't mean to end one that has begun since. */
+        readonly unbegun?: true;
         /** As in `next-meeting`. */
         readonly recess?: true;
       }
@@ -77,8 +79,11 @@ export const term: ClassPart<Sittings> = {
     'hold-meeting'(state, command, context) {
       const { from, meeting, section = null } = command;
       const current = sittingOf(state);
-      if (from !== state.meeting)
-        return current.meeting === meeting && current.section === section ? done() : refuse('changed-meanwhile');
+      if (from !== state.meeting || (command.unbegun && state.plan.since !== null)) {
+        const since = command.unbegun ? sittingsIn(state).slice(from - 1) : [current];
+        const isHeld = since.some((one) => one.meeting === meeting && one.section === section);
+        return isHeld ? done() : refuse('changed-meanwhile');
+      }
       if (isUnknown(section, context)) return refuse('unknown-section');
       if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
       if (command.section === undefined || meeting !== current.meeting || hasSittingBegun(state))

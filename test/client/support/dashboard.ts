@@ -89,6 +89,8 @@ export function fakeModel(view: DeskView) {
       taught.push(command);
       return Promise.resolve(refusals.shift() ?? null);
     },
+    needsSittingFor: () => false,
+    withdrawRefusalIf: () => undefined,
     request,
     ask: async (name: string, payload: unknown) => {
       const reply = (await request(name, payload)) as { readonly ok: boolean };

@@ -41,6 +41,7 @@
         : await model.teach({ type: 'set-steps', meeting: currentKey(view), steps, replaces: digestOf(before) });
     if (refusal === null)
       await model.teach({ type: 'go', from: 0, to: 1, ...(game === 'campaign' && { preview: true }) });
+    else model.withdrawRefusalIf((now) => now.agenda.at > 0);
     starting = null;
   }
 </script>

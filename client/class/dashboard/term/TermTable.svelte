@@ -2,6 +2,7 @@
   import { tick } from 'svelte';
   import type { MeetingKey, MeetingSummary } from '../../../../shared/class/model/meetings.ts';
   import type { Section } from '../../../../shared/class/model/sections.ts';
+  import { findMeeting } from '../../../../shared/class/state/meeting-list.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -79,7 +80,7 @@
     const first = String(upcoming[0]?.key);
     const jumpsAhead = number === null && key !== first;
     if (jumpsAhead && (await model.teach({ type: 'move-meeting', meeting: String(key), before: first })) !== null)
-      return;
+      return model.withdrawRefusalIf((now) => findMeeting(now.meetings, key)?.number === meeting);
     if ((await model.teach({ type: 'hold-meeting', from, meeting, section })) !== null) return;
     onteach();
   }

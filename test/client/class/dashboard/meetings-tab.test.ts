@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import MeetingsTab from '../../../../client/class/dashboard/term/MeetingsTab.svelte';
+import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import {
   adoptEarlierDraft,
   bringBack,
@@ -153,6 +154,29 @@ test('teaching a prepared meeting first swaps everything, unsaved edits included
   expect(stored('a')).toMatchObject({ topic: 'One', protocol: 'paxos', steps: [...STEPS, SLIDE] });
   expect(state().plan.at).toBe(0);
   await soon(() => expect([edits(1).value, edits('a').value?.steps]).toEqual([null, [SLIDE]]));
+});
+
+test.each([
+  ['a new class', []],
+  ['a class that has met', [next(1)]],
+])('the unit is added once to %s, although a second page has not yet seen it', async (_, before) => {
+  const { teach, state } = await open(null, before);
+  const plan = withIds(state().plan.steps);
+  const view = deskView({ meeting: state().meeting, meetings: meetingSummaries(state()), agenda: agenda({}, plan) });
+  const withdrawRefusalIf = vi.fn();
+  render(AddUnit, { model: { teach, withdrawRefusalIf }, view, isSpare: true });
+  const [own, other] = screen.getAllByRole('button', { name: 'Add the five-week unit' });
+  await fireEvent.click(own);
+  await soon(() => screen.getByText(/^The meetings are ready/));
+  const added = state();
+  await fireEvent.click(other);
+  await soon(() => expect(withdrawRefusalIf).toHaveBeenCalledOnce());
+  expect(state()).toBe(added);
+  const [[isDone]] = withdrawRefusalIf.mock.calls;
+  expect([
+    isDone(view),
+    isDone({ ...view, meetings: meetingSummaries(added), drafts: added.drafts.map(({ homework }) => homework) }),
+  ]).toEqual([false, true]);
 });
 
 test.each([

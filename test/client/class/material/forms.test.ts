@@ -71,7 +71,17 @@ test.each([
   render(HomeworkOffer, { model, view, meeting: 1 });
   await press(/^Assign homework/);
   await press(/^Assign homework/);
-  await waitFor(() => expect(taught).toMatchObject([{ task: { concepts }, until: inAWeek(), meeting: 1 }]));
+  await waitFor(() => expect(taught).toMatchObject([{ task: { concepts }, until: inAWeek(), meeting: 1, after: 0 }]));
+});
+
+test('a press on a draft that has gone shows its refusal only until a view has new homework', async () => {
+  const { model, request, taught } = offerDraft(null);
+  request.mockResolvedValue(refused('changed-meanwhile'));
+  const withdrawal = vi.spyOn(model, 'withdrawRefusalIf');
+  await press('Assign homework: Week 2');
+  await waitFor(() => expect(withdrawal).toHaveBeenCalledOnce());
+  const [[isDone]] = withdrawal.mock.calls;
+  expect([isDone(deskView()), isDone({ assignments: [{ assignment: 1 }] }), taught]).toEqual([false, true, []]);
 });
 
 test('a form that was closed reopens with its kind and title, until it is saved', async () => {

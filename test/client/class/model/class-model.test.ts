@@ -308,3 +308,44 @@ describe('asking the class', () => {
     expect(model.refusal).toBeNull();
   });
 });
+
+describe('an instructor’s late presses', () => {
+  const desk = (elapsed, rest = {}) => ({ ...deskView([]), agenda: { ...deskView([]).agenda, elapsed }, ...rest });
+
+  test('a page that is left while offline delivers its last command, and then disconnects', async () => {
+    await enterClass(desk(null));
+    line.drop();
+    const close = vi.spyOn(model, 'close');
+    model.closeWhenAnswered();
+    void model.teach({ type: 'next-meeting', from: 1 });
+    await online();
+    await enterClass(desk(null));
+    const { request, answer } = line.take('teach');
+    expect([request.command.type, close.mock.calls.length]).toEqual(['next-meeting', 0]);
+    answer({ ok: true });
+    await line.flush();
+    expect(close).toHaveBeenCalledOnce();
+  });
+
+  test.each([
+    ['starts a meeting before any step', null, { section: null }, true],
+    ['starts a meeting during another', 5000, { section: null }, undefined],
+    ['ends a sitting', null, { recess: true }, undefined],
+  ])('a press that %s is marked as unbegun only if it must end nothing', async (_, elapsed, fields, unbegun) => {
+    await enterClass(desk(elapsed));
+    void model.teach({ type: 'hold-meeting', from: 1, meeting: 1, ...fields });
+    expect(line.take('teach').request.command.unbegun).toBe(unbegun);
+  });
+
+  test('a refusal is withdrawn once a view shows the result, and a later refusal stays', async () => {
+    await enterClass(desk(null));
+    model.refusal = refused('changed-meanwhile');
+    model.withdrawRefusalIf(({ locked }) => locked);
+    expect(model.refusal).not.toBeNull();
+    await show(desk(null, { locked: true }));
+    expect(model.refusal).toBeNull();
+    model.refusal = refused('log-full');
+    await show(desk(null, { locked: true }));
+    expect(model.refusal).not.toBeNull();
+  });
+});
