@@ -69,7 +69,7 @@
   const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
   const address = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);
-  onDestroy(() => model.close());
+  onDestroy(() => model.closeWhenAnswered());
 
   let filter = $state<Filter>('all');
 

@@ -35,7 +35,7 @@
   const protocols = classProtocols();
   // A different credential creates a new component.
   const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
-  onDestroy(() => model.close());
+  onDestroy(() => model.closeWhenAnswered());
 
   const clock = new Ticking(() => performance.now());
 

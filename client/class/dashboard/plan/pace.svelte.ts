@@ -1,4 +1,6 @@
 /** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
+import { onDestroy } from 'svelte';
+import { on } from 'svelte/events';
 import { keyOf } from '../../../platform/browser/keyboard.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -29,7 +31,7 @@ export class Pace {
   #presses = 0;
   readonly #model: ClassModel;
   readonly #meeting: () => Meeting | null;
-  readonly #onmove: () => void;
+  #onmove: () => void;
 
   /** `onmove` is called when a press of this page has moved the class on or back. */
   constructor(model: ClassModel, meeting: () => Meeting | null, onmove = (): void => undefined) {
@@ -47,10 +49,23 @@ export class Pace {
       if (this.held === null) return undefined;
       const { press, seconds } = this.held;
       const timer = setTimeout(() => {
-        this.held = seconds > 1 ? { press, seconds: seconds - 1 } : null;
-        if (this.held === null) void this.#settle(press, this.#send(press));
+        if (seconds > 1) this.held = { press, seconds: seconds - 1 };
+        else this.#release();
       }, 1000);
-      return () => clearTimeout(timer);
+      // A phone may freeze or discard a hidden page without asking, and without any further event.
+      const listeners = [
+        on(document, 'visibilitychange', () => document.hidden && this.#release()),
+        on(window, 'pagehide', () => this.#release()),
+        this.#askBeforeLeaving(),
+      ];
+      return () => {
+        clearTimeout(timer);
+        for (const remove of listeners) remove();
+      };
+    });
+    onDestroy(() => {
+      this.#onmove = () => undefined;
+      this.#release();
     });
   }
 
@@ -84,7 +99,7 @@ export class Pace {
   take(press: Press | null, clicks = 0): void {
     const meeting = this.#meeting();
     if (meeting === null || clicks === 2 || !this.accepts(press)) return;
-    if (endsMeeting(press) || endsGames(meeting, press.command)) this.held = { press, seconds: HOLD_SECONDS };
+    if (endsMeeting(press) || endsGames(meeting, press.command)) void this.#hold(press);
     else void this.#settle(press, this.#send(press));
   }
 
@@ -94,6 +109,26 @@ export class Pace {
     if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     if (!event.repeat) this.take(this[way]);
+  }
+
+  /** Any question comes before the countdown, because the user may have left by its end. */
+  async #hold(press: Press): Promise<void> {
+    const hasQuestion = typeof press.command !== 'function' && this.#model.needsSittingFor(press.command);
+    if (!hasQuestion || (await this.#model.askSitting())) this.held = { press, seconds: HOLD_SECONDS };
+  }
+
+  /** Sends the held press now. */
+  #release(): void {
+    if (this.held === null) return;
+    const { press } = this.held;
+    this.held = null;
+    const stopAsking = this.#askBeforeLeaving();
+    void this.#settle(press, this.#send(press).finally(stopAsking));
+  }
+
+  /** Makes the browser ask before it closes or reloads the page, until the returned function is called. */
+  #askBeforeLeaving(): () => void {
+    return on(window, 'beforeunload', (event) => this.#model.trouble === null && event.preventDefault());
   }
 
   async #send({ command }: Press): Promise<void> {

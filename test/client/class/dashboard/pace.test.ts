@@ -213,6 +213,71 @@ test('after the last step the same button ends the meeting, which can be undone 
   expect(taught).toEqual([{ type: 'next-meeting', from: 1, recess: true }]);
 });
 
+describe.each([
+  ['the meeting', { at: 6 }, /End the meeting/, { type: 'next-meeting', from: 1, recess: true }],
+  ['the games', MISSIONS, /^Next/, go(3, 4)],
+])('during the countdown that ends %s', (_, position, name, command) => {
+  const asksFirst = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  function hide() {
+    vi.spyOn(document, 'hidden', 'get').mockReturnValueOnce(true);
+    document.dispatchEvent(new Event('visibilitychange'));
+  }
+
+  test.each([
+    ['is hidden', hide],
+    ['is closed', () => dispatchEvent(new Event('pagehide'))],
+    ['gives way to another', cleanup],
+  ])('a page that %s sends the press at once, and only once', async (_, leave) => {
+    const { taught } = barAt(position);
+    await click(name);
+    leave();
+    expect(taught).toEqual([command]);
+    dispatchEvent(new Event('pagehide'));
+    await wait(9000);
+    expect(taught).toEqual([command]);
+  });
+
+  test('an instructor who goes to another page is not brought back to the dashboard', async () => {
+    const { taught, onnext } = barAt(position);
+    await click(name);
+    cleanup();
+    await wait(9000);
+    expect([taught, onnext.mock.calls]).toEqual([[command], []]);
+  });
+
+  test('the browser asks before leaving, until the server has answered', async () => {
+    const { model } = barAt(position);
+    Object.assign(model, { teach: () => new Promise((resolve) => setTimeout(resolve, 60_000, null)) });
+    const asked = [asksFirst()];
+    await click(name);
+    for (const milliseconds of [1000, 30_000, 60_000]) {
+      await wait(milliseconds);
+      asked.push(asksFirst());
+    }
+    expect(asked).toEqual([false, true, true, false]);
+  });
+
+  test('after Undo, leaving asks nothing and sends nothing', async () => {
+    const { taught } = barAt(position);
+    await click(name);
+    await click('Undo');
+    expect(asksFirst()).toBe(false);
+    cleanup();
+    expect(taught).toEqual([]);
+  });
+
+  test.each([true, false])('the question of who is meeting has already been asked (answered: %s)', async (answers) => {
+    const { model, taught } = barAt(position);
+    const askSitting = vi.fn(() => Promise.resolve(answers));
+    Object.assign(model, { needsSittingFor: () => true, askSitting });
+    await click(name);
+    await wait(0);
+    expect(askSitting).toHaveBeenCalledOnce();
+    cleanup();
+    expect(taught).toEqual(answers ? [command] : []);
+  });
+});
+
 test('between two meetings, a clicker starts nothing', async () => {
   const { view, rerender, taught } = barAt({});
   await rerender({ view: { ...view, recess: { meeting: 1, section: null } } });
