@@ -26,9 +26,9 @@
       {#snippet children({ place, refresh, release, signOut }: Identity)}
         {#if place === null}
           <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
-            {#snippet homework(homework: readonly OpenHomework[])}
+            {#snippet homework(homework: readonly OpenHomework[], name: string)}
               <Later part={() => import('../class/student/HomeworkList.svelte')}>
-                {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} />{/snippet}
+                {#snippet children(HomeworkList)}<HomeworkList view={{ code, homework }} {name} />{/snippet}
               </Later>
             {/snippet}
           </EnterByCode>

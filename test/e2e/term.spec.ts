@@ -1,7 +1,7 @@
 /** A term in the browser: two meetings and a homework, from the home page to the gradebook and its export. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, test } from './fixtures.ts';
+import { expect, NO_NETWORK, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 import { picture } from './table/picture.ts';
@@ -150,5 +150,58 @@ test('two meetings and a homework, from the home page to the gradebook @picture 
       await instructor.button('Download CSV').click();
       expect(await readFile(await (await download).path(), 'utf8')).toMatch(row);
     }
+  });
+});
+
+test('homework that two pages assign exists once, and opens by the code after the instructor has left', async ({
+  page,
+  browser,
+  tolerate,
+}) => {
+  tolerate(NO_NETWORK);
+  const instructor = await instructorAt(page);
+  const { code } = instructor;
+  const { page: ada } = await attend(browser, code, 'Ada', PHONE);
+  await besideDesk(page, async (desk) => {
+    await desk.teach({ type: 'plan', steps: STEPS });
+    await desk.rule({ type: 'go', from: 0, to: 2 });
+  });
+  const elsewhere = await browser.newContext({ storageState: await page.context().storageState(), locale: 'en-US' });
+  const other = await elsewhere.newPage();
+  await other.goto(page.url());
+
+  await test.step('a press that was made offline adds nothing, and shows no error', async () => {
+    const assign = other.getByRole('button', { name: /^Assign homework/ });
+    await expect(assign).toBeVisible();
+    await elsewhere.setOffline(true);
+    await assign.click();
+    await instructor.button(/^Assign homework/).click();
+    await expect(instructor.button(/^Assign homework/)).toBeHidden();
+    await elsewhere.setOffline(false);
+    await expect(assign).toBeHidden();
+    await expect.poll(() => other.evaluate(() => Object.keys(localStorage).join())).not.toContain('outbox/');
+    await expect(other.getByText(/Someone else/)).toBeHidden();
+  });
+
+  await test.step('closing the tab during the countdown asks first, and ends the meeting', async () => {
+    await instructor.next('End the meeting').click();
+    const asked = page.waitForEvent('dialog');
+    await page.close({ runBeforeUnload: true });
+    await (await asked).accept();
+    await expect(ada.getByRole('heading', { name: 'Class is over' })).toBeVisible();
+  });
+
+  await test.step('Ada enters the code on a second device, and needs nobody’s approval', async () => {
+    const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });
+    await phone.goto(new URL('/', other.url()).href);
+    await phone.getByLabel('Room or class code').fill(code);
+    await phone.getByLabel('Your name').fill('Ada');
+    await phone.keyboard.press('Enter');
+    await expect(phone.getByRole('link', { name: /questions$/ })).toHaveCount(1);
+    await look(phone, 'term-second-device', 'phone');
+    await phone.getByRole('link', { name: /questions$/ }).click();
+    await expect(phone.getByLabel(/name/)).toHaveValue('Ada');
+    await phone.getByRole('button', { name: 'Open homework' }).click();
+    await answer(phone);
   });
 });

@@ -2,12 +2,18 @@
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { bringName } from '../../platform/net/student-credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
 
   /** Links to the class's open assignments, newest first. */
-  let { view }: { view: Pick<StudentView, 'code' | 'homework'> } = $props();
+  interface Props {
+    view: Pick<StudentView, 'code' | 'homework'>;
+    /** What a visitor who isn't in the class has typed as their name. */
+    name?: string;
+  }
+  let { view, name = '' }: Props = $props();
 
   const uid = $props.id();
 </script>
@@ -18,7 +24,11 @@
     <ul class="stack-2">
       {#each view.homework.toReversed() as one (one.assignment)}
         <li class="line-2">
-          <a class="button breaks" href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}>
+          <a
+            class="button breaks"
+            href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}
+            onclick={() => name.trim() !== '' && bringName(view.code, name.trim())}
+          >
             {homeworkTitle(one)}
           </a>
           {#if one.finished}

@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte';
   import { plainText } from '../../../shared/engine/room/typed-text.ts';
   import { codeFrom, decodeLink } from '../../../shared/wire/altered-links.ts';
+  import type { ClassCard } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { rememberName } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
@@ -36,6 +37,12 @@
   /** The room or class that asked the question. */
   let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
   const isQuestioned = $derived(questions.current !== null && codeFrom(code) === target?.code);
+  /** Its card, if it is a class. */
+  let card = $state.raw<ClassCard | null>(null);
+  const homework = $derived(codeFrom(code) === card?.code ? card.homework : undefined);
+  const leadsWithHomework = $derived(
+    homework !== undefined && !card?.expectsStudents && questions.current?.code === 'name-taken',
+  );
   const backoff = new JoinBackoff();
   onDestroy(() => backoff.close());
 
@@ -55,6 +62,7 @@
     const of = 'class' in looked ? 'class' : 'room';
     if (wanted !== target?.code) questions.reset();
     target = { of, code: wanted };
+    card = 'class' in looked ? looked.class : null;
     const reply = await enterByName(of, wanted, questions.introduce(answer));
     return reply.ok ? { ok: true, go: () => goTo(of, reply.code) } : reply;
   }
@@ -91,6 +99,17 @@
   }
 </script>
 
+{#snippet offer()}
+  {#if card !== null && homework !== undefined}
+    {@const view = { code: card.code, homework }}
+    <div class="full-row">
+      <Later part={() => import('../../class/student/HomeworkList.svelte')}>
+        {#snippet children(HomeworkList)}<HomeworkList {view} {name} />{/snippet}
+      </Later>
+    </div>
+  {/if}
+{/snippet}
+
 <form class="slip stack-2" aria-label={m.tidy_join_heading()} novalidate bind:this={form} onsubmit={submit}>
   <TextField
     id="code"
@@ -118,6 +137,7 @@
           {of}
           code={wanted}
           {questions}
+          homework={leadsWithHomework ? offer : undefined}
           onanswer={(answer: JoinAnswer) => void join(answer)}
           onback={() => goTo(of, wanted)}
         />
@@ -137,6 +157,7 @@
     </button>
   {/if}
   {#if otherError !== null}<p class="fault-text full-row" role="alert">{refusalWords(otherError)}</p>{/if}
+  {#if (isQuestioned || refusal !== null) && !leadsWithHomework}{@render offer()}{/if}
 </form>
 
 <style>

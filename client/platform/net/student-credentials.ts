@@ -1,6 +1,14 @@
 /** This browser's student credentials for classes. A personal link's secret is one of them. */
+import { sameName } from '../../../shared/engine/room/names.ts';
 import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
-import { credentialsIn, rememberPerson, roomCredentials, type Credential } from './credentials.ts';
+import {
+  credentialsIn,
+  recallPerson,
+  rememberName,
+  rememberPerson,
+  roomCredentials,
+  type Credential,
+} from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');
 
@@ -30,6 +38,15 @@ export function signOut(place: Credential): void {
   classCredentials.drop(place);
   // Otherwise this tab would continue as somebody else who has used the browser.
   if (classCredentials.all(code).length > 0) classCredentials.release(code);
+}
+
+/** Hands a name that was typed to join a class on to its homework, which must not continue as an earlier user of this browser. */
+export function bringName(code: string, name: string): void {
+  rememberName(name);
+  if (classCredentials.recall(code) !== null) classCredentials.release(code);
+  if (sameName(recallPerson(code) ?? '', name)) return;
+  for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
+  rememberPerson(code, null);
 }
 
 /** The next student must not find the last one's worksheets or attempts. */

@@ -5,8 +5,15 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { studentView } from '../support/classes.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import JoinForm from '../../../client/pages/home/JoinForm.svelte';
-import { forgetPlace, roomCredentials } from '../../../client/platform/net/credentials.ts';
+import {
+  forgetPlace,
+  recallName,
+  recallPerson,
+  rememberPerson,
+  roomCredentials,
+} from '../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
+import { tabMemory } from '../../../client/platform/browser/storage.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -140,4 +147,61 @@ test('where the host opens the door, it asks at once, says so, and goes in by it
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);
   expect(roomCredentials.recall(CODE)).not.toBeNull();
+});
+
+const HOMEWORK = ['Week 1', 'Week 2'].map((title, i) => ({ assignment: i + 1, title, until: null, lesson: {} }));
+const links = () => screen.queryAllByRole('link').map((link) => link.getAttribute('href'));
+
+async function turnedAway(card, refusal) {
+  await submit();
+  const line = await nextLine();
+  line.take('look').answer({ ok: true, home: CODE, class: { code: CODE, locked: false, ...card } });
+  await letDown(line);
+  (await nextLine()).take('attend').answer(refused(refusal));
+  await letDown(line);
+  for (let part = 0; part < 2; part += 1) {
+    await vi.dynamicImportSettled();
+    await letDown(line);
+  }
+}
+
+test.each([
+  ['name-taken', {}, /do your homework without rejoining/],
+  ['name-taken', { expectsStudents: true }, /ask to rejoin/],
+  ['which-student', {}, /Student ID, email/],
+  ['class-locked', {}, /locked/],
+])('after %s in a class with %j, every open homework is offered by its own link', async (refusal, card, words) => {
+  await turnedAway({ homework: HOMEWORK, ...card }, refusal);
+  expect(screen.getByText(words)).toBeTruthy();
+  expect(links()).toEqual([2, 1].map((number) => `/class/${CODE}/assignment/${number}`));
+  expect(classCredentials.recall(CODE)).toBeNull();
+  await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'AAAAAA' } });
+  expect(links()).toEqual([]);
+});
+
+test('without open homework, a name that has joined before can only ask to rejoin', async () => {
+  await turnedAway({}, 'name-taken');
+  expect(screen.getByText(/ask to rejoin/)).toBeTruthy();
+  expect(links()).toEqual([]);
+});
+
+test('the homework stays on offer while a request to rejoin waits', async () => {
+  await turnedAway({ homework: HOMEWORK }, 'name-taken');
+  await fireEvent.click(screen.getByRole('button', { name: /let me back in/ }));
+  expect(screen.getByRole('status').textContent).toMatch(/don’t have to wait/);
+  expect(links()).toHaveLength(2);
+});
+
+test.each([
+  ['Bo', null, null],
+  ['Ann', 'Ann', 'sheet'],
+])('homework opens under the typed name in a browser that %s last used', async (last, person, sheet) => {
+  rememberPerson(CODE, last);
+  tabMemory.remember(`worksheet/${CODE}/1`, 'sheet');
+  await turnedAway({ homework: HOMEWORK }, 'name-taken');
+  classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
+  addEventListener('click', (event) => event.preventDefault(), { once: true });
+  await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
+  expect([recallName(), recallPerson(CODE), tabMemory.recall(`worksheet/${CODE}/1`)]).toEqual(['Ann', person, sheet]);
+  expect(classCredentials.recall(CODE)).toBeNull();
 });

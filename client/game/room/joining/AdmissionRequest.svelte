@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy, untrack, type Snippet } from 'svelte';
   import type { Introduction } from '../../../../shared/class/students/identify.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { claimPlace, enterByName } from '../../../platform/net/join-requests.ts';
@@ -13,11 +13,13 @@
     of: 'class' | 'room';
     code: string;
     questions: JoinQuestions;
+    /** Lists the class's homework between meetings, when nobody may be there to admit a student. */
+    homework?: Snippet | undefined;
     onanswer: (answer: JoinAnswer) => void;
     /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
   }
-  let { of, code, questions, onanswer, onback }: Props = $props();
+  let { of, code, questions, homework, onanswer, onback }: Props = $props();
 
   const EVERY_MS = 3000;
   /** Temporary refusals. The request may still succeed after one of them. */
@@ -71,7 +73,7 @@
 {#snippet status()}
   {#if refusal === null}
     <p><b>{words.asked()}</b></p>
-    <p>{m.class_claim_wait()}</p>
+    <p>{homework ? m.class_claim_meanwhile() : m.class_claim_wait()}</p>
   {:else}
     <p><b>{refusalWords(refusal)}</b></p>
     {#if refusal.code === 'claim-over'}<p>{words.over()}</p>{/if}
@@ -80,7 +82,8 @@
 
 <JoinQuestion
   {questions}
-  taken={{ words: m.class_claim_question(), me: m.class_claim() }}
+  taken={{ words: homework ? m.class_claim_homework() : m.class_claim_question(), me: m.class_claim() }}
+  instead={homework}
   status={questions.isWaiting || refusal !== null ? status : undefined}
   onanswer={(answer: JoinAnswer) => {
     refusal = null;

@@ -29,8 +29,8 @@
     /** Called when the form appears. The line is idle from then on. */
     onform?: () => void;
     onentered: () => void;
-    /** Lists a class's homework, which can be done without joining. */
-    homework?: Snippet<[readonly OpenHomework[]]>;
+    /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
+    homework?: Snippet<[readonly OpenHomework[], string]>;
   }
   let { code, of, onform, onentered, homework }: Props = $props();
 
@@ -75,6 +75,7 @@
 
   const card: ClassCard | null = $derived(looked?.ok === true && 'class' in looked ? looked.class : null);
   const needsSignIn = $derived(HAS_SIGN_IN && card?.locked === true);
+  const leadsWithHomework = $derived(card?.homework !== undefined && !card.expectsStudents);
   const words = $derived(WORDS[of]);
   const shown = $derived({ code: formatCode(code) });
 
@@ -127,6 +128,8 @@
   });
 </script>
 
+{#snippet offer()}{#if card?.homework}{@render homework?.(card.homework, name)}{/if}{/snippet}
+
 <Page title={words.title(shown)}>
   {#if looked === null}
     {#if backoff.again === null}
@@ -146,7 +149,7 @@
         <!-- Read out letter by letter, not as a word. -->
         <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>{m.class_title(shown)}</h1>
         {#if looked.class.name}<p class="heading-4 breaks">{looked.class.name}</p>{/if}
-        {#if card?.homework && !card.expectsStudents}{@render homework?.(card.homework)}{/if}
+        {#if leadsWithHomework && questions.current?.code !== 'name-taken'}{@render offer()}{/if}
         {#if rehearsal !== undefined}<p class="heading-4">{m.rehearsal_join()}</p>{/if}
         {#if locked || rehearsal === undefined}<p class="heading-4">{locked ? lockedWords() : m.class_open()}</p>{/if}
         {#if rehearsal === undefined}<SignInButton purpose={{ kind: 'study', code }} primary={locked} />{/if}
@@ -165,6 +168,7 @@
             {of}
             {code}
             {questions}
+            homework={leadsWithHomework ? offer : undefined}
             onanswer={(answer: JoinAnswer) => void enter(answer)}
             onback={onentered}
           />
@@ -184,7 +188,7 @@
           <button class="button breaks" onclick={() => resume(place)}>{m.door_continue({ name: place.name })}</button>
         {/if}
       {/each}
-      {#if card?.homework && card.expectsStudents}{@render homework?.(card.homework)}{/if}
+      {#if !leadsWithHomework}{@render offer()}{/if}
     </section>
   {:else if looked.code === 'unknown-room' && isAlone(code)}
     <RoomNote heading={m.alone_elsewhere()} words={m.alone_elsewhere_words()} />

@@ -11,11 +11,13 @@
     taken: { readonly words: string; readonly me: string };
     /** Replaces the explanation. */
     status?: Snippet | undefined;
+    /** What the name's owner can do instead of asking to come in. */
+    instead?: Snippet | undefined;
     onanswer: (answer: JoinAnswer) => void;
     /** They want to come in as the person with this name. */
     onme: (name: string) => void;
   }
-  let { questions, taken, status, onanswer, onme }: Props = $props();
+  let { questions, taken, status, instead, onanswer, onme }: Props = $props();
 
   const FAULTS = { missing: m.door_identifier_missing, wrong: m.refusal_wrong_identifier };
   const question = $derived(questions.current);
@@ -33,6 +35,7 @@
         <p>{code === 'ask-host' ? m.refusal_ask_host() : m.refusal_which_student()}</p>
       {/if}
     </div>
+    {#if code === 'name-taken'}{@render instead?.()}{/if}
     {#if code === 'which-student'}
       <TextField
         id="identifier"
