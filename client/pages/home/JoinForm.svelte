@@ -103,7 +103,10 @@
   {#if card !== null && homework !== undefined}
     {@const view = { code: card.code, homework }}
     <div class="full-row">
-      <Later part={() => import('../../class/student/HomeworkList.svelte')}>
+      <Later
+        part={() => import('../../class/student/HomeworkList.svelte')}
+        onshown={() => form?.scrollIntoView({ block: 'nearest' })}
+      >
         {#snippet children(HomeworkList)}<HomeworkList {view} {name} />{/snippet}
       </Later>
     </div>
