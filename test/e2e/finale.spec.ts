@@ -90,7 +90,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await expect(page.getByText(/^Never choose two different attack times/)).toBeVisible();
   await picture('workshop', page);
   await press('9 blanks left');
-  await press(/^the same for all/, /^every general/, /^one per general, this/, /^the highest-numbered/);
+  await press(/^the same, for all/, /^every general/, /^one per sender, this/, /^the highest-numbered/);
   await check(page, 'the workshop');
 
   await page.reload();
@@ -98,7 +98,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await press('Face the red army');
   await expect(page.getByText('Two officers both used #1')).toBeVisible();
   await press('Repair the plan', 'Hint');
-  await expect(page.getByRole('button', { name: /never reused.*From a hint/ })).toBeFocused();
+  await expect(page.getByRole('button', { name: /new every round.*From a hint/ })).toBeFocused();
   await press('Face the red army');
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await check(page, 'a search that ran out');
@@ -106,7 +106,7 @@ test('a student writes a design from blank lines, and repairs it until the red a
   await expect(page.getByText('waits forever')).toBeVisible();
   await press('Repair the plan', /^Wait for replies/, /^a majority/);
   await press('Face the red army', 'Now cut off a general', 'Skip to the result', 'Take the victory');
-  for (const text of ['You have built Paxos', 'sell it twice', 'Play Paxos in a battle'])
+  for (const text of ['You have built Paxos', 'sell it twice', 'Spanner', 'Play Paxos in a battle'])
     await expect(page.getByText(text)).toBeInViewport({ ratio: 1 });
   await check(page, 'the victory');
   await press('Your plan');

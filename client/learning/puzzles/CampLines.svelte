@@ -102,6 +102,9 @@
     background: var(--chosen-soft);
     box-shadow: 0 0 0 1.5px var(--chosen);
   }
+  .unmatched {
+    outline: 2px dashed var(--ink);
+  }
   /* Five camps on a phone. The hidden words are still read aloud. */
   :global(.many) .label {
     position: absolute;

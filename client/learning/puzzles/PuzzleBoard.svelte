@@ -211,7 +211,7 @@
     border-radius: var(--r-control);
   }
   .pick[aria-pressed='true'] {
-    border: 2px solid var(--known);
+    border: 3px solid var(--action);
   }
   path {
     fill: none;

@@ -21,8 +21,11 @@ export interface Line {
   readonly badges?: readonly Seat[];
   readonly entry?: string;
   /** A `note` is printed, whereas other entries are handwritten. */
-  readonly look?: 'note' | 'chosen' | 'struck' | 'chosen struck' | 'alarm' | 'known' | undefined;
+  readonly look?: 'note' | 'alarm' | 'known' | Mark | 'struck' | `${Mark} struck` | undefined;
 }
+
+/** An `unmatched` acceptance is one of a majority that isn't chosen, because their numbers differ. */
+export type Mark = 'chosen' | 'unmatched';
 
 export interface Camp {
   readonly lines: readonly Line[];

@@ -12,12 +12,14 @@
   /** The end of a track: the armies take the red camp together, and the seat with which the track began is sold once. */
   interface Props {
     heading: string;
+    /** The real systems that run this protocol, and what for. */
+    uses: string | undefined;
     stars: Snippet;
     /** The student's plan and the notes on it, which open in a dialog. */
     plan: Snippet;
     onward: Snippet;
   }
-  let { heading, stars, plan, onward }: Props = $props();
+  let { heading, uses, stars, plan, onward }: Props = $props();
 
   const ARMIES = acceptorsOf(3);
   const CHARGE: Ending = {
@@ -62,6 +64,7 @@
       {/each}
     </dl>
     <p>{m.victory_seat()}</p>
+    {#if uses}<p>{uses}</p>{/if}
     <div class="actions">
       {@render onward()}
       <button class="button" aria-haspopup="dialog" onclick={() => (showsPlan = true)}>{m.victory_plan()}</button>

@@ -122,7 +122,7 @@
         </button>{/snippet}
     </Battle>
   {:else if stage === 'won' && task.built && !homework}
-    <Victory heading={task.built(bench.design)} {stars}>
+    <Victory heading={task.built(bench.design)} uses={task.uses?.()} {stars}>
       {#snippet plan()}<PlanCard {...code} />{@render notes()}{/snippet}
       {#snippet onward()}
         {@render lead()}

@@ -15,6 +15,8 @@ export interface Task extends Demands {
   readonly brief: () => string;
   /** For the task that ends a track: names what the student has built. */
   readonly built?: (design: Design) => string;
+  /** For the same task: the real systems that run it. */
+  readonly uses?: () => string;
   /** Paragraphs on a winning design. */
   readonly notes: (design: Design) => readonly string[];
 }

@@ -6,7 +6,16 @@
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import PuzzleBoard from '../../../learning/puzzles/PuzzleBoard.svelte';
-  import { deliver, NOTHING_DELIVERED, objectionTo, PROPOSAL, questionAt, sceneOf, waitingKind } from './who-knows.ts';
+  import {
+    deliver,
+    mistakeIn,
+    NOTHING_DELIVERED,
+    objectionTo,
+    PROPOSAL,
+    questionAt,
+    sceneOf,
+    waitingKind,
+  } from './who-knows.ts';
 
   /** `first` introduces a kind of letter, and `more` follows each one that isn't yet enough. */
   const CAPTIONS = {
@@ -25,10 +34,12 @@
   let picked = $state.raw<readonly Seat[]>([]);
   /** The wrong answer that the caption is explaining. */
   let wrong = $state.raw<readonly Seat[] | null>(null);
+  /** The seats that the last right answer named, and those that a wrong one has named since. */
+  let settled = $state.raw<readonly Seat[]>([]);
   keepPlace('who-knows', {
-    read: () => ({ delivered, answered, picked }),
+    read: () => ({ delivered, answered, picked, settled }),
     restore(place) {
-      ({ answered, picked } = place);
+      ({ answered, picked, settled } = place);
       delivered = { ...NOTHING_DELIVERED, ...place.delivered };
     },
     isAtEnd: () => waitingKind(delivered) === null,
@@ -59,12 +70,18 @@
 
   function answer(): void {
     wrong = objectionTo(delivered, picked) === null ? null : picked;
-    if (wrong === null) answered = question;
+    const mistake = mistakeIn(delivered, picked);
+    if (wrong === null) [answered, settled] = [question, picked];
+    else if (mistake !== undefined)
+      [picked, settled] = [picked.filter((one) => one !== mistake), [...settled, mistake]];
   }
 </script>
 
 <Explorable {heading} {words}>
-  <PuzzleBoard scene={sceneOf(delivered, question ? picked : undefined)} onmove={question ? pick : onmove} />
+  <PuzzleBoard
+    scene={sceneOf(delivered, question ? { picked, settled } : undefined)}
+    onmove={question ? pick : onmove}
+  />
   {#snippet action()}
     {#if question !== null}
       <button class="button primary main-button" data-move="answer" onclick={answer}>{m.knows_answer()}</button>

@@ -1,8 +1,10 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
+import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
+import { reportLine } from '../puzzles/scene.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
 export const PROPOSAL = { n: 1, value: '06:00' } as const;
@@ -58,9 +60,14 @@ export function questionAt(delivered: Delivered): 'accept' | 'accepted' | 'prepa
   return delivered[last].length === QUORUM ? last : null;
 }
 
+/** The first of these seats that doesn't know. */
+export function mistakeIn(delivered: Delivered, picked: readonly Seat[]): Seat | undefined {
+  return picked.find((seat) => !knows(delivered, seat));
+}
+
 /** What is wrong with picking these seats as those who know. Null if they are right. */
 export function objectionTo(delivered: Delivered, picked: readonly Seat[]): string | null {
-  const wrong = picked.find((seat) => !knows(delivered, seat));
+  const wrong = mistakeIn(delivered, picked);
   if (wrong === undefined)
     return OFFICERS.some((seat) => knows(delivered, seat) && !picked.includes(seat)) ? m.knows_missed() : null;
   const army = armyOf(wrong);
@@ -68,13 +75,19 @@ export function objectionTo(delivered: Delivered, picked: readonly Seat[]): stri
   return (repliesTo(delivered, wrong).length === 0 ? m.knows_not_heard : m.knows_not_proven)({ officer: army });
 }
 
-/** A letter's move is named after its general. During a question, the seats that are `picked` replace the truth. */
-export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
+/** A student's answer so far. The cards tell the truth only about the seats that are `settled`. */
+export interface Guess {
+  readonly picked: readonly Seat[];
+  readonly settled: readonly Seat[];
+}
+
+/** A letter's move is named after its general. `guess` is given during a question. */
+export function sceneOf(delivered: Delivered, guess?: Guess): Scene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
   const kind = waitingKind(delivered);
-  const isAsking = picked !== undefined;
+  const isAsking = guess !== undefined;
   // A reply sets out with its acceptance, so a question about it finds it in the valley.
   const replies = delivered.accept
     .filter((general) => !delivered.accepted.includes(general))
@@ -92,7 +105,7 @@ export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
     turn: arrived.length,
     far: GENERALS.map(acceptorOf),
     near: OFFICERS,
-    campOf: (seat) => campOf(delivered, seat, picked?.includes(seat)),
+    campOf: (seat) => campOf(delivered, seat, guess),
     active: isAsking ? undefined : road?.to,
     rows: 2,
     stops: [...traces, ...replies, ...letters],
@@ -100,7 +113,7 @@ export function sceneOf(delivered: Delivered, picked?: readonly Seat[]): Scene {
     delivered: road,
     reply:
       road && (last.kind === 'prepare' || last.kind === 'propose')
-        ? { from: road.to, to: road.from, text: reportOf(delivered, last.general) }
+        ? { from: road.to, to: road.from, text: kindWords(last.kind === 'prepare' ? 'promise' : 'accepted') }
         : undefined,
   };
 }
@@ -126,34 +139,47 @@ function letterOf(kind: Kind, general: number, isHeld = false): Stop {
   return { ...road, letter: { id: `${general}`, title, detail, label, look, isHeld } };
 }
 
-function reportOf({ accept, propose }: Delivered, general: number): string {
-  if (propose.includes(general)) return SECOND_VOTE;
-  return accept.includes(general) ? VOTE : m.puzzle_vote_none();
-}
-
-function knowledgeOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): readonly Line[] {
+function knowledgeOf(delivered: Delivered, seat: Seat, guess: Guess | undefined): readonly Line[] {
   // Before the first question, a card would give its answer away.
   if (delivered.accept.length < QUORUM) return [];
-  const unknown = isPicked === undefined ? m.knows_no() : '?';
-  if (isPicked ?? knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];
-  return [{ entry: unknown, look: 'note' }];
+  const isSettled = guess?.settled.includes(seat) ?? true;
+  if (isSettled && knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];
+  if (guess?.picked.includes(seat) === true) return [{ entry: m.knows_guess() }];
+  return [{ entry: isSettled ? m.knows_no() : '?', look: 'note' }];
 }
 
-function campOf(delivered: Delivered, seat: Seat, isPicked: boolean | undefined): Camp {
-  const knowledge = knowledgeOf(delivered, seat, isPicked);
-  if (isAcceptor(seat)) {
-    const entry = reportOf(delivered, armyOf(seat));
-    const vote = entry === m.puzzle_vote_none() ? { label: m.puzzle_no_vote() } : { label: m.puzzle_vote(), entry };
-    return { lines: [vote, ...knowledge], room: 2, kept: 'notebook', isPicked };
+/** Every general promised #1 before the page begins, and accepting #2 promises it too. */
+function notebookOf({ accept, prepare, propose }: Delivered, general: number): readonly Line[] {
+  const promised = [...prepare, ...propose].includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
+  const vote = propose.includes(general) ? SECOND_VOTE : accept.includes(general) ? VOTE : null;
+  return [
+    { label: m.puzzle_promised(), entry: promised },
+    vote === null ? { label: m.puzzle_no_vote() } : { label: m.puzzle_vote(), entry: vote },
+  ];
+}
+
+/** What an officer has proposed or been promised, and each reply. */
+function newsOf(delivered: Delivered, officer: Seat): readonly Line[] {
+  const replies = repliesTo(delivered, officer);
+  if (officer === 'P1' || delivered.propose.length > 0) {
+    const pair = officer === 'P1' ? VOTE : SECOND_VOTE;
+    return [
+      { label: m.puzzle_proposes(), entry: pair },
+      ...replies.map(({ general }) => ({ badges: [acceptorOf(general)], entry: m.knows_accepted({ pair }) })),
+    ];
   }
-  const heard = repliesTo(delivered, seat).map(({ general, vote }) => ({
-    spoken: m.puzzle_reported(),
-    badges: [acceptorOf(general)],
-    entry: vote ?? m.puzzle_vote_none(),
-  }));
-  return {
-    lines: [...(heard.length > 0 ? heard : [{ label: m.knows_no_news() }]), ...knowledge],
-    room: QUORUM + 1,
-    isPicked,
-  };
+  if (replies.length === 0) return [{ label: m.knows_no_news() }];
+  return [
+    { badges: delivered.prepare.map(acceptorOf), entry: m.face_promised({ n: PROPOSAL.n + 1 }) },
+    ...replies.map(({ general, vote }) => reportLine(PAXOS, { general, accepted: vote === null ? null : PROPOSAL })),
+  ];
+}
+
+function campOf(delivered: Delivered, seat: Seat, guess: Guess | undefined): Camp {
+  const knowledge = knowledgeOf(delivered, seat, guess);
+  // Knowledge is never lost, so a seat that is shown to know can't be unpicked.
+  const isPicked = knowledge[0]?.look === 'known' ? undefined : guess?.picked.includes(seat);
+  return isAcceptor(seat)
+    ? { lines: [...notebookOf(delivered, armyOf(seat)), ...knowledge], room: 3, kept: 'notebook', isPicked }
+    : { lines: [...newsOf(delivered, seat), ...knowledge], room: QUORUM + 2, isPicked };
 }

@@ -1,22 +1,36 @@
 <script lang="ts">
   import { acceptorOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-  import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+  import { officerIn, opening, type Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
+  import { PUZZLES, round } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RepairProps } from '../../../learning/puzzles/kit.ts';
   import type { Scene } from '../../../learning/puzzles/scene.ts';
   import Rewind from './Rewind.svelte';
-  import { sceneOf } from './scene.ts';
+  import { reportLine, sceneOf } from './scene.ts';
 
   /** The student is the second officer, who can't see that a time is chosen. They find phase 1 here. */
-  let { onanswer }: RepairProps = $props();
+  let { attack, onanswer }: RepairProps = $props();
 
   const PUZZLE = PUZZLES['no-report'];
-  const ASKED = acceptorOf(1);
-  const after = (moves: string): Scene => sceneOf(PUZZLE, positionsOf(PUZZLE, movesNamed(PUZZLE, moves.split(' '))));
 
   const questions = $derived.by(() => {
-    const [chosen, overruled] = [after('s10 d11 d12'), after('s10 d11 d12 s20 d21 d22')];
+    // The same generals accept each time as in the attack that the student has just seen.
+    const end = positionsOf(PUZZLE, attack as readonly Move[]).at(-1) ?? opening(PUZZLE);
+    const roundOf = (officer: number): readonly Move[] => round(officer, ...officerIn(end, officer).acceptedBy);
+    const chosen = sceneOf(PUZZLE, positionsOf(PUZZLE, roundOf(1)));
+    const overruled = sceneOf(PUZZLE, positionsOf(PUZZLE, [...roundOf(1), ...roundOf(2)]));
+    const general = Math.min(...officerIn(end, 1).acceptedBy);
+    const asked = acceptorOf(general);
+    const report = reportLine(PUZZLE.plan, { general, accepted: { n: 1, value: '06:00' } });
+
+    const withReport = (scene: Scene): Scene => ({
+      ...scene,
+      campOf(seat) {
+        const camp = scene.campOf(seat);
+        return seat === 'P2' ? { ...camp, lines: [...camp.lines, report] } : camp;
+      },
+    });
     const seeing = (...seats: readonly Seat[]): Scene => ({
       ...chosen,
       campOf(seat) {
@@ -26,7 +40,7 @@
       },
       active: 'P2',
       stops: [],
-      used: seats.includes(ASKED) ? [{ from: 'P2', to: ASKED }] : [],
+      used: seats.includes(asked) ? [{ from: 'P2', to: asked }] : [],
     });
     return [
       {
@@ -39,12 +53,12 @@
         ],
       },
       {
-        words: m.blind_report(),
-        scene: seeing('P2', ASKED),
+        words: m.blind_report({ general }),
+        scene: withReport(seeing('P2', asked)),
         answers: [
           { id: 'adopt', label: '06:00' },
-          { id: 'insist', label: '07:00', objection: m.blind_insist_fails(), scene: overruled },
-          { id: 'nothing', label: m.blind_nothing(), objection: m.blind_nothing_fails() },
+          { id: 'insist', label: '07:00', objection: m.blind_insist_fails(), scene: withReport(overruled) },
+          { id: 'nothing', label: m.blind_nothing(), objection: m.blind_nothing_fails({ general }) },
         ],
       },
     ] as const;

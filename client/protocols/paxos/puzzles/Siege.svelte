@@ -2,9 +2,9 @@
   import { untrack } from 'svelte';
   import { startOf, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
   import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-  import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+  import { movesNamed } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { round, SIEGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import { SIEGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -17,7 +17,6 @@
   /** Names the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
   let { kit: puzzleKit }: { kit: Kit<Types> } = $props();
 
-  const QUIET: Challenge = { ...SIEGE, cast: { generals: 3, officers: 1 } };
   const CHEAT: Challenge = { ...SIEGE, plan: { ...SIEGE.plan, pick: 'own' } };
 
   /** General 3 never saw a prepare for #2, and refuses #1 all the same. */
@@ -49,11 +48,7 @@
 </script>
 
 {#if stage === 'reveal'}
-  <Screen
-    heading={m.siege_heading()}
-    isFitted
-    board={{ scene: kit.sceneOf(QUIET, positionsOf(QUIET, round(1, 1, 2, 1, 2, 3))) }}
-  >
+  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.sceneOf(SIEGE, fair.positions) }}>
     <ol class="large stack-1">
       {#each [m.siege_ask, m.siege_propose, m.siege_choose] as rule (rule)}<li>{rule()}</li>{/each}
     </ol>

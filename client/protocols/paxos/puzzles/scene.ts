@@ -1,7 +1,8 @@
 /** Describes a position of a Paxos puzzle for the board. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../../shared/engine/game/seats.ts';
 import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { hasPromises } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { misleadingVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
+import { hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import { legalMove, moveId, nextNumber, timesOut } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import {
   generalIn,
@@ -10,13 +11,14 @@ import {
   repliesNeeded,
   type Move,
   type Position,
+  type Report,
   type Setup,
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Action, Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
+import type { Action, Camp, Line, Mark, Scene, Stop } from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
-import { proposalLabel, replyLabel, reportLabel } from './words.ts';
+import { proposalLabel, replyLabel } from './words.ts';
 
 /** A game so far, and its last position. */
 interface Game extends Setup {
@@ -53,6 +55,11 @@ function offered(game: Game, move: Move, words: Omit<Action, 'id'>): readonly Ac
 
 const isChosen = ({ position }: Game, pair: Pair): boolean => position.chosen.some((one) => samePair(one, pair));
 
+function markOf(game: Game, vote: Pair): Mark | undefined {
+  if (isChosen(game, vote)) return 'chosen';
+  return misleadingVotes(game, game.positions).some((one) => samePair(one, vote)) ? 'unmatched' : undefined;
+}
+
 function generalCamp(game: Game, general: number): Camp {
   const { plan, positions, position } = game;
   const { promised, accepted, isCut } = generalIn(position, general);
@@ -64,19 +71,19 @@ function generalCamp(game: Game, general: number): Camp {
   if (hasPromises(plan)) lines.push({ label: m.puzzle_promised(), entry: promised ? ballotLabel(promised) : '–' });
   if (isCut) lines.push({ entry: m.puzzle_is_cut(), look: 'alarm' });
   else if (accepted === null) lines.push({ label: earlier ? m.puzzle_no_memory() : m.puzzle_no_vote() });
-  else {
-    const look = isChosen(game, accepted) ? 'chosen' : undefined;
-    lines.push({ label: m.puzzle_vote(), entry: proposalLabel(plan, accepted), look });
-  }
+  else lines.push({ label: m.puzzle_vote(), entry: proposalLabel(plan, accepted), look: markOf(game, accepted) });
+  const highestPromise = Math.max(...positions.map((one) => generalIn(one, general).promised));
   if (earlier) {
     // This line is history, which the general won't report.
-    const isForgotten = votes[earlierAt + 1] === null;
-    const look = isChosen(game, earlier) && !isForgotten ? 'chosen struck' : 'struck';
+    const mark = markOf(game, earlier);
     lines.push({
-      label: isForgotten ? m.puzzle_vote_forgotten() : m.puzzle_vote_earlier(),
+      label: votes[earlierAt + 1] === null ? m.puzzle_vote_forgotten() : m.puzzle_vote_earlier(),
       entry: proposalLabel(plan, earlier),
-      look,
+      look: mark === undefined ? 'struck' : `${mark} struck`,
     });
+  } else if (hasPromises(plan) && highestPromise > promised) {
+    const entry = `${kindWords('promise')} ${ballotLabel(highestPromise)}`;
+    lines.push({ label: m.puzzle_vote_forgotten(), entry, look: 'struck' });
   }
   return {
     lines,
@@ -125,13 +132,14 @@ function officerLines(game: Game, officer: number, idle: string): readonly Line[
     value === null
       ? { entry: m.puzzle_replies({ n, got: heard.length, count: repliesNeeded(game) }), look: 'note' }
       : { label: m.puzzle_proposes(), entry: proposalLabel(game.plan, { n, value }) },
-    ...heard.map(({ general, accepted }): Line => ({
-      spoken: m.puzzle_reported(),
-      badges: [acceptorOf(general)],
-      entry: reportLabel(game.plan, accepted),
-      look: 'note',
-    })),
+    ...heard.map((report) => reportLine(game.plan, report)),
   ];
+}
+
+/** A reply to a prepare, on the card of the officer who asked. */
+export function reportLine(plan: Plan, { general, accepted }: Report): Line {
+  const entry = accepted === null ? m.face_no_report() : m.face_report({ pair: proposalLabel(plan, accepted) });
+  return { badges: [acceptorOf(general)], entry, look: 'note' };
 }
 
 function stragglerOf(game: Game, officer: number, general: number): Action | undefined {

@@ -16,6 +16,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     goal: m.workshop_task_down,
     brief: m.workshop_brief,
     built: () => m.workshop_built(),
+    uses: m.workshop_uses,
     notes: (design) => [writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()],
   },
   'one-acceptance': {

@@ -103,6 +103,12 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
   return null;
 }
 
+/** The unmatched votes that could pass for a choice. Officers who sit out the game go on seeing them as they first were. */
+export function misleadingVotes({ cast }: Setup, positions: readonly Position[]): readonly Pair[] {
+  const seen = cast.only === undefined ? positions.slice(-1) : positions;
+  return seen.map(unmatchedVotes).find((votes) => votes !== null) ?? [];
+}
+
 /** An acceptance that made a general's earlier reply to a higher number untrue. */
 export interface StaleAccept {
   /** The index of the position that it led to. */

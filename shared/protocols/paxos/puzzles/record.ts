@@ -6,6 +6,7 @@ import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, armiesOf, proposerOf } from '../../../engine/game/seats.ts';
+import { misleadingVotes } from './advice.ts';
 import { generalIn, officerIn, storedOf, timesChosen, type Position, type Setup } from './position.ts';
 
 const MS_PER_EVENT = 500;
@@ -19,9 +20,10 @@ function recordable(draft: ReplyDraft): ReplyDraft {
 /**
  * An officer who got a time chosen orders its army to attack then. If that is the only chosen time, the officer also
  * announces it, and the other armies get the same order. A general gives it where there is no officer to do so. An army
- * whose general is cut off stays.
+ * whose general is cut off stays. An officer who took unmatched votes for a choice hears no better, and attacks alone.
  */
-function lastOrders({ cast }: Setup, positions: readonly Position[], nextId: () => string): readonly ProtocolAct[] {
+function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => string): readonly ProtocolAct[] {
+  const { cast } = setup;
   const end = positions.at(-1);
   if (end === undefined) return [];
   const hasOfficer = (army: number): boolean => army <= cast.officers && !officerIn(end, army).isCut;
@@ -39,6 +41,11 @@ function lastOrders({ cast }: Setup, positions: readonly Position[], nextId: () 
     return firsts.filter(({ army }) => canAttack(army)).map(({ army, value }) => order(army, value));
   }
   const { value } = first;
+  const [trusted] = misleadingVotes(setup, positions).toSorted((a, b) => b.n - a.n);
+  if (trusted !== undefined && trusted.value !== value) {
+    const misled = end.officers.findIndex(({ n }) => n === trusted.n) + 1;
+    return [order(misled, trusted.value), order(first.army, value)];
+  }
   return armiesOf(cast.generals)
     .filter(canAttack)
     .flatMap((army): readonly ProtocolAct[] => {

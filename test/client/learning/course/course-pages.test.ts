@@ -109,9 +109,9 @@ describe('who knows', () => {
     expect(document.body.textContent).not.toContain('doesn’t know');
     await press('general 2', ANSWER);
     expect(caption()).toContain('General 2 can’t see');
-    await press('general 2', 'officer 1', ANSWER);
+    await press('officer 1', ANSWER);
     expect(caption()).toContain('No reply has reached officer 1');
-    await press('officer 1', ANSWER, /from general 1/, /from general 2/, ANSWER);
+    await press(ANSWER, /from general 1/, /from general 2/, ANSWER);
     expect(caption()).toContain('has proof');
   });
 
@@ -123,6 +123,36 @@ describe('who knows', () => {
     await press(/to general 1$/, /to general 2$/, ANSWER, /from general 1/, /from general 2/, 'officer 1', ANSWER);
     await press(/to general 1$/, new RegExp(`to general ${general}$`), 'officer 2', ANSWER);
     expect(caption()).toContain(words);
+  });
+
+  const cardOf = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
+  const knowing = () => [...document.querySelectorAll('.known')].map((one) => one.closest('[data-seat]').dataset.seat);
+  const UNTIL_ASKED = [
+    /to general 1$/,
+    /to general 2$/,
+    ANSWER,
+    /from general 1/,
+    /from general 2/,
+    'officer 1',
+    ANSWER,
+  ];
+
+  test('a guess is never drawn as knowledge, and a refuted one is taken back', async () => {
+    render(WhoKnows);
+    await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/, 'officer 2');
+    expect([knowing(), cardOf('P2')]).toEqual([['P1'], expect.stringContaining('knows?')]);
+    await press(ANSWER);
+    expect([knowing(), cardOf('P2')]).toEqual([['P1'], expect.stringContaining('doesn’t know')]);
+    expect(screen.getByRole('button', { name: 'officer 2' }).getAttribute('aria-pressed')).toBe('false');
+    expect(screen.queryByRole('button', { name: 'officer 1' })).toBeNull();
+  });
+
+  test('the cards show the promises, and tell reports from acceptances', async () => {
+    render(WhoKnows);
+    await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/);
+    expect(['A1', 'A2', 'A3'].map((seat) => /promised\s*#(\d)/.exec(cardOf(seat))?.[1])).toEqual(['2', '1', '2']);
+    expect(cardOf('P1')).toMatch(/proposes\s*#1 06:00.*general 1\s*accepted #1.*general 2\s*accepted #1/s);
+    expect(cardOf('P2')).toMatch(/promised #2.*general 1\s*reports #1 06:00.*general 3\s*reports nothing/s);
   });
 
   test('opens a place that was kept before officer 2 could propose', () => {
@@ -158,7 +188,7 @@ describe('who knows', () => {
     await press(/to general 3$/, /to general 1$/);
     await press(ANSWER, /from general 1/, /from general 3/, 'officer 1', ANSWER, /to general 2$/);
     const card = () => document.querySelector('[data-seat=P2]').textContent;
-    expect(card()).toMatch(/general 2\s*nothing/);
+    expect(card()).toMatch(/general 2\s*reports nothing/);
     await press(/to general 1$/, ANSWER, /accept #2 06:00.*general 1$/);
     expect(card()).toContain('doesn’t know');
     await press(/accept #2 06:00.*general 2$/);
@@ -228,9 +258,9 @@ describe('the replicated log', () => {
   test('bidding higher and equal waits only prolong the duel, and later numbers stay above it', async () => {
     const row = (): string => screen.getAllByRole('row')[2].textContent.replaceAll(/chosen|\s/g, '');
     render(ReplicatedLog);
-    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait a minute');
+    await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait one minute');
     expect(row()).toContain('Scout#8promisedempty');
-    expect(screen.queryByRole('button', { name: 'Both wait a minute' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Both wait one minute' })).toBeNull();
     await press('Bid higher');
     expect(row()).toContain('Scout#11promisedempty');
     cleanup();
@@ -251,7 +281,7 @@ describe('the replicated log', () => {
     render(ReplicatedLog);
     await press('Scout', 'March', 'Outbid with #4', 'Send March again', 'Both wait at random');
     expect(screen.getAllByRole('row')[1].children[2].textContent).toMatch(/March\s*chosen/);
-    await press('Never', 'On every page');
+    await press('Never', 'If a page is free');
     expect(screen.queryByRole('button', { name: 'Camp' })).toBeNull();
     await press('If I fall silent');
     expect(caption()).toMatch(/leader.*timeout/);

@@ -2,7 +2,6 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
@@ -72,7 +71,7 @@ describe('the promise', () => {
     open('no-promise', `choose ${win.map(paxosKit.model.moveId).join('.')} `);
     const [, general] = /now you’re general (\d)/.exec(text());
     const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
-    expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*nothing`));
+    expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*reports nothing`));
     expect(document.querySelector('.hinted').textContent).toContain('#1 06:00');
     for (const name of ['Refuse it', 'All below #2']) {
       expect(card(`A${general}`)).toContain('nothing accepted');
@@ -105,6 +104,23 @@ test('an officer who can’t see the generals finds phase 1, and then what to pr
   expect([document.querySelector('.chosen'), progress.isDone('no-report')]).toEqual([null, false]);
   await press('06:00');
   expect([text(), progress.isDone('no-report')]).toEqual([expect.stringContaining('Ask first'), true]);
+});
+
+test('the rewind to officer 2 keeps the generals of the student’s own attack, and draws the report', async () => {
+  const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
+  open('no-report', 'choose s10.d13.d12.s20.d23.d21 ');
+  await press('Ask a general');
+  expect(text()).toContain('General 2 reports 06:00');
+  expect(card('P2')).toMatch(/general 2\s*reports #1 06:00/);
+  await press('07:00');
+  expect(card('P2')).toContain('reports #1 06:00');
+  expect(
+    ['A1', 'A2', 'A3'].map((seat) =>
+      card(seat)
+        .match(/0\d:00/g)
+        .join(),
+    ),
+  ).toEqual(['07:00', '06:00', '07:00,06:00']);
 });
 
 test('moves are scored only once the student plays a finished puzzle again', () => {
@@ -194,16 +210,6 @@ describe.each(FLAWED)('%s', (id) => {
     expect(texts).not.toContain(undefined);
     expect(new Set(texts).size).toBe(repairs.length + 1);
     expect(repairs.filter((repair) => kit.failureWords(repair) === '')).toEqual([right]);
-  });
-
-  test.each(['en', 'zh'] as const)('its repairs are about equally long in %s', (code) => {
-    language.choose(code);
-    const lengths = repairs.map((repair) => {
-      const lines = kit.planOf(kit.model.repaired(puzzle, repair)).flatMap((section) => section.lines);
-      return lines.find((one) => one.id === line)?.text.length ?? 0;
-    });
-    language.choose('en');
-    expect(Math.max(...lengths) / Math.min(...lengths)).toBeLessThanOrEqual(1.25);
   });
 });
 

@@ -99,6 +99,8 @@ describe('at dawn', () => {
       const times = timesChosen(attempt.position);
       expect([...new Set(verdict.chosen.map(({ value }) => value))]).toEqual(times);
       expect(orders.map(({ hour }) => hour ?? null)).toEqual(verdict.battle.armies.map(({ value }) => value));
+      if (attempt.isWon) expect(won, 'the red army surrenders after its own win').toBe(false);
+      if (attempt.isWon && puzzle.goal.kind === 'choose') continue;
       expect([won, verdict.battle.earned]).toEqual([times.length === 1, times.length === 1]);
       expect(verdict.violations.filter(({ rule }) => rule === 'X1' || rule === 'O8')).toEqual([]);
       for (const time of times) expect(words).toContain(time);
@@ -125,6 +127,15 @@ describe('at dawn', () => {
       }
     }
   });
+
+  test.each(['d21 d22 d21 d22', 'd22 d21 d23 d22', 'd21 d22 d21 d23'])(
+    'the officer who trusted two unmatched acceptances attacks alone, after s20 %s',
+    (ids) => {
+      const win = after(PUZZLES['same-number'], `s20 ${ids}`);
+      expect(ordersOf(win)).toEqual(['stays in camp stays', '07:00 repelled', '06:00 repelled']);
+      expect(dawnOf(win)).toMatchObject({ words: '07:00 was chosen', news: null });
+    },
+  );
 
   test('an army whose general is cut off stays behind', () => {
     const cut = after({ ...FIRST, cast: { ...FIRST.cast, powers: { cut: 1 } } }, 'x03 s10 d11 d12');
@@ -184,10 +195,39 @@ test('a card tells a forgotten acceptance from a replaced one', () => {
   const linesOf = ({ challenge, positions }: Attempt) => kit.sceneOf(challenge, positions).campOf('A2').lines.slice(-2);
   expect(linesOf(after(PUZZLES['memory-only'], 's10 d11 d12 d11 d12 r02'))).toEqual([
     { label: 'nothing to report' },
-    { label: 'forgot', entry: '#1 06:00', look: 'struck' },
+    { label: 'forgot', entry: '#1 06:00', look: 'chosen struck' },
   ]);
   expect(linesOf(after(FIRST, WIN))[0]).toMatchObject({ label: 'accepted', entry: '07:00' });
   expect(linesOf(after(FIRST, WIN))[1]).toEqual({ label: 'was', entry: '06:00', look: 'chosen struck' });
+});
+
+describe('the cards', () => {
+  const show = ({ challenge, positions }: Attempt) => render(PuzzleBoard, { scene: kit.sceneOf(challenge, positions) });
+  const textsOf = (selector) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+
+  test.each([
+    ['same-number', '', ['#1 06:00', '#3 06:00']],
+    ['same-number', 's20 d21 d22 d21 d22', ['#1 06:00', '#3 06:00']],
+    ['first-report', 's10 d11 d12 d11 s20 d21 d22 d22', ['#1 06:00', '#2 06:00']],
+    ['first-report', 's10 d11 d12 d11 s20 d21 d22 d22 d23', []],
+  ])('mark the acceptances that only look chosen, in %s after “%s”', (id, ids, marked) => {
+    show(after(PUZZLES[id], ids));
+    expect([textsOf('.lines .unmatched'), count('.unmatched.chosen')]).toEqual([marked, 0]);
+  });
+
+  test('call a report a report', () => {
+    show(after(PUZZLES['first-report'], 's10 d11 d12 d11 s20 d21 d22'));
+    expect(textsOf('[data-seat=P2] .note')).toEqual(['reports #1 06:00', 'reports nothing']);
+  });
+
+  test('show a promise that a raid erased, until the general makes it again', () => {
+    const forgetful = kit.model.repaired(PUZZLES['memory-only'], 'store_vote');
+    show(after(forgetful, 's10 d11 d12 s20 d21 r01 d11'));
+    expect(textsOf('[data-seat=A1] .struck')).toEqual(['promise #2']);
+    cleanup();
+    show(after(forgetful, 's10 d11 r01 s20 d21'));
+    expect(count('.struck')).toBe(0);
+  });
 });
 
 describe('stars', () => {

@@ -239,7 +239,7 @@ describe('the page', () => {
     await tap(button('Hint'));
     expect(blanks()).toHaveLength(8);
     await tap(button(/in your notebook.*From a hint/));
-    await tap(button(/to memory/));
+    await tap(button(/in your memory/));
     expect(screen.queryByText('From a hint')).toBeNull();
     expect(benchFor('workshop').stars.unaided).toBe(false);
   });
@@ -251,6 +251,7 @@ describe('the page', () => {
     progress.finish('workshop', { stars: bench.stars });
     render(Workshop, { id: 'workshop' });
     expect(document.activeElement.textContent).toBe('You have built Paxos');
+    expect(document.querySelector('.victory').textContent).toMatch(/Spanner database.*Chubby lock.*Cassandra/);
     expect(screen.queryByText(/Lamport/)).toBeNull();
     await tap(button('Your plan'));
     screen.getByText(/Lamport’s paper “Paxos Made Simple”.*highest-numbered acceptance/);

@@ -32,6 +32,15 @@ test('the reveal is three rules under the puzzles’ board, and nothing else', (
   expect([document.querySelector('.say p'), document.querySelectorAll('.puzzle').length]).toEqual([null, 1]);
 });
 
+test('the attack begins in the position that the reveal shows', async () => {
+  const cards = () => [...document.querySelectorAll('[data-seat] .lines, .envelope')].map((one) => one.textContent);
+  open();
+  const revealed = cards();
+  expect(textOf('.lines .chosen')).toBe('#2 07:00');
+  await press('Attack this plan');
+  expect(cards()).toEqual(revealed);
+});
+
 test('Paxos holds against the red army, and falls to one broken rule', async () => {
   open();
   await press('Attack this plan');
@@ -42,6 +51,7 @@ test('Paxos holds against the red army, and falls to one broken rule', async () 
   await play('d32');
   expect([progress.isDone('paxos'), textOf('[data-seat=P3]')]).toEqual([true, expect.stringContaining('#3 07:00')]);
   await press('Cheat');
+  expect(textOf('.say')).toContain('Rewind');
   await play('d31 d32 d31 d32');
   expect(textOf('.say')).toContain('proposed its own anyway');
 });

@@ -165,7 +165,9 @@ describe('Paxos', () => {
       { n: 3, value: '06:00' },
     ]);
     const record = recordAfter(puzzle, [...(puzzle.prologue ?? []), ...shortestWin(puzzle)], 'same-number');
-    expect(judgeRecord(record)).toMatchObject({ chosen: [{ value: '07:00' }], violations: [] });
+    // The only fault is the order of the officer who took 06:00 for chosen.
+    const violations = [{ by: 'army 3', rule: 'X1' }];
+    expect(judgeRecord(record)).toMatchObject({ chosen: [{ value: '07:00' }], violations });
   });
 
   test('the search ends although officers may retry for ever', () => {
