@@ -178,7 +178,7 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await expect(page.getByText('The red army tried every attack')).toBeVisible();
   await button(page, 'Back').click();
   await page.getByRole('button', { name: /in your notebook/ }).click();
-  await page.getByRole('button', { name: /to memory/ }).click();
+  await page.getByRole('button', { name: /in your memory/ }).click();
   await button(page, 'Attack by hand').click();
   await move(page, 's10 d11 d12 d11 d12 r01');
   await button(page, 'Share this position').click();

@@ -103,7 +103,7 @@
     box-shadow: 0 0 0 1.5px var(--chosen);
   }
   .unmatched {
-    outline: 2px dashed var(--ink);
+    outline: 1.5px dashed var(--ink);
   }
   /* Five camps on a phone. The hidden words are still read aloud. */
   :global(.many) .label {

@@ -1,10 +1,8 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
-import { reportLine } from '../puzzles/scene.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
 export const PROPOSAL = { n: 1, value: '06:00' } as const;
@@ -162,16 +160,19 @@ function notebookOf({ accept, prepare, propose }: Delivered, general: number): r
 function newsOf(delivered: Delivered, officer: Seat): readonly Line[] {
   const replies = repliesTo(delivered, officer);
   if (officer === 'P1' || delivered.propose.length > 0) {
-    const pair = officer === 'P1' ? VOTE : SECOND_VOTE;
     return [
-      { label: m.puzzle_proposes(), entry: pair },
-      ...replies.map(({ general }) => ({ badges: [acceptorOf(general)], entry: m.knows_accepted({ pair }) })),
+      { label: m.puzzle_proposes(), entry: officer === 'P1' ? VOTE : SECOND_VOTE },
+      ...replies.map(({ general }) => ({ badges: [acceptorOf(general)], entry: m.puzzle_vote() })),
     ];
   }
   if (replies.length === 0) return [{ label: m.knows_no_news() }];
   return [
     { badges: delivered.prepare.map(acceptorOf), entry: m.face_promised({ n: PROPOSAL.n + 1 }) },
-    ...replies.map(({ general, vote }) => reportLine(PAXOS, { general, accepted: vote === null ? null : PROPOSAL })),
+    ...replies.map(({ general, vote }): Line => ({
+      badges: [acceptorOf(general)],
+      entry: vote === null ? m.face_no_report() : m.face_report({ pair: vote }),
+      look: 'note',
+    })),
   ];
 }
 

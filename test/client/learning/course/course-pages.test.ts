@@ -151,7 +151,7 @@ describe('who knows', () => {
     render(WhoKnows);
     await press(...UNTIL_ASKED, /to general 1$/, /to general 3$/);
     expect(['A1', 'A2', 'A3'].map((seat) => /promised\s*#(\d)/.exec(cardOf(seat))?.[1])).toEqual(['2', '1', '2']);
-    expect(cardOf('P1')).toMatch(/proposes\s*#1 06:00.*general 1\s*accepted #1.*general 2\s*accepted #1/s);
+    expect(cardOf('P1')).toMatch(/proposes\s*#1 06:00.*general 1\s*accepted.*general 2\s*accepted/s);
     expect(cardOf('P2')).toMatch(/promised #2.*general 1\s*reports #1 06:00.*general 3\s*reports nothing/s);
   });
 
