@@ -36,8 +36,8 @@ const SCRIPTS: Readonly<Partial<Record<Item['id'], string>>> = {
   'log-repair': 'aAC3-3 aAC3-4 aAC3-5 > aAB3-5 aAB3-4 aAB3-5',
   'split-vote': 'tA tB tC > timer > > dice',
 };
-/** Textbook Raft, in the order of the workshop's lines. */
-const RAFT_DESIGN = 'once up-to-date 2 2 own-term refuse term conflict matching disk'.split(' ');
+/** Textbook Raft, in the order of the workshop's blanks. */
+const RAFT_DESIGN = 'once up-to-date 2 2 own-term refuse term conflict'.split(' ');
 /** More than any item needs. */
 const MOST_PRESSES = 40;
 

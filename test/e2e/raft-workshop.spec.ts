@@ -30,7 +30,7 @@ test('the played pages lead on to puzzles, and in the workshop a design of Raft 
   await expect(next).toHaveAttribute('href', '/puzzles/march-at-once');
   await page.goto('/course/raft-workshop');
   await press('Vote for');
-  for (const choice of 'once up-to-date 2 2 any refuse term conflict matching disk'.split(' '))
+  for (const choice of 'once up-to-date 2 2 any refuse term conflict'.split(' '))
     await page.locator(`[data-choice="${choice}"]`).click();
   await press('Face the red army');
   await expect(page.getByText('which a rival could still replace')).toBeVisible();

@@ -50,6 +50,7 @@
 
   function markOf(line: string): string | undefined {
     if (line in task.locked) return m.workshop_locked();
+    if (task.given?.includes(line) && !(line in bench.work.draft)) return m.workshop_given();
     return bench.work.hinted.includes(line) ? m.workshop_hinted() : undefined;
   }
 
@@ -159,7 +160,7 @@
             <button class="button plain" onclick={again}>{m.workshop_again()}</button>
           </p>{/if}
         {#snippet actions()}
-          {#if bench.hasHint}<button class="button" onclick={hint}>{m.puzzle_hint()}</button>{/if}
+          <button class="button" onclick={hint}>{m.puzzle_hint()}</button>
           <button class="button" class:primary={bench.blanks.length === 0} onclick={face}>
             {bench.blanks.length === 0 ? m.workshop_face() : m.workshop_blanks({ count: bench.blanks.length })}
           </button>

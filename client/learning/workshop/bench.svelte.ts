@@ -30,7 +30,11 @@ export class Bench<T extends Types, D extends Design> {
   }
 
   get blanks(): readonly string[] {
-    return linesIn(this.#kit, this.#task).filter((line) => this.#work.draft[line] === undefined);
+    return linesIn(this.#kit, this.#task).filter((line) => !(line in this.#work.draft || line in this.#given));
+  }
+
+  get #given(): Design {
+    return Object.fromEntries(this.#task.given?.map((line) => [line, this.#kit.textbook[line]]) ?? []);
   }
 
   /** Whether this is the design that last faced the red army. */
@@ -44,11 +48,6 @@ export class Bench<T extends Types, D extends Design> {
     return defeat && faultWords(this.#kit, readDesign(this.#kit, faced ?? '').design, defeat);
   }
 
-  /** A full design gets a hint only after it has lost. Otherwise the button would tell whether it is right. */
-  get hasHint(): boolean {
-    return this.blanks.length > 0 || (this.#work.defeat !== null && this.isUnchanged);
-  }
-
   get stars(): Earned {
     return { solved: true, par: this.#work.battles <= this.#task.par, unaided: !this.#work.isAided };
   }
@@ -60,13 +59,18 @@ export class Bench<T extends Types, D extends Design> {
   }
 
   /**
-   * Fills one line and returns it: the blank that the student has `open`, the first blank, or the cause of the last
-   * defeat. If that cause is locked, it fills a line that makes up for it.
+   * Writes one line and returns it. Straight after a defeat, that is its cause or, if that is locked, a line that makes
+   * up for it. Otherwise the line is chosen without regard to what is right, because the design is untested: the one that
+   * the student has `open`, the first blank, or the cause of the last defeat.
    */
   hint(open?: string): string | undefined {
     const { draft, hinted, defeat } = this.#work;
-    const { answer, differing } = nearestAnswer(this.#kit, this.#task, draft);
-    const [lines, wanted] = this.blanks.length > 0 ? [this.blanks, open] : [differing, defeat?.line];
+    const { answer, differing } = nearestAnswer(this.#kit, this.#task, { ...this.#given, ...draft });
+    const unhinted = linesIn(this.#kit, this.#task).filter((one) => !hinted.includes(one));
+    const [lines, wanted] =
+      defeat !== null && this.isUnchanged
+        ? [differing, defeat.line]
+        : [this.blanks.length > 0 ? this.blanks : unhinted, open ?? defeat?.line];
     const line = lines.find((one) => one === wanted) ?? lines[0];
     if (line !== undefined)
       this.#change({ draft: { ...draft, [line]: answer[line] }, hinted: [...hinted, line], isAided: true });

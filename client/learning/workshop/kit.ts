@@ -6,6 +6,8 @@ import type { Kit } from '../puzzles/kit.ts';
 import type { Fault, Work } from './stored-work.ts';
 
 export interface Task extends Demands {
+  /** Lines that the course hasn't taught yet. They start with the textbook's choice, and can be changed. */
+  readonly given?: readonly string[];
   /** Winning designs, for hints. Each lists what it changes in the textbook's, besides the locked lines. */
   readonly answers: readonly [Design, ...Design[]];
   /** The most battles that earn the second star. */

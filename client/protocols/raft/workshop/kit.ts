@@ -29,6 +29,8 @@ function notes({ votes, store, commit }: AnyDesign): readonly string[] {
 
 export const task: Task = {
   ...DEMANDS['raft-workshop'],
+  // Their puzzles come after the workshop.
+  given: ['follow', 'store'],
   answers: [
     {},
     { votes: 'newer' },

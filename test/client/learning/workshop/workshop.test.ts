@@ -75,10 +75,8 @@ test.each([
 ])('in %s, a hint after each defeat repairs %o and leaves the sound lines alone', (id, changes, repaired) => {
   const bench = fill(benchFor(id), changes);
   for (let fault; (fault = battle(bench.design, TASKS[id].down));) {
-    expect(bench.hasHint).toBe(false);
     bench.face();
     bench.lose(fault);
-    expect(bench.hasHint).toBe(true);
     bench.hint();
   }
   expect(bench.work.hinted.toSorted()).toEqual(repaired);
@@ -94,6 +92,12 @@ test.each(['en', 'zh'])('in %s, the right choice doesn’t stand out by its leng
     expect(right, line).toBeLessThanOrEqual(1.2 * Math.max(...wrong));
     expect(right, line).toBeGreaterThanOrEqual(0.8 * Math.min(...wrong));
   }
+});
+
+test('no choice changes how another line reads, which would tell that it is wrong', () => {
+  const others = (design, line) => planLines(planOf(design)).filter(({ id }) => id !== LINE_IDS[line]);
+  for (const [line, choices] of Object.entries(CHOICES))
+    for (const choice of choices) expect(others({ ...TEXTBOOK, [line]: choice }, line)).toEqual(others(TEXTBOOK, line));
 });
 
 test('every choice reads differently, and every defeat by one changed line has a reason', () => {
@@ -242,6 +246,23 @@ describe('the page', () => {
     await tap(button(/to memory/));
     expect(screen.queryByText('From a hint')).toBeNull();
     expect(benchFor('workshop').stars.unaided).toBe(false);
+  });
+
+  test.each([
+    ['right', /highest/],
+    ['wrong', /first/],
+  ])('after a defeat, a %s repair gets the same controls and the same hint', async (_, choice) => {
+    const bench = fill(benchFor('workshop'), { value: 'own' });
+    bench.face();
+    bench.lose(battle(bench.design, 1));
+    render(Workshop, { id: 'workshop' });
+    const controls = () => document.querySelector('.actions').textContent;
+    const before = controls();
+    await tap(document.querySelector('.editor [id$="-pick"]'));
+    await tap(within(screen.getByRole('group')).getByRole('button', { name: choice }));
+    expect(controls()).toBe(before);
+    await tap(button('Hint'));
+    expect(benchFor('workshop').work).toMatchObject({ hinted: ['value'], isAided: true });
   });
 
   test('a student who has won returns to their result, and starts over from blank lines', async () => {

@@ -5,8 +5,10 @@ import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
 import { played } from '../../../../client/protocols/raft/course/played.ts';
 import { kit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
+import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
 import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
+import { trackWith } from '../../../../shared/learning/course/course.ts';
 import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
 import { passes, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
@@ -16,6 +18,7 @@ import { tap } from '../../support/desk.ts';
 
 afterEach(() => {
   cleanup();
+  localStorage.clear();
   progress.clear();
   vi.restoreAllMocks();
 });
@@ -53,6 +56,26 @@ test.each(task.answers)('the winning design %j is told why each of its own lines
   await fireEvent.click(screen.getByRole('button', { name: 'Your plan' }));
   expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
   screen.getByText(/^While all keep the rules.*needs a majority/);
+});
+
+test('each blank is a rule that the core path teaches, and the other lines are given but can be changed', async () => {
+  const puzzles = trackWith('raft').items.filter(({ core, kind }) => core && kind === 'puzzle');
+  // The first election, in `quiet-term`, teaches how many votes a leader needs.
+  const taught = new Set(['need', ...puzzles.map(({ id }) => kit.model.puzzle(id).flaw.line)]);
+  expect(new Set(new Bench(kit, 'raft-workshop', task, false).blanks)).toEqual(taught);
+  render(Workshop, { id: 'raft-workshop' });
+  await tap(screen.getByRole('button', { name: /^Save to disk your term, vote and log.*Given/ }));
+  await tap(screen.getByRole('button', { name: /^only your term and log/ }));
+  expect(screen.getAllByText('Given')).toHaveLength(1);
+  expect(new Bench(kit, 'raft-workshop', task, false).design.store).toBe('lose-vote');
+});
+
+test('a hint after a defeat repairs a faulty line, and not a given one', () => {
+  const bench = new Bench(kit, 'raft-workshop', task, false);
+  for (const line of bench.blanks) bench.write(line, { ...RAFT, write: 'cut' }[line]);
+  bench.face();
+  bench.lose({ line: 'write', goal: 'split' });
+  expect([bench.hint(), writeDesign(kit, bench.design)]).toEqual(['write', '']);
 });
 
 test('the variants gain and cost what the last screen says', () => {
