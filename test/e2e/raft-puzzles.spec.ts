@@ -55,20 +55,20 @@ test('on a phone, an append is large enough to read, with its heading clear of t
   page,
 }) => {
   await page.goto('/puzzles/late-copy');
-  async function expectHeading(move) {
+  async function expectHeading(move, title) {
     const letter = page.locator(`[data-move=${move}]`);
-    const heading = await letter.getByText('Append').boundingBox();
+    const heading = letter.locator('.head').getByText(title);
     const [head, box] = [await letter.locator('.head').boundingBox(), await letter.locator('.previous').boundingBox()];
-    expect(heading.width).toBeGreaterThan(20);
+    expect((await heading.boundingBox()).width).toBeGreaterThan(20);
     expect((await letter.boundingBox()).width).toBeGreaterThan(100);
-    const size = await letter.getByText('Append').evaluate((text) => parseFloat(getComputedStyle(text).fontSize));
+    const size = await heading.evaluate((text) => parseFloat(getComputedStyle(text).fontSize));
     expect(size).toBeGreaterThanOrEqual(12);
     expect(box.y - head.y - head.height).toBeGreaterThanOrEqual(2);
   }
-  await expectHeading('aAC1-2');
+  await expectHeading('aAC1-2', 'Append');
   for (const move of ['aAB1-1', 'tC']) await page.locator(`[data-move=${move}]`).click();
-  await expectHeading('aAB1-2');
-  await expect(page.locator('[data-move=aAB1-2] .entries')).toContainText('step 2');
+  await expectHeading('aAB1-2', 'step 2');
+  await expect(page.locator('[data-move=aAB1-2] .entries')).toContainText('term 1');
 });
 
 test.describe('in Chinese', () => {

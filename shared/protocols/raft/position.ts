@@ -91,6 +91,8 @@ export interface Position {
   readonly refusal: Refusal | null;
   /** The last move changed nothing. */
   readonly isIdle: boolean;
+  /** In a replay, the third general has just been given the last letter too, and has refused it. */
+  readonly alsoRefused?: Id;
 }
 
 export const lastTermOf = (log: Log): number => log.at(-1)?.term ?? 0;
@@ -104,6 +106,11 @@ export function partingOf({ generals }: Position): number | null {
   const differs = ({ place }: Entry, i: number): boolean =>
     generals.some(({ route }) => i < route.length && route[i]?.place !== place);
   return longest.find(differs)?.step ?? null;
+}
+
+/** The same letter, to the sender's other addressee. */
+export function twinOf(letter: Delivery): Delivery {
+  return { ...letter, to: GENERALS.find((id) => id !== letter.from && id !== letter.to) ?? letter.to };
 }
 
 const LETTERS = { timeout: 't', order: 'o', raid: 'r', request: 'v', append: 'a', march: 'm' } as const;

@@ -3,7 +3,7 @@ import type { Flaw, Model, Rematch } from '../../learning/puzzles/part.ts';
 import { RAFT, type Plan } from './design.ts';
 import { keyOf } from './key.ts';
 import { game, holdersOf } from './moves.ts';
-import { GENERALS, lastTermOf, partingOf, type Challenge, type Move, type Position } from './position.ts';
+import { GENERALS, lastTermOf, partingOf, twinOf, type Challenge, type Move, type Position } from './position.ts';
 
 export interface Types {
   readonly challenge: Challenge;
@@ -182,7 +182,7 @@ function puzzle(id: PuzzleId): Challenge & { readonly flaw: Flaw } {
     puzzle: id,
     plan,
     start: game.movesNamed({ plan, start: [], terms: Infinity }, start.split(' ')),
-    flaw: { line, repairs: [id, ...wrong], right: id },
+    flaw: { line, repairs: [...wrong, id], right: id },
   };
 }
 
@@ -240,6 +240,21 @@ export function aftermath(challenge: Challenge, start: Position): readonly Posit
   return positions.some((position) => partingOf(position) !== null) ? [] : positions;
 }
 
+/**
+ * A rule about whom to refuse is judged by what both others do, so a replay lets the third general refuse the letter
+ * too. If that would change the game, it happens only along with the first general's refusal.
+ */
+function playToBoth(challenge: Challenge, position: Position, move: Move): Position {
+  const alone = game.play(challenge, position, move);
+  const { flaw }: Draft = DRAFTS[challenge.puzzle as PuzzleId];
+  if ('at' in move || !('stale' in flaw || 'whom' in flaw)) return alone;
+  const refusal = 'stale' in flaw ? 'stale' : 'behind';
+  const twin = twinOf(move);
+  const refused = game.play(challenge, position, twin);
+  if (refused.refusal !== refusal || !(refused.isIdle || alone.refusal === refusal)) return alone;
+  return { ...game.play(challenge, refused, move), alsoRefused: twin.to };
+}
+
 /** Moves that the repair has made impossible are left out. */
 function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
   let position = game.opening(challenge);
@@ -248,7 +263,9 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
   const before = game.positionsOf(original, attack);
   for (const [index, move] of attack.entries()) {
     const isLegal = index < challenge.start.length || game.legalMove(challenge, position, game.moveId(move));
-    if (isLegal && !isWon(challenge, position)) positions.push((position = game.play(challenge, position, move)));
+    // A move that was refused in the original attack too must leave the replay on that attack's course.
+    const play = index < challenge.start.length || before[index + 1]?.refusal ? game.play : playToBoth;
+    if (isLegal && !isWon(challenge, position)) positions.push((position = play(challenge, position, move)));
     if (JSON.stringify(position.generals) !== JSON.stringify(before[index + 1]?.generals))
       turnsAt ??= positions.length - 1;
   }

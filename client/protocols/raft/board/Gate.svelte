@@ -36,6 +36,8 @@
   const live = $derived(rest.filter(({ state }) => state !== 'idle').length);
   const hasPile = $derived(page > 0 || piled.length > 0);
   const { columns, scale, isLow, isPileBelow } = $derived(fitLetters(wide, high, drawn.length, hasPile));
+  /** Appends that lie side by side keep one layout, so that they can be compared. */
+  const isSqueezed = $derived(isLow && drawn.some((one) => one.kind === 'append' && one.previousTerm !== undefined));
 </script>
 
 <div class="gate" bind:clientWidth={width} bind:clientHeight={height}>
@@ -52,7 +54,7 @@
     aria-label={m.raft_board_letters_to({ name })}
   >
     {#each drawn as letter (letter.id)}
-      <Letter {letter} sender={names[letter.from] ?? ''} isHinted={letter.id === hinted} {isLow} {onpress} />
+      <Letter {letter} sender={names[letter.from] ?? ''} isHinted={letter.id === hinted} {isSqueezed} {onpress} />
     {/each}
     {#if hasPile}
       <button class="pile" class:live={live > 0} onclick={() => onturn(rest.length > 0 ? page + 1 : 0)}>

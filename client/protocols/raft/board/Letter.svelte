@@ -10,11 +10,11 @@
     letter: LetterView;
     sender: string;
     isHinted: boolean;
-    /** There is room for only three lines. An append that needs a fourth then gives up the line for its step. */
-    isLow?: boolean;
+    /** There is no room for a fourth line, so an append's step takes the place of its title. */
+    isSqueezed?: boolean;
     onpress: ((id: string) => void) | undefined;
   }
-  let { letter, sender, isHinted, isLow = false, onpress }: Props = $props();
+  let { letter, sender, isHinted, isSqueezed = false, onpress }: Props = $props();
   const unit = logUnit();
 
   /** A longer batch shows only its ends. */
@@ -31,11 +31,10 @@
   const previous = $derived(
     letter.kind === 'append' && entries.length > 0 && state !== 'captured' ? letter.previousTerm : undefined,
   );
-  const isSqueezed = $derived(isLow && previous !== undefined);
-  /** Indexes may be a batch's range, which fits only in the heading. */
-  const isHeadedByStep = $derived(isSqueezed && unit === 'index');
-  /** The stamp already shows a new entry's term, so the step takes its place. An old entry's term matters more. */
-  const isStepInEntry = $derived(isSqueezed && !isHeadedByStep && entries[0]?.term === term);
+  /** A batch's range is too wide for the heading, so it keeps its own line if it can. */
+  const isHeadedByStep = $derived(
+    isSqueezed && letter.kind === 'append' && state !== 'captured' && (entries.length === 1 || previous !== undefined),
+  );
   const step = $derived('step' in letter && letter.step ? m.raft_board_step({ unit, step: letter.step }) : undefined);
 
   function faceOf(): { title: string; entries?: readonly EntryView[]; note?: string | undefined } {
@@ -65,7 +64,7 @@
   <span class="head">
     <Crest id={from} name={sender} />
     <b class:hidden={isHeadedByStep}>{title}</b>
-    {#if isHeadedByStep}<small aria-hidden="true">{step}</small>{/if}
+    {#if isHeadedByStep}<b aria-hidden="true">{step}</b>{/if}
     <span class="postage" class:long={term > 9} style:background={colourOf(term)} aria-hidden="true">{term}</span>
     <span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>
   </span>
@@ -81,15 +80,14 @@
       {#each entries as entry, index (index)}
         {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
           <span class="entry" style:background={colourOf(entry.term)}>
-            {#if isStepInEntry}<span aria-hidden="true">{step}</span>{/if}
-            <span class:hidden={isStepInEntry}>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
+            <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
             <b class:hidden={entries.length > 1}>{placeName(entry)}</b>
           </span>
         {:else if index === 1}…{/if}
       {/each}
     </span>
   {/if}
-  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isSqueezed}>
+  {#if state !== 'captured' || entries.length === 0}<small class:hidden={isHeadedByStep}>
       {isCopy && step !== undefined ? m.raft_board_copy({ step }) : note}
     </small>{/if}
   {#if state === 'captured'}<small class="bold">{m.raft_board_captured()}</small>

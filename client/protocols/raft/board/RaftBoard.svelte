@@ -13,7 +13,7 @@
   import RouteMap from './RouteMap.svelte';
   import Standing from './Standing.svelte';
   import StepHeads from './StepHeads.svelte';
-  import type { BoardView } from './view.ts';
+  import type { BoardView, LetterView } from './view.ts';
 
   /**
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
@@ -26,10 +26,14 @@
 
   const low = new MediaQuery('max-height: 500px');
   const dawn = new Dawn(() => ending);
-  const { servers, last, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
+  const { servers, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
+  /** Beside a question about the next move, the last move's tick would pass for its answer. */
+  const last = $derived(hinted !== undefined && onmove === undefined ? undefined : view.last);
   const hasMap = $derived(view.hasMap === true && (!low.current || dawn.ending !== undefined));
+  /** A question may be about one letter in each lane. Their ids are then joined by spaces. */
+  const isHinted = ({ id }: LetterView): boolean => hinted?.split(' ').includes(id) === true;
   const letters = $derived(
-    dawn.ending ? undefined : view.letters?.filter(({ id, isCopy }) => !(hidesCopies && isCopy) || id === hinted),
+    dawn.ending ? undefined : view.letters?.filter((one) => !(hidesCopies && one.isCopy) || isHinted(one)),
   );
   const hasValley = $derived(hasMap || letters !== undefined);
   const names = $derived(servers.map(({ name }) => name));
@@ -96,10 +100,11 @@
     </div>
     <ul aria-label={m.raft_board_logs()}>
       {#each servers as server, id (id)}
-        {@const isActive = picking?.isPicked(id) ?? (last?.at === id && !dawn.ending)}
+        {@const isActive = picking?.isPicked(id) ?? ([last?.at, last?.alsoRefused].includes(id) && !dawn.ending)}
+        {@const answer = id === last?.alsoRefused ? 'refused' : last?.answer}
         <li class="row" data-server={id}>
           <div class="camp" class:active={isActive} class:faulty={server.isFaulty}>
-            <Standing {id} {server} {names} answer={isActive && !picking ? last?.answer : undefined} />
+            <Standing {id} {server} {names} answer={isActive && !picking ? answer : undefined} />
             {#if !hidesLogs}<Log {server} {steps} {room} {parting} />{/if}
             <div class="powers">
               {#each (onmove && server.powers) ?? [] as { id: move, title, label } (move)}
@@ -128,13 +133,14 @@
             {/if}
           </div>
           {#if letters}
+            {@const lane = letters.filter(({ to }) => to === id)}
             <Gate
               name={server.name}
               {names}
-              letters={letters.filter(({ to }) => to === id)}
+              letters={lane}
               isBarred={server.outage !== undefined}
               {em}
-              {hinted}
+              hinted={lane.find(isHinted)?.id}
               page={chosen.pile === id ? (chosen.page ?? 0) : 0}
               onturn={(page) => (chosen = { ...chosen, pile: id, page })}
               onpress={onmove && ((move) => void press(move, id))}

@@ -77,6 +77,12 @@ export interface BoardView {
   readonly limits?: string | undefined;
   /** The number of moves so far. An open pile closes when it changes. */
   readonly turn?: number | undefined;
-  /** Where the last move happened, and how that server took the letter, if there was one. */
-  readonly last?: { readonly at: number; readonly answer?: 'accepted' | 'refused' | undefined } | undefined;
+  /** Where the last move happened, how that server took the letter, and who else has refused the same letter. */
+  readonly last?:
+    | {
+        readonly at: number;
+        readonly answer?: 'accepted' | 'refused' | undefined;
+        readonly alsoRefused?: number | undefined;
+      }
+    | undefined;
 }

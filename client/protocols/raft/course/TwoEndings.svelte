@@ -5,6 +5,7 @@
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
+  import { sentences } from '../../../ui/words/text.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
   import { viewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
@@ -77,7 +78,8 @@
     if (isStuck && goal === 'kept') return m.raft_endings_too_late();
     if (isStuck) return isFordGone(position) ? m.raft_endings_no_rival() : m.raft_endings_too_safe();
     if (isFordGone(position) && position.orders.length === 2) return m.raft_endings_everywhere();
-    return highlight(challenge, positions) ?? '';
+    // The commit sets a new task, which must be read before the next move.
+    return sentences([highlight(challenge, positions) ?? '', isCommitted(position) ? task() : '']);
   });
 
   function show(next: readonly string[]): void {

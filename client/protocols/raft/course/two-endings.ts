@@ -44,7 +44,7 @@ export function wayTo(ending: Ending, from: Position): readonly string[] | null 
 /** What A might try if no client sends an order. To the rules, an empty entry is like any other. */
 export const IDEAS = {
   copy: ['aAC3-1'],
-  empty: ['oA', 'aAB3-2'],
   wait: ['tC', 'vCB4', 'aCB4-1'],
+  empty: ['oA', 'aAB3-2'],
 } as const;
 export type Idea = keyof typeof IDEAS;

@@ -4,6 +4,7 @@ import {
   GENERALS,
   moveId,
   NAMES,
+  twinOf,
   type Challenge,
   type Delivery,
   type Id,
@@ -48,6 +49,9 @@ function refusersOf({ challenge, before }: Turn, letter: Delivery): readonly Id[
   );
 }
 
+/** Outlines the letter on its way to both others. */
+const toBoth = (letter: Delivery): string => [letter, twinOf(letter)].map(moveId).join(' ');
+
 function whoLeads(turn: Turn, { from, to }: Delivery): Prediction {
   const ids = GENERALS.filter((id) => turn.after.generals[id].role === 'leader');
   return {
@@ -64,17 +68,20 @@ function whoRefuses(turn: Turn, letter: Delivery): Prediction {
   const ids = refusersOf(turn, letter);
   return {
     ...tapped(ids),
+    move: toBoth(letter),
     question: m.raft_predict_refusers(factsOf(turn.before, letter)),
     outcome: m.raft_predicted_refusers({ names: namesOf(ids), term: letter.term }),
   };
 }
 
-function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, { from }: Delivery): Prediction {
+function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, letter: Delivery): Prediction {
+  const { from } = letter;
   const backersOf = (id: Id): readonly Id[] =>
     GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, requestOf(generals[id]), generals[voter]));
   const ids = GENERALS.filter((id) => 1 + backersOf(id).length >= Number(plan.need));
   return {
     ...tapped(ids),
+    move: toBoth(letter),
     question: m.raft_predict_winners(),
     outcome: m.raft_predicted_winners({
       names: namesOf(ids),
@@ -88,6 +95,7 @@ function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, { from
 function howManyVotes(turn: Turn, letter: Delivery): Prediction {
   const [who, count] = [NAMES[letter.from], GENERALS.length - refusersOf(turn, letter).length];
   return {
+    move: toBoth(letter),
     question: m.raft_predict_votes({ who }),
     options: GENERALS.map((id) => String(id + 1)),
     answer: String(count),
@@ -179,5 +187,5 @@ export function predictionOf(
   if (turn === null || challenge.puzzle === undefined) return null;
   if (!isTurningPoint && playsAlike(turn, puzzles.repaired(challenge, challenge.puzzle).plan)) return null;
   const question = questionOn(turn);
-  return question && { ...question, move: moveId(turn.move) };
+  return question && { move: moveId(turn.move), ...question };
 }

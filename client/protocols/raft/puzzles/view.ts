@@ -49,17 +49,23 @@ function letterOf(challenge: Challenge, position: Position, letter: Delivery, is
   };
 }
 
-function capturedIn(position: Position): readonly LetterView[] {
-  const { last, generals } = position;
-  if (last === null || 'at' in last || !isRefusalMissed(position, last)) return [];
+/** The refusals that a picture needs: one that is captured, or all those of a letter that went to both others. */
+function refusalsIn(position: Position): readonly LetterView[] {
+  const { last, generals, refusal, alsoRefused } = position;
+  if (last === null || 'at' in last) return [];
   const kind = last.kind === 'request' ? 'request-reply' : 'append-reply';
-  const { term } = generals[last.to];
-  return [{ id: 'refusal', kind, isRefusal: true, from: last.to, to: last.from, term, state: 'captured' }];
+  const refusers = GENERALS.filter((id) => id === alsoRefused || (id === last.to && refusal !== null));
+  return refusers.flatMap((from): readonly LetterView[] => {
+    const state = isRefusalMissed(position, { ...last, to: from }) ? 'captured' : undefined;
+    if (state === undefined && alsoRefused === undefined) return [];
+    return [{ id: `refusal ${from}`, kind, isRefusal: true, from, to: last.from, term: generals[from].term, state }];
+  });
 }
 
-function lastIn({ last, refusal }: Position): BoardView['last'] {
+function lastIn({ last, refusal, alsoRefused }: Position): BoardView['last'] {
   if (last === null) return undefined;
-  return 'at' in last ? { at: last.at } : { at: last.to, answer: refusal === null ? 'accepted' : 'refused' };
+  if ('at' in last) return { at: last.at };
+  return { at: last.to, answer: refusal === null ? 'accepted' : 'refused', alsoRefused };
 }
 
 export function viewOf(challenge: Challenge, positions: readonly Position[]): BoardView {
@@ -86,7 +92,7 @@ export function viewOf(challenge: Challenge, positions: readonly Position[]): Bo
   );
   return {
     servers,
-    letters: [...letters, ...capturedIn(position)],
+    letters: [...letters, ...refusalsIn(position)],
     hidesCopies: !knowsCopies(challenge),
     hasMap: true,
     turn: positions.length - 1,

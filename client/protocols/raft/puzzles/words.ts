@@ -72,6 +72,19 @@ function unnoticed({ before, after, move }: Turn): string {
   return termAt(log, entry.step) === entry.term ? m.raft_turn_same_term(facts) : m.raft_turn_unchecked(facts);
 }
 
+/** A leader counts the copies of one entry, and any uncommitted entries before it commit along with that one. */
+function commitWords({ challenge: { plan }, before, after }: Turn, id: Id): string {
+  const leader = after.generals[id];
+  const entries = leader.route.slice(before.generals[id].route.length);
+  const [counted, earlier] = [entries.slice(-1), entries.slice(0, -1)];
+  const facts = { who: NAMES[id], place: placesIn(counted), count: holdersOf(leader, leader.route.length) };
+  const skipsOld = plan.commit === 'own-term' && earlier.some(({ term }) => term < leader.term);
+  return sentences([
+    skipsOld ? m.raft_turn_commits_own(facts) : m.raft_turn_commits(facts),
+    earlier.length > 0 ? m.raft_turn_commits_earlier({ places: placesIn(earlier) }) : '',
+  ]);
+}
+
 /** What a general has lost, and what it has achieved. */
 function changesTo(turn: Turn, id: Id): readonly string[] {
   const { challenge, before, after, move } = turn;
@@ -87,14 +100,8 @@ function changesTo(turn: Turn, id: Id): readonly string[] {
       ({ place }, index) => index >= was.route.length && after.generals[move.to].log[index]?.place !== place,
     ) &&
     now.route.at(-1)?.place === after.generals[move.to].log[move.step - 1]?.place;
-  const marches =
-    now.role === 'leader'
-      ? (isMisled ? m.raft_turn_commits_blind : m.raft_turn_commits)({
-          who,
-          places,
-          count: holdersOf(now, now.route.length),
-        })
-      : m.raft_turn_marches({ who, places });
+  const commits = isMisled ? m.raft_turn_commits_blind({ who, places }) : commitWords(turn, id);
+  const marches = now.role === 'leader' ? commits : m.raft_turn_marches({ who, places });
   return [
     erased.length > 0 ? (isHarmless ? m.raft_turn_drops : m.raft_turn_erases)({ who, places: placesIn(erased) }) : '',
     was.votedFor !== null && now.votedFor === null && was.term === now.term ? m.raft_turn_forgets({ who }) : '',
@@ -153,15 +160,19 @@ function staleWords({ challenge: { plan }, before }: Turn, letter: Delivery): st
 }
 
 /** In Raft, a refusal from a later term makes its addressee step down. In this model, no refusal ever arrives. */
-export function isRefusalMissed({ refusal, generals }: Position, { from, to }: Delivery): boolean {
-  return refusal === 'stale' && generals[from].role !== 'follower' && generals[from].term < generals[to].term;
+export function isRefusalMissed({ generals }: Position, { from, to }: Delivery): boolean {
+  return generals[from].role !== 'follower' && generals[from].term < generals[to].term;
+}
+
+function alsoRefusedWords({ after: { alsoRefused } }: Turn): string {
+  return alsoRefused === undefined ? '' : m.raft_turn_also_refuses({ who: NAMES[alsoRefused] });
 }
 
 /** What the receiver does with a letter. */
 function answerWords(turn: Turn, letter: Delivery): string {
   const { before, after } = turn;
   const facts = factsOf(before, letter);
-  const { log } = before.generals[letter.to];
+  const { log, route } = before.generals[letter.to];
   if (after.refusal === 'stale')
     return sentences([staleWords(turn, letter), isRefusalMissed(after, letter) ? m.raft_turn_captured(facts) : '']);
   if (letter.kind === 'request') return voteWords(turn, letter);
@@ -177,10 +188,13 @@ function answerWords(turn: Turn, letter: Delivery): string {
   const unchecked = unnoticed(turn);
   if (letter.kind === 'march') return sentences([m.raft_turn_told(facts), unchecked]);
   const held = after.generals[letter.to].log.slice(checked, letter.step);
-  const isKept = held[0]?.place === log[checked]?.place;
+  const isUnchanged = held[0]?.place === log[checked]?.place;
+  // The same entry may be there afterwards for a different reason under each rule.
+  const { write } = turn.challenge.plan;
+  const rule = write === 'unmarched' && route.length < letter.step ? 'cut' : write;
   return sentences([
-    isKept
-      ? m.raft_turn_holds({ ...facts, place: placesIn(held) })
+    isUnchanged
+      ? m.raft_turn_holds({ ...facts, rule, place: placesIn(held) })
       : m.raft_turn_writes({ ...facts, term: lastTermOf(held) }),
     unchecked,
   ]);
@@ -242,6 +256,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
     ...changesTo(turn, move.from),
     isElected && log.length > 0 ? m.raft_turn_resends() : '',
     after.isIdle && after.refusal === null ? m.raft_turn_idle() : replyWords(turn, move),
+    alsoRefusedWords(turn),
   ]);
 }
 
@@ -271,8 +286,11 @@ export function milestone(challenge: Challenge, positions: readonly Position[]):
 export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null || 'at' in turn.move) return milestone(challenge, positions);
-  if (turn.after.refusal !== null) return answerWords(turn, turn.move);
-  return sentences([unnoticed(turn), milestone(challenge, positions) ?? replyWords(turn, turn.move)]) || null;
+  const gist =
+    turn.after.refusal === null
+      ? [unnoticed(turn), milestone(challenge, positions) ?? replyWords(turn, turn.move)]
+      : [answerWords(turn, turn.move)];
+  return sentences([...gist, alsoRefusedWords(turn)]) || null;
 }
 
 /** What the last move did for one general, which answers a prediction about that general. */
@@ -280,6 +298,7 @@ export function outcomeFor(turn: Turn, id: Id): string {
   const { challenge, before, move, after } = turn;
   const [changes, whole] = [sentences(changesTo(turn, id)), turnWords(challenge, [before, after])];
   if ('at' in move) return changes || whole;
-  if (id === move.to || after.refusal !== null) return sentences([answerWords(turn, move), changes]);
+  if (id === move.to || after.refusal !== null)
+    return sentences([answerWords(turn, move), changes, alsoRefusedWords(turn)]);
   return changes || replyWords(turn, move) || whole;
 }

@@ -49,6 +49,26 @@ test('an append states the term of the entry before its own', () => {
   expect(stated).toEqual([undefined, '1', '1', '2', '3']);
 });
 
+test('crowded appends all show their step, their entry’s term and any previous term', () => {
+  const letters = [1, 2, 3].map((step) => ({
+    kind: 'append',
+    id: `m${step}`,
+    from: 0,
+    to: 1,
+    term: 3,
+    step,
+    entries: [{ term: step, place: step - 1 }],
+    previousTerm: step - 1 || undefined,
+  }));
+  render(RaftBoard, { view: { servers: serversOf([[], [], []]), letters } });
+  for (const unseen of document.querySelectorAll('.letter .hidden')) unseen.remove();
+  expect([...document.querySelectorAll('.letter')].map((one) => one.textContent.replaceAll(/\s+/g, ' '))).toEqual([
+    expect.stringMatching(/step 1 3 term 1 Mill/),
+    expect.stringMatching(/step 2 3 after term 1 term 2 Ford/),
+    expect.stringMatching(/step 3 3 after term 2 term 3 Pass/),
+  ]);
+});
+
 test('long logs open where they differ, and can be turned to either end', async () => {
   render(RaftBoard, { view: { servers: serversOf([logOf(20), [...logOf(8), { term: 9, place: 50 }], []]) } });
   expect(rowOf(1)).toContain('step 9 term 9');

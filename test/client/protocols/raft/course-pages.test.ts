@@ -72,6 +72,11 @@ describe('Figure 8', () => {
     expect(progress.isDone('two-endings')).toBe(true);
   });
 
+  test('says which entry was counted, and gives the next task before its first move', async () => {
+    render(TwoEndings);
+    expect(await play('oA aAB3-2')).toMatch(/counts only Pass, from its own term.*Mill too\. Now try to get C elected/);
+  });
+
   test('shows the way back from a saved Mill, move by move, before it asks again', async () => {
     vi.useFakeTimers();
     motion.current = false;

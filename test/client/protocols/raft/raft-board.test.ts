@@ -120,6 +120,21 @@ test.each([
   [{ commit: 'own-orders' }, 'tA vAB1 oA aAB1-1 tB vBC2 aBC2-1', 'another leader ordered the entry.'],
   [{ commit: 'after-own' }, 'tA vAB1 oA rA tA vAB2 aAB2-1', 'its log has no entry from term 2 yet.'],
   [{ commit: 'or-all' }, 'tA vAB1 oA rA tA vAB2 aAB2-1', 'needs all three copies.'],
+  [
+    { write: 'cut' },
+    'tA vAB1 oA oA aAB1-1 aAB1-2 aAB1-1',
+    /^B erases its log from step 1, and writes Mill again. B’s log loses Ford/,
+  ],
+  [{ write: 'unmarched' }, 'tA vAB1 oA oA aAB1-1 aAB1-2 aAB1-1', /^B erases its log from step 1/],
+  [{ write: 'unmarched' }, 'tA vAB1 oA oA aAB1-1 aAB1-2 mAB1-1 aAB1-1', /^B has already marched to step 1/],
+  [{ write: 'keep' }, 'tA vAC1 oA tC vCB2 oC aCA2-1', 'A never erases, so it keeps Mill at step 1'],
+  [{ write: 'conflict' }, 'tA vAB1 oA oA aAB1-1 aAB1-2 aAB1-1', /^B already has Mill at step 1/],
+  [{}, 'tA vAB1 oA rA tA vAB2 aAB2-1 oA aAB2-2', /A counts only Ford, from its own term.*That commits Mill too/],
+  [
+    { commit: 'any' },
+    'tA vAB1 oA aAB1-1 oA aAB1-2 tB vBA2 aBA2-2',
+    /With 2 copies, B commits Ford. That commits Mill too/,
+  ],
   [{ count: 'any-term' }, 'tA tA vAB2 vAC1', /C votes for A\.$/],
 ])('a plan with %o gives its own reason for the last move of %s', (changes, ids, words) => {
   const challenge = { plan: { ...RAFT, ...changes }, start: [], terms: 4, raids: true, keepsRequests: true };

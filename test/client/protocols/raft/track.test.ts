@@ -1,19 +1,22 @@
 /** How Raft's track teaches: its order, its predictions, words that agree with the board, and when copies appear. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
+import RepairChoice from '../../../../client/learning/puzzles/RepairChoice.svelte';
 import RepairPrediction from '../../../../client/learning/puzzles/RepairPrediction.svelte';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
+import { gapOf } from '../../../../client/learning/workshop/kit.ts';
+import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
-import { kit as workshopKit } from '../../../../client/protocols/raft/workshop/kit.ts';
+import { kit as workshopKit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
 import { solves } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
-import { RAFT } from '../../../../shared/protocols/raft/design.ts';
+import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { raft } from '../../../../shared/protocols/raft/index.ts';
 import { isLong } from '../../../support/seeds.ts';
 
@@ -62,7 +65,7 @@ describe('predictions', () => {
     ['longest-log', 'longest-log', 'How many votes', '1', 'Just its own'],
     ['longest-log', 'term_or_length', 'How many votes', '3', '3 votes'],
     ['late-copy', 'late-copy', 'What will B lose', 'Nothing', 'Nothing is lost'],
-    ['late-copy', 'keep_route', 'What will A lose', 'Nothing', 'A already has Ford'],
+    ['late-copy', 'keep_route', 'What will A lose', 'Nothing', 'A has already marched to step 2'],
     ['figure-8', 'figure-8', 'Will A march', 'No', 'A doesn’t commit'],
     ['figure-8', 'own_orders', 'Will C march', 'Yes', 'C commits Ford'],
     ['forgotten-vote', 'wait_to_vote', 'lose', 'Its vote', 'forgets its vote'],
@@ -108,6 +111,76 @@ describe('predictions', () => {
     await tap(`My answer: ${answer}`);
     expect(run.guess(run.id).isRight).toBe(isRight);
   });
+});
+
+describe('a question about both of a letter’s addressees', () => {
+  const lane = (name) => screen.getByLabelText(`Letters to ${name}`);
+
+  test.each([
+    ['old-leader', 'old-leader'],
+    ['old-leader', 'leaders_refuse'],
+    ['old-leader', 'stale_by_log'],
+    ['longest-log', 'longest-log'],
+  ])('in %s, repaired with %s, outlines the letter in both lanes', (id, repair) => {
+    render(RepairPrediction, { run: new PuzzleRun(kit, id), repair });
+    expect(['A', 'B', 'C'].map((name) => lane(name).querySelectorAll('.hinted').length)).toEqual([0, 1, 1]);
+  });
+
+  test.each([
+    ['old-leader', 'old-leader', 'A', ['B', 'C']],
+    ['old-leader', 'leaders_refuse', 'A', ['C']],
+    ['empty-handed', 'empty-handed', 'C', ['A', 'B']],
+    ['longest-log', 'longest-log', 'A', ['B', 'C']],
+    ['longest-log', 'last_term', 'A', ['B', 'C']],
+  ])('in %s, repaired with %s, is answered by drawing every refusal to %s', (id, repair, sender, refusers) => {
+    const run = new PuzzleRun(kit, id);
+    const { challenge, positions } = run.trial(repair);
+    const shown = positions.slice(0, run.prediction(repair).at + 1);
+    render(SceneBoard, { scene: kit.sceneOf(challenge, shown) });
+    const replies = lane(sender).textContent.matchAll(/(\w), term \d\s+refused/g);
+    expect(Array.from(replies, ([, name]) => name)).toEqual(refusers);
+    for (const name of refusers) expect(kit.turnWords(challenge, shown)).toMatch(new RegExp(`${name} [^.]*refuses`));
+  });
+});
+
+describe.each(['en', 'zh'])('in %s, the right option', (locale) => {
+  beforeEach(() => language.choose(locale));
+  afterEach(() => language.choose('en'));
+
+  /** How much longer the first text is than the longest of the others. */
+  const leadOf = ([right, ...wrong]) => right.length / Math.max(...wrong.map(({ length }) => length));
+
+  test('of a workshop’s blank is never the longest by a clear margin', () => {
+    for (const [line, choices] of Object.entries(CHOICES).filter(([one]) => !task.given.includes(one))) {
+      const texts = choices.map((choice) => gapOf(workshopKit, { ...RAFT, [line]: choice }, line).words);
+      expect(leadOf(texts), line).toBeLessThan(1.1);
+    }
+  });
+
+  test.each([
+    ['split_dice', 'split_double', 'split_revote'],
+    ['endings_empty', 'endings_copy', 'endings_wait'],
+  ])('%s isn’t the longest of its buttons', (...keys) => {
+    expect(leadOf(keys.map((key) => readMessages(locale)[`raft_${key}_button`]))).toBeLessThanOrEqual(1);
+  });
+});
+
+test('on the core path, the right repair takes every position, and none more than half the time', () => {
+  const places = CORE.filter(({ kind }) => kind === 'puzzle').map(({ id }) => {
+    cleanup();
+    const run = new PuzzleRun(kit, id);
+    render(RepairChoice, { run, flaw: run.puzzle.flaw });
+    return [...document.querySelectorAll('[data-choice]')].findIndex(({ dataset }) => dataset.choice === id);
+  });
+  const counts = [0, 1, 2].map((place) => places.filter((one) => one === place).length);
+  expect(counts).not.toContain(0);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(places.length / 2);
+});
+
+test('a prediction doesn’t show how the previous letter was answered', () => {
+  render(RepairPrediction, { run: new PuzzleRun(kit, 'figure-8'), repair: 'figure-8' });
+  expect(document.querySelector('.hinted')).not.toBeNull();
+  expect(document.querySelector('.answer, .camp.active')).toBeNull();
 });
 
 test('a general who marches on a rival’s entry of the same term is said to, and the workshop’s rule allows it', () => {
@@ -160,5 +233,6 @@ test('a rival can neither avoid a committed entry’s holders nor get a later en
   expect(general('D').textContent).toContain('No');
   await tap('Back up, and send both');
   expect(general('D').textContent).toMatch(/Pass.*Lake/s);
+  screen.getByText(/Leader Completeness: every later leader holds every committed entry/);
   screen.getByText('Next');
 });
