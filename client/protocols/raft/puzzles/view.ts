@@ -56,7 +56,8 @@ function refusalsIn(position: Position): readonly LetterView[] {
   const kind = last.kind === 'request' ? 'request-reply' : 'append-reply';
   const refusers = GENERALS.filter((id) => id === alsoRefused || (id === last.to && refusal !== null));
   return refusers.flatMap((from): readonly LetterView[] => {
-    const state = isRefusalMissed(position, { ...last, to: from }) ? 'captured' : undefined;
+    const mayBeStale = refusal === 'stale' || from === alsoRefused;
+    const state = mayBeStale && isRefusalMissed(position, { ...last, to: from }) ? 'captured' : undefined;
     if (state === undefined && alsoRefused === undefined) return [];
     return [{ id: `refusal ${from}`, kind, isRefusal: true, from, to: last.from, term: generals[from].term, state }];
   });
