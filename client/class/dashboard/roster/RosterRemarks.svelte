@@ -20,6 +20,7 @@
     'long-id': () => m.roster_doubt_long_id({ most: LONGEST_ID }),
     'bad-email': m.roster_doubt_email,
     garbled: m.roster_doubt_garbled,
+    'half-name': m.roster_doubt_half_name,
     'extra-cells': m.roster_doubt_cells,
     namesake: m.roster_doubt_namesake,
     'shared-id': m.roster_doubt_shared_id,

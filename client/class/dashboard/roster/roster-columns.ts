@@ -44,7 +44,7 @@ const HEADINGS: readonly (readonly [Role, string])[] = [
     'last',
     'apellido, apellidos, nom de famille, cognome, sobrenome, achternaam, nazwisko, příjmení, soyadı, efternamn',
   ],
-  ['last', 'фамилия, 姓, 姓氏, 苗字, 성'],
+  ['last', 'apellido paterno, primer apellido, фамилия, 姓, 姓氏, 苗字, 성'],
   ['first', 'first name, first, fname, given name, given names, forename, forenames, name first'],
   ['first', 'first middle, first middle name, first and middle name, vorname, prénom, voornaam, imię, förnamn, 名'],
   ['name', 'full name, student name, students name, name of student, nombre completo, nome completo, nom complet, фио'],
@@ -83,7 +83,7 @@ const KNOWN = new Map(
 const spaced = (heading: string): string => heading.replaceAll(/(\p{Ll})(\p{Lu})|_/gu, '$1 $2');
 
 const OTHER_PEOPLE =
-  /advis[eo]r|instructor|teacher|professor|mentor|supervisor|\b(tutor|ta)\b|parent|guardian|emergency|[教导老]师|辅导员|家长/i;
+  /advis[eo]r|instructor|teacher|professor|mentor|supervisor|\b(tutor|ta)\b|lecturer|counsel+or|grader|reviewer|parent|guardian|mother|father|spouse|\bkin\b|emergency|[教导導老][师師]|辅导员|班主任|助教|家[长長]|监护人|[父母]亲/i;
 const COURSE =
   /class|course|section|group|team|room|seat|\b(term|crn|enrl)\b|enrol+ment code|quarter|semester|班|课|学期|座/i;
 /** Headings of columns that can look like a student's name, id or address, but are about something or somebody else. */
@@ -101,25 +101,72 @@ const isPersonal = (heading: string): boolean =>
   ) || !NOT_PERSONAL.some((pattern) => pattern.test(spaced(heading)));
 
 /** What may precede a known heading. */
-const QUALIFIER = /^((student['’]?s?|stu|learner|participant|user|legal|official|primary|your) |学[生员]|真实)/i;
-/** These may precede one too, but the column may then hold another name, or somebody else's. */
-const WEAK_QUALIFIER = /^(preferred |\S+ (?=(first|last) name))/i;
+const QUALIFIER = /^((student['’]?s?|stu|learner|pupil|participant|user|legal|official|primary|your) |学[生员]|真实)/i;
+/** Words that leave a name the student's own, wherever they stand. */
+const OWN =
+  /(student|learner|pupil)(en|s)?|\b(stu|stud|participant|candidate|member|legal|official|primary|required|what|is|please|enter|your|the|of|s|etudiante?|eleve|alumno|estudiante|del?|des|l)\b|[学學][生员員]|考生|同学|[你您]的|真实|请(输入|填写)/g;
+/** "Last" and "first" are about a name only at the end, or before another word about names: "Last Access" is not. */
+const ABOUT_NAMES = 'names?|nm|last|first|middle|mi?|init(ials?)?|and|or|full|pref(erred)?|chosen';
+const partNamed = (bare: string, whole: string): RegExp =>
+  new RegExp(`(${bare}) ?(names?|nm)\\b|${whole}|\\b(${bare})(?=$| (${ABOUT_NAMES})\\b)`, 'g');
+const LAST = partNamed('last|family', 'surnames?|\\bl ?name');
+const FIRST = partNamed('fi?rst|given', '(fore|christian )names?|\\bf ?name');
+
+const isPart = (role: Role | undefined): boolean => role === 'first' || role === 'last';
+
+interface Meaning {
+  readonly role: Role;
+  /** Where several columns could have the role, the lowest wins. */
+  readonly rank: number;
+  /** How many of the heading's words we don't know. */
+  readonly unknown?: number;
+}
+
+/** Reads a heading for a name by its words, in any order, as in "Name of Pupil" and "Learner First MI". */
+function byWords(heading: string): Meaning | null {
+  const words = spaced(heading).normalize('NFKD').toLowerCase().replaceAll(/\p{M}/gu, '').split(/[^\p{L}\p{N}]+/u);
+  const text = words.join(' ').replaceAll(OWN, ' ').replaceAll(/ +/g, ' ').trim();
+  const [isLast, isFirst] = [LAST, FIRST].map((part) => text.search(part) !== -1);
+  if (!isLast && !isFirst) {
+    const known = KNOWN.get(keyOf(text));
+    return known === undefined || known.role === 'id' ? null : { ...known, rank: known.rank + HEADINGS.length };
+  }
+  const rest = text.replaceAll(LAST, ' ').replaceAll(FIRST, ' ');
+  const unknown = rest.replaceAll(new RegExp(`\\b(${ABOUT_NAMES})\\b`, 'g'), '').match(/\p{L}+/gu)?.length ?? 0;
+  // A legal name comes before a preferred one, and both before a name that may be somebody else's.
+  const tier = unknown > 0 ? 3 + unknown : /pref|chosen/.test(text) ? 2 : 1;
+  return { role: isLast === isFirst ? 'name' : isLast ? 'last' : 'first', rank: tier * HEADINGS.length, unknown };
+}
 
 /** A heading may have more to it, as in "Student Last", "Name (required)" and "姓名/Name". Such a heading ranks lower. */
-function meaningOf(heading: string): { readonly role: Role; readonly rank: number } | null {
+function meaningOf(heading: string): Meaning | null {
   if (heading.length > 60 || /\S@|[:：]$/.test(heading)) return null;
   // "Student #" is a number, although "Student" is a name.
   const exact = KNOWN.get(keyOf(heading.replace(/(\S) ?#$/, '$1 number')));
   if (exact !== undefined) return exact;
-  const [part = ''] = heading.split(/[/(（[]/);
+  const [part = '', aside = ''] = heading.split(/[/(（[]/);
+  // "Surname (Parent)" is somebody else's, but "Name (as your teacher knows it)" is not.
+  if (OTHER_PEOPLE.test(spaced(aside.split(' ').length > 2 ? part : heading))) return null;
+  const worded = byWords(heading);
+  if (worded?.unknown === 0) return worded;
   const [han = ''] = /^\p{Script=Han}+(?= ?[a-z])/iu.exec(heading) ?? [];
   const ending = isPersonal(part) ? spaced(part).replace(QUALIFIER, '') : '';
   const readings = [part, ending, ending.replace(QUALIFIER, ''), han.length > 1 ? han : ''];
   const [loose] = readings.flatMap((one) => KNOWN.get(keyOf(one)) ?? []);
-  const weak = KNOWN.get(keyOf(ending.replace(WEAK_QUALIFIER, '').replace(QUALIFIER, '')));
-  if (loose === undefined) return weak === undefined ? null : { ...weak, rank: weak.rank + 2 * HEADINGS.length };
+  if (loose === undefined) return byWords(part) ?? worded;
   // "Student SIS ID" still outranks "Student ID", whereas "Full name (pinyin)" yields to any plain name.
   return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
+}
+
+/** "Scholar Last" could be a student, as James Last is, so it is a heading only beside the other part of a name. */
+function meaningsOf(cells: Cells): readonly (Meaning | null)[] {
+  const meanings = cells.map((cell) => meaningOf(cell.trim()));
+  return meanings.map((meaning, i) => {
+    const heading = cells[i] ?? '';
+    if (!meaning?.unknown || /name|nm\b/i.test(heading)) return meaning;
+    const isPaired = meanings.some((other) => isPart(other?.role) && other?.role !== meaning.role);
+    return isPaired && isPersonal(heading) ? meaning : null;
+  });
 }
 
 export const isMail = (cell: string): boolean => /^[^\s@]+@\S+$/.test(cell.normalize('NFKC'));
@@ -133,7 +180,8 @@ export const isId = (cell: string): boolean =>
 
 /** How many cells of this row are known headings. A row with an id or an address has none. */
 export function headingsIn(cells: Cells): number {
-  const count = cells.filter((cell) => meaningOf(cell.trim()) !== null).length;
+  // With more unknown words it may be a title, such as "Sorted by surname".
+  const count = meaningsOf(cells).filter((meaning) => meaning !== null && (meaning.unknown ?? 0) < 2).length;
   return count === 1 && cells.some((cell) => isMail(cell) || /^\d{5,}$/.test(cell)) ? 0 : count;
 }
 
@@ -180,18 +228,36 @@ export const isCjk = (text: string): boolean => CJK.test(text);
 
 interface Column {
   readonly heading: string;
-  readonly meaning: ReturnType<typeof meaningOf>;
+  readonly meaning: Meaning | null;
   /** The cells that are not empty. */
   readonly cells: Cells;
   role: Role;
 }
 
+const contains = (whole: Column, part: Column): boolean =>
+  mostly(part.cells, (cell) => whole.cells.some((one) => one !== cell && one.includes(cell)));
+
+/** Whether a column that has no role could be the rest of the students' names. */
+function mayHoldNames({ role, heading, cells }: Omit<Column, 'meaning'>): boolean {
+  const isOther = !isPersonal(heading) || INSTITUTION.test(heading) || /middle|user|login|file|用户/i.test(heading);
+  return role === 'none' && !isOther && isVaried(cells) && mostly(cells, (cell) => isWords(cell) && !NO_NAME.test(cell));
+}
+
+/** Whether the column of names seems to have only a part of each: they are single words, and a heading or a spare column suggests more. */
+export function hasHalfNames(head: Cells | null, body: readonly Cells[], roles: readonly Role[]): boolean {
+  const columns = roles.map((role, i) => ({ role, heading: head?.[i] ?? '', cells: columnOf(body, i) }));
+  const name = columns.find(({ role }) => role === 'name');
+  if (name === undefined || !mostly(name.cells, (cell) => isWords(cell) && !isFullName(cell))) return false;
+  return isPart(byWords(name.heading)?.role) || columns.some(mayHoldNames);
+}
+
 /** `head` is null if the roster has no headings. `isSheet`: the cells come from a spreadsheet. */
 export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: boolean): readonly Role[] {
   const width = Math.max(head?.length ?? 0, ...body.map((cells) => cells.length));
+  const meanings = meaningsOf(head ?? []);
   const columns = Array.from({ length: width }, (_, i): Column => {
     const heading = head?.[i] ?? '';
-    const [meaning, cells] = [meaningOf(heading), columnOf(body, i)];
+    const [meaning, cells] = [meanings[i] ?? null, columnOf(body, i)];
     const isMisread = meaning !== null && HEADINGS[Math.floor(meaning.rank)]?.[1] === SHORT_IDS && !mostly(cells, isId);
     const other = /uid/i.test(heading) ? ({ role: 'username', rank: 3 * HEADINGS.length } as const) : null;
     return { heading, meaning: isMisread ? other : meaning, cells, role: 'none' };
@@ -221,16 +287,25 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     if (meaning === null || column.role !== 'none') continue;
     if (HEADINGS[Math.floor(meaning.rank)]?.[1] === NUMBERS && isRowNumbers(cells)) continue;
     if (meaning.role === 'name' && mostly(cells, (cell) => /^\d+$/.test(cell))) continue;
+    if (meaning.unknown && !mostly(cells, (cell) => /\p{L}/u.test(cell))) continue;
     // In Japanese, 名字 beside 名前 is the family name.
     give(heading === '名字' && keys.includes('名前') ? 'last' : meaning.role, column);
   }
 
   // A "name" beside one part of a name is the other part, unless it contains that part.
-  const [name, first, last] = [withRole('name'), withRole('first'), withRole('last')];
+  const [first, last] = [withRole('first'), withRole('last')];
   const parts = [first, last].filter((part) => part !== undefined);
+  if (parts.length === 1)
+    give(
+      'name',
+      columns.find((column, i) => {
+        const isNext = [columns[i - 1], columns[i + 1]].includes(parts[0]) && /name|known as|名$/i.test(column.heading);
+        return mayHoldNames(column) && (isNext || parts.some((part) => contains(column, part)));
+      }),
+    );
+  const name = withRole('name');
   if (name !== undefined && parts.length > 0) {
-    const has = (part: Column): boolean =>
-      mostly(part.cells, (cell) => name.cells.some((one) => one !== cell && one.includes(cell)));
+    const has = (part: Column): boolean => contains(name, part);
     const areLoose = parts.every((part) => rank(part) >= HEADINGS.length) && mostly(name.cells, isFullName);
     const isWhole = areLoose || parts.some(has) || (parts.length === 2 && mostly(name.cells, isCjk));
     if (!isWhole || name.cells.length < Math.max(...parts.map(({ cells }) => cells.length)) / 2)

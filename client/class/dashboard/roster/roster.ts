@@ -13,6 +13,7 @@ import {
   columnOf,
   findHeadings,
   guessRoles,
+  hasHalfNames,
   headingsIn,
   isCjk,
   isId,
@@ -37,6 +38,7 @@ type Doubt =
   | 'long-id'
   | 'bad-email'
   | 'garbled'
+  | 'half-name'
   | 'extra-cells'
   | 'namesake'
   | 'shared-id'
@@ -123,6 +125,10 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
     head,
     byName,
   );
+  const areHalves = ![...chosen.values()].includes('name') && hasHalfNames(head, typical, roles);
+  const halves = kept
+    .filter(({ cells }) => areHalves || lacksPart(cells, layout))
+    .map(({ line, entry }) => remark(line, 'half-name' as const, entry.name));
   const titles = all
     .slice(0, Math.max(at, 0))
     .map(({ line, cells }) => remark(line, 'no-student' as const, textOf(cells)));
@@ -132,12 +138,17 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
     flagged,
     leftOut: rowsByStudent([...out], byName).students.map((rows) => jointEntry(rows).entry),
     remarks: [...titles, ...skipped, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
-    doubts,
+    doubts: [...halves, ...doubts],
     tooMany: kept.length > MOST_NAMES || whole.length > MOST_ROWS,
     roles,
     head: head && roles.map((_, i) => head[i] ?? ''),
     rows: kept.slice(0, ROWS_SHOWN).map(({ cells }) => cells),
   };
+}
+
+/** Whether the name is read from its parts, and the row has only one of them. */
+function lacksPart(cells: Cells, { roles, columnFor }: Layout): boolean {
+  return !roles.includes('name') && !cells[columnFor('first')] !== !cells[columnFor('last')];
 }
 
 /** The index of the sheet to show first: the one with most students, among those with known headings if there are any. */

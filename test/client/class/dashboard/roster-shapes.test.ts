@@ -228,6 +228,72 @@ describe('headings outweigh guesses from cells', () => {
   ]);
 });
 
+describe('a heading is read by its words', () => {
+  reads([
+    ...[
+      'Learner Last,Learner First MI',
+      'Student Last Name (Legal),Preferred First',
+      'Pupil Surname,Given Name(s)',
+      'Student Name (Last),Student Name (First)',
+      'Last Name of Student,First Name of Student',
+      'LAST_NAME,STU_FRST_NM',
+      'studentLastName,studentFirstName',
+      'STUDENTLASTNAME,STUDENTFIRSTNAME',
+      'Scholar Last,Scholar First',
+      'Family,Given',
+      'Surname,Other Names',
+      'What is your surname?,What is your first name?',
+      'Nom de l’étudiant,Prénom de l’étudiant',
+      'Apellido Paterno,Nombre del alumno',
+      '姓 Surname,名 Given name',
+    ].flatMap((headings): Case[] => [
+      [headings, `${headings} / Moss,Ida / Rao,Raj`, NAMES],
+      [
+        `${headings}, among columns that only sound like them`,
+        `Last Access,First Term,Instructor Last Name,Parent First Name,First Name (Guardian),Course Name,Advisor Email,${headings},Username,Student E-mail Address / Never,Fall,Wu,Kim,Al,Paxos,wu@x.edu,Moss,Ida,imoss,ida@x.edu / Today,Spring,Li,Jo,Bo,Raft,li@x.edu,Rao,Raj,rrao,raj@x.edu`,
+        'Ida Moss ida@x.edu ~imoss; Raj Rao raj@x.edu ~rrao',
+      ],
+    ]),
+    ...['Name of Pupil', 'Learner Last/First MI', 'Name (surname in capitals)'].map((heading): Case => [
+      `whole names under ${heading}`,
+      `${heading} / "Moss, Ida" / "Rao, Raj"`,
+      NAMES,
+    ]),
+    ...['学生姓名', '考生姓名', '您的姓名（必填）', '學員姓名'].map((heading): Case => [
+      `Chinese names under ${heading}`,
+      `班主任姓名,姓名（家长）,${heading} / 王芳,陈刚,陈静 / 李强,刘洋,刘子轩`,
+      '陈静; 刘子轩',
+    ]),
+    ['a legal name after a preferred one', 'Pref First,First (Legal),Last / Idy,Ida,Moss / RR,Raj,Rao', NAMES],
+    ['whole names beside one part', 'Who,ID,Learner First / Ida Moss,7001,Ida / Raj Rao,7002,Raj', TWO],
+    ['a student called Last is no heading', 'James Last / Ruth First', 'James Last; Ruth First'],
+    [
+      'a title that mentions names is no heading',
+      'Sorted by last name, first name / Name,ID / Ida Moss,7001 / Raj Rao,7002',
+      TWO,
+      '1 no-student',
+    ],
+  ]);
+});
+
+describe('half of a name gets a remark', () => {
+  const BOTH = '2 half-name; 3 half-name';
+  reads([
+    ['only last names', 'Learner Last,First Term / Moss,Fall / Rao,Spring', 'Moss; Rao', '', BOTH],
+    ['only first names', 'First Name,Parent Surname / Ida,Wu / Raj,Li', 'Ida; Raj', '', BOTH],
+    ['a middle name is not the rest', 'Surname,Middle Name / Moss,Mae / Rao,Dev', 'Moss; Rao', '', BOTH],
+    ['the rest under an unknown heading', 'Name,Sukunimi / Ida,Moss / Raj,Rao', 'Ida; Raj', '', BOTH],
+    ['one part under an unknown word', 'Scholar Last,ID / Moss,7001 / Rao,7002', 'Moss 7001; Rao 7002', '', BOTH],
+    ['one empty cell', 'Last,Preferred First / Moss,Ida / Rao,', 'Ida Moss; Rao', '', '3 half-name'],
+    ['but not a list of short names', 'Name,ID / Ida,7001 / Raj,7002', 'Ida 7001; Raj 7002'],
+  ]);
+
+  test('choosing the other column gives whole names, and ends the remark', () => {
+    const roster = parseRoster('Surname,Etunimi\nMoss,Ida\nRao,Raj', { chosen: new Map([[1, 'first']]) });
+    expect([summary(roster), told(roster.doubts)]).toEqual([NAMES, '']);
+  });
+});
+
 describe('names', () => {
   reads([
     ['Japanese', '名字,名前 / 田中,さくら / 佐々木,健', '田中さくら; 佐々木健'],
