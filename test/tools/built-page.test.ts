@@ -92,8 +92,8 @@ test('only Raft’s own files have its code and messages, apart from titles', ()
   expect(others.flatMap((script) => messagesOf(script)).filter((key) => /^raft_(?!.*title$)/.test(key))).toEqual([]);
 });
 
-test('apart from KaTeX’s, the page has two fonts of about 50 kB together, and their licences', () => {
-  const fonts = [...texts.keys()].filter((name) => /\.(woff2?|[ot]tf)$/.test(name) && !name.startsWith('KaTeX'));
+test('Western letters take two fonts of about 50 kB together, which come with their licences', () => {
+  const fonts = [...texts.keys()].filter((name) => /-latin-(?!ext).*\.woff2$/.test(name));
   expect(fonts).toHaveLength(2);
   expect(fonts.reduce((sum, name) => sum + statSync(path.join(ASSETS, name)).size, 0)).toBeLessThan(52_000);
   const notices = readFileSync(path.join(ASSETS, '../licenses.txt'), 'utf8');

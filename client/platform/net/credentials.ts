@@ -164,5 +164,5 @@ export function recallName(): string {
 }
 
 export function rememberName(name: string): void {
-  if (!STAND_INS.has(name)) remember('name', name);
+  if (!STAND_INS.has(name)) remember('name', name.normalize());
 }

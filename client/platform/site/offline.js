@@ -123,7 +123,15 @@ self.addEventListener('fetch', (event) => {
 /** An asset of an older version is in that version's cache. Its name includes a hash of its content. */
 async function file(path, request) {
   const where = Object.hasOwn(FILES, path) ? { cacheName: NAME } : {};
-  return (await caches.match(SCOPE + path, where).catch(() => undefined)) ?? fetch(request);
+  const cached = await caches.match(SCOPE + path, where).catch(() => undefined);
+  if (cached !== undefined) return cached;
+  const response = await fetch(request);
+  // The fonts for other alphabets aren't installed, so they are kept once a name has needed them.
+  if (response.ok && path.endsWith('.woff2') && !response.headers.get('Content-Type')?.includes('html')) {
+    const copy = response.clone();
+    await caches.open(NAME).then((cache) => cache.put(SCOPE + path, copy)).catch(() => undefined);
+  }
+  return response;
 }
 
 const addressOf = (path) => `/${path}`.replace(/(.)\/(index\.html)?$|index\.html$/, '$1');

@@ -189,7 +189,7 @@
             <tbody>
               {#each roster.rows as row, line (line)}
                 <tr>
-                  {#each columns as { role, i } (i)}<td class:quiet={role === 'none'}>{row[i]}</td>{/each}
+                  {#each columns as { role, i } (i)}<td class:quiet={role === 'none'}>{row[i]?.normalize()}</td>{/each}
                 </tr>
               {/each}
             </tbody>
