@@ -193,6 +193,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'dawn_battle_*': ['astray', 'unknown', 'unheard', 'unused', 'most', 'unproven'],
   'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'Deed', 'type'),
   'march_deed_*': DEEDS,
+  'tpc_kind_*': COMMIT_LETTERS,
   'tpc_means_*': COMMIT_LETTERS,
   'tpc_hint_*': COMMIT_LETTERS,
   'tpc_state_*': unionMembers(`${COMMIT}/letters.ts`, 'NotebookState'),

@@ -110,6 +110,14 @@ test('Chinese gives the English name of a Paxos letter only to explain the term'
   expect([...texts, ...lessons].filter((text) => /(?<!（)\b(prepare|commit)\b(?! \{)/.test(text))).toEqual([]);
 });
 
+test('two-phase commit’s Chinese has no English but proper names and the textbook’s terms in brackets', () => {
+  const isAboutIt = (key) => /^(tpc_|(rule|remark)_T\d|def_|compare_|(lesson_)?goal_)/.test(key);
+  const texts = Object.entries(zh).flatMap(([key, text]) => (isAboutIt(key) ? text : []));
+  const lessons = readLessonTexts(LESSON_TEXTS, 'messages/protocols/two-phase-commit').map(({ story }) => story.zh);
+  const english = (text) => /[a-z]{2}/i.test(text.replaceAll(/\{\w+(, \w+,)?|\w+ \{|（[a-z -]+）|Paxos|Google|Spanner/g, ''));
+  expect([...texts, ...lessons].filter(english)).toEqual([]);
+});
+
 test('no code puts a space of its own after a sentence', () => {
   const spaced = /\bm\.(?<!\w=\{[^<>\n]*)(\w+)\((?:\{[^{}]*\}|\w*)\)\}(?:<\/b>)?\s+\$?\{[^#:/@]/g;
   const files = readdirSync('client', { recursive: true, encoding: 'utf8' }).filter((file) =>

@@ -5,7 +5,10 @@ import { messageFor } from '../../ui/words/by-id.ts';
 import { defineWords } from '../../ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 
-/** A letter says only its kind, in every language. This is what the kind means. */
+/** A letter says only its kind. */
+export const kindWords = (kind: string): string => messageFor(`tpc_kind_${kind as LetterKind}`);
+
+/** What that kind means. */
 export const meansWords = (kind: LetterKind): string => messageFor(`tpc_means_${kind}`);
 
 /** The same in two or three words, for a card or a stamp. */
@@ -17,7 +20,8 @@ export const outcomeWords = (outcome: Outcome): string => messageFor(`tpc_outcom
 
 export default defineWords({
   cast,
-  letter: ({ kind }) => kind,
-  face: ({ kind }) => ({ title: kind, detail: glossWords(kind as LetterKind) }),
+  letter: ({ kind }) => kindWords(kind),
+  kind: ({ kind }) => kindWords(kind),
+  face: ({ kind }) => ({ title: kindWords(kind), detail: glossWords(kind as LetterKind) }),
   notebook: (notebook) => stateWords((notebook as Notebook).state),
 });

@@ -4,7 +4,7 @@ import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.t
 import type { ClassWords } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { cast } from '../cast.ts';
-import { stateWords } from '../words.ts';
+import { kindWords, stateWords } from '../words.ts';
 
 const classWords: ClassWords = {
   task: m.tpc_wall_task,
@@ -13,10 +13,10 @@ const classWords: ClassWords = {
   move({ seat, command, letter }) {
     const move = command as PlayerCommand;
     const who = cast.label(seat);
-    if (move.type === 'send') return m.marks_move_sent({ who, letter: move.kind });
+    if (move.type === 'send') return m.marks_move_sent({ who, letter: kindWords(move.kind) });
     const entry = move.entry.state === undefined ? m.marks_entry_none() : stateWords(move.entry.state);
     if (move.type === 'write' || move.reply === null || letter === undefined) return m.tpc_marks_wrote({ who, entry });
-    return m.marks_move_answered({ who, letter: letter.kind, reply: move.reply.kind, entry });
+    return m.marks_move_answered({ who, letter: kindWords(letter.kind), reply: kindWords(move.reply.kind), entry });
   },
 };
 

@@ -26,7 +26,7 @@
   import Row from '../../../game/seat/Row.svelte';
   import { Submission } from '../../../game/seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
-  import words, { glossWords, meansWords, stateWords } from '../words.ts';
+  import words, { glossWords, kindWords, meansWords, stateWords } from '../words.ts';
   import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
   import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
@@ -116,7 +116,7 @@
       .filter((one) => one.letter.from === from)
       .reverse()
       .flatMap(({ letter: one, arrivals }) => {
-        const label = m.board_letter_from({ who: cast.label(from), letter: one.kind });
+        const label = m.board_letter_from({ who: cast.label(from), letter: kindWords(one.kind) });
         const card = { ...words.face(one), key: one.id, label };
         const copy = {
           ...card,
@@ -193,7 +193,7 @@
         {/each}
       </dl>
     {:else}
-      {#key letter.id}<Slip from={letter.from} kind={letter.kind} words={meansWords(letter.kind)} />{/key}
+      {#key letter.id}<Slip from={letter.from} kind={kindWords(letter.kind)} words={meansWords(letter.kind)} />{/key}
     {/if}
     {@const earlier = play.notebooks.findLast(({ state }) => state !== entry)}
     <Notebook
@@ -224,7 +224,7 @@
           <!-- Silence would only hold up a scene. -->
           {#each directed ? replies : [...replies, null] as kind (kind)}
             <Stamp
-              title={kind ?? m.stamp_silence()}
+              title={kind === null ? m.stamp_silence() : kindWords(kind)}
               detail={kind === null ? '' : glossWords(kind)}
               hinted={shown?.type === 'answer' && (shown.reply?.kind ?? null) === kind}
               onpress={() => answer(letter, kind)}
@@ -235,7 +235,7 @@
         <Row label={m.desk_send_row()} bare={stamps.kinds.length === 0}>
           {#each stamps.kinds as kind (kind)}
             <Stamp
-              title={kind}
+              title={kindWords(kind)}
               detail={sendWords(kind)}
               hinted={shown?.type === 'send' && shown.kind === kind}
               onpress={() => submission.submit({ type: 'send', kind, to: usualAddressees(play.view, kind) })}

@@ -17,7 +17,7 @@
   import FreeForm from '../../../game/seat/FreeForm.svelte';
   import type { Submission } from '../../../game/seat/submission.svelte.ts';
   import Ticks from '../../../game/seat/Ticks.svelte';
-  import { stateWords } from '../words.ts';
+  import { kindWords, stateWords } from '../words.ts';
   import { addressable } from './turn.ts';
 
   /** Any move that the protocol can express: any entry, any reply, and a letter to any of the seats. */
@@ -30,7 +30,7 @@
 
   const letters = $derived([...play.view.received.values()].map(({ letter }) => letter));
   const kinds = $derived([
-    ...kindsSentBy(play.seat).map((kind) => [kind, m.tpc_option_sends({ kind })] as const),
+    ...kindsSentBy(play.seat).map((kind) => [kind, m.tpc_option_sends({ kind: kindWords(kind) })] as const),
     ['write', m.general_write()] as const,
     ...(letters.length > 0 ? [['answer', m.free_answer()] as const] : []),
   ]);
@@ -69,14 +69,16 @@
       {m.free_letter()}
       <select class="select" bind:value={form.re} onchange={() => (form.reply = null)}>
         {#each letters as { id, from, kind } (id)}
-          <option value={id}>{m.board_letter_from({ who: cast.label(from), letter: kind })}</option>
+          <option value={id}>{m.board_letter_from({ who: cast.label(from), letter: kindWords(kind) })}</option>
         {/each}
       </select>
     </label>
     <label>
       {m.desk_reply()}
       <select class="select" bind:value={form.reply}>
-        {#each [null, ...replies] as kind (kind)}<option value={kind}>{kind ?? m.stamp_silence()}</option>{/each}
+        {#each [null, ...replies] as kind (kind)}
+<option value={kind}>{kind === null ? m.stamp_silence() : kindWords(kind)}</option>
+{/each}
       </select>
     </label>
   {/if}

@@ -10,6 +10,7 @@ import {
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Prediction } from '../../../learning/puzzles/kit.ts';
 import { cast } from '../cast.ts';
+import { kindWords } from '../words.ts';
 import { turnWords } from './words.ts';
 
 export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
@@ -18,7 +19,7 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
   for (const [camp, { state }] of after.camps.entries()) {
     const letter = decisionIn(state);
     if (letter === null || decisionIn(campIn(before, camp).state) !== null) continue;
-    if (camp === 0) return m.tpc_puzzle_short_decides({ letter });
+    if (camp === 0) return m.tpc_puzzle_short_decides({ letter: kindWords(letter) });
     return (letter === 'commit' ? m.tpc_puzzle_then_attacks : m.tpc_puzzle_then_leaves)({ army: camp });
   }
   return after.move.kind === 'deliver' || after.move.kind === 'vote' ? null : turnWords(challenge, positions);

@@ -12,7 +12,7 @@ import {
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Action, Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
 import { capitalised } from '../../../ui/words/text.ts';
-import { stateWords } from '../words.ts';
+import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
 
 /** A vote waits near its general, and the officer's letter near the officer. */
@@ -32,8 +32,8 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
 
   function stopsOf(camp: number): readonly Stop[] {
     const { letter, vote } = campIn(position, camp);
-    const [up] = offered({ kind: 'deliver', camp }, letter?.kind ?? '');
-    const [down] = offered({ kind: 'vote', camp }, vote?.kind ?? '');
+    const [up] = offered({ kind: 'deliver', camp }, letter ? kindWords(letter.kind) : '');
+    const [down] = offered({ kind: 'vote', camp }, vote ? kindWords(vote.kind) : '');
     const [power] = offered({ kind: 'copy', camp }, m.puzzle_copy());
     return [
       { ...voteFrom(camp), letter: down && { ...down, detail: '↓', look: 'ask' }, power },

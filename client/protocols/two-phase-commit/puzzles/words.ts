@@ -16,6 +16,7 @@ import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
 import type { Hint } from '../../../learning/puzzles/kit.ts';
 import { capitalised, sentences } from '../../../ui/words/text.ts';
 import { cast } from '../cast.ts';
+import { kindWords } from '../words.ts';
 
 const COMMIT = {
   majority: m.tpc_puzzle_plan_commit_majority,
@@ -91,6 +92,8 @@ function linesRun(position: Position): readonly LineId[] {
   return informant(position) === null ? ['ask', 'doubt'] : ['ask'];
 }
 
+const nameOf = (letter: { readonly kind: string } | null): string => (letter === null ? '' : kindWords(letter.kind));
+
 export function turnWords(challenge: Challenge, positions: readonly Position[]): string {
   const [before = GAME.opening(challenge), after = before] = positions.slice(-2);
   if (after.move === null) return '';
@@ -104,9 +107,9 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
     case 'copy':
       return both(m.tpc_puzzle_turn_copy({ who }), reactionWords(before, after, 0));
     case 'vote':
-      return both(m.tpc_puzzle_turn_vote({ who, letter: vote?.kind ?? '' }), reactionWords(before, after, 0));
+      return both(m.tpc_puzzle_turn_vote({ who, letter: nameOf(vote) }), reactionWords(before, after, 0));
     case 'deliver': {
-      const arrival = m.tpc_puzzle_turn_deliver({ who, letter: letter?.kind ?? '' });
+      const arrival = m.tpc_puzzle_turn_deliver({ who, letter: nameOf(letter) });
       if (letter?.kind !== 'prepare') return both(arrival, reactionWords(before, after, camp));
       return both(arrival, campIn(after, camp).hasPromised ? m.tpc_puzzle_then_yes() : m.tpc_puzzle_then_no());
     }
@@ -128,7 +131,7 @@ function reactionWords(before: Position, after: Position, camp: number): string 
   if (decisionIn(campIn(before, camp).state) !== null) return m.tpc_puzzle_then_too_late();
   const decision = decisionIn(campIn(after, camp).state);
   if (decision === null) return camp === 0 ? m.tpc_puzzle_then_needs_more() : m.tpc_puzzle_then_waits();
-  if (camp === 0) return m.tpc_puzzle_then_decides({ letter: decision });
+  if (camp === 0) return m.tpc_puzzle_then_decides({ letter: kindWords(decision) });
   return decision === 'commit' ? m.tpc_puzzle_then_attacks({ army: camp }) : m.tpc_puzzle_then_leaves({ army: camp });
 }
 
@@ -142,8 +145,8 @@ export function lossWords(challenge: Challenge, positions: readonly Position[]):
 export function moveWords({ kind, camp }: Move, position: Position): string {
   const who = cast.label(seatAt(camp));
   const { letter, vote } = campIn(position, camp);
-  if (kind === 'deliver') return m.tpc_puzzle_move_deliver({ who, letter: letter?.kind ?? '' });
-  if (kind === 'vote') return m.tpc_puzzle_move_vote({ who, letter: vote?.kind ?? '' });
+  if (kind === 'deliver') return m.tpc_puzzle_move_deliver({ who, letter: nameOf(letter) });
+  if (kind === 'vote') return m.tpc_puzzle_move_vote({ who, letter: nameOf(vote) });
   return { copy: m.tpc_puzzle_move_copy, 'time-out': m.tpc_puzzle_move_time_out, raid: m.tpc_puzzle_move_raid }[kind]({
     who,
   });

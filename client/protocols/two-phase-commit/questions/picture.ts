@@ -8,9 +8,9 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { cast } from '../cast.ts';
-import { glossWords, meansWords, stateWords } from '../words.ts';
+import { glossWords, kindWords, meansWords, stateWords } from '../words.ts';
 
-const faceOf = (kind: LetterKind) => ({ title: kind, detail: glossWords(kind) });
+const faceOf = (kind: LetterKind) => ({ title: kindWords(kind), detail: glossWords(kind) });
 const notebookLines = (state: NotebookState) => [{ label: m.tpc_notebook_state(), entry: stateWords(state) }];
 
 export function pictureOf({ prompt, position }: PosedQuestion): Picture {
@@ -32,10 +32,10 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture {
       if (entry.type === 'sent') return { ...faceOf(entry.kind), to: entry.to };
       const { from, kind } = entry;
       return index < raidAt
-        ? { title: kind, detail: m.tpc_question_burnt(), from, burnt: true }
+        ? { title: kindWords(kind), detail: m.tpc_question_burnt(), from, burnt: true }
         : { ...faceOf(kind), from };
     }),
-    open: isAnswering ? { from: last.from, kind: last.kind, words: meansWords(last.kind) } : null,
+    open: isAnswering ? { from: last.from, kind: kindWords(last.kind), words: meansWords(last.kind) } : null,
     notebook: notebookLines(notebook),
   };
 }
@@ -51,7 +51,7 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
     story: letters.map(({ from, kind }) => ({ ...faceOf(kind as LetterKind), from })),
     partial: true,
     aside: sent ? [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }] : [],
-    open: letter ? { from: letter.from, kind: letter.kind, words: meansWords(letter.kind as LetterKind) } : null,
+    open: letter ? { from: letter.from, kind: kindWords(letter.kind), words: meansWords(letter.kind as LetterKind) } : null,
     notebook: notebookLines((held.notebook as Notebook).state),
   };
 }

@@ -9,7 +9,7 @@ import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
 import { voiceOf } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { beatOf } from '../verdict/story.ts';
-import { stateWords } from '../words.ts';
+import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function stops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
@@ -29,7 +29,7 @@ export function stops({ header: { armies } }: SessionIndex, account: Account): r
     words: (cast) =>
       beatOf(
         point,
-        voiceOf<Letter>(account, { cast }, ({ kind }) => kind),
+        voiceOf<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,
     reason: () => reasonOf(point),
   }));

@@ -9,6 +9,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Beat, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
+import { kindWords } from '../words.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
@@ -21,7 +22,7 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
 /** The armies succeed whenever they all decide alike, even to go home. */
 export function storyOf(account: Account, reader: Reader): Story {
   const { outcome, won, decided } = account;
-  const voice = voiceOf<Letter>(account, reader, ({ kind }) => kind);
+  const voice = voiceOf<Letter>(account, reader, ({ kind }) => kindWords(kind));
   const isPartial = won && !account.stars.together;
   const words = isPartial ? m.tpc_dawn_head_most() : messageFor(`tpc_headline_${outcome}`);
   const waiting = generalsWho(account, undefined);

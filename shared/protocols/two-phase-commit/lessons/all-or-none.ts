@@ -8,12 +8,12 @@ export const allOrNone: Lesson = {
   ...outlineOf('all-or-none'),
   idea: text(
     'A majority is not enough. Any general may have said no, so a commit takes a yes from every one of them.',
-    '光有多数还不够。任何一个将军都可能回了 no，所以人人都回了 yes，才能提交。',
+    '光有多数还不够。任何一个将军都可能回了“反对”，所以人人都回了“同意”，才能提交。',
   ),
   before: [
     text(
       'This attack needs all three armies. An army that isn’t ready says no and goes home.',
-      '这次进攻三支军队缺一不可。没准备好的军队会回 no，然后撤兵。',
+      '这次进攻三支军队缺一不可。没准备好的军队会回“反对”，然后撤兵。',
     ),
     text(
       'You are the officer. Ask the generals, then decide for everyone: commit (attack) or abort (go home).',
@@ -23,11 +23,11 @@ export const allOrNone: Lesson = {
   after: [
     text(
       'Three yes letters arrived, but two of them came from general 1. General 3 had said no and gone home, and the red army captured that messenger.',
-      '三封 yes 里，有两封都是将军1的。将军3其实回了 no，已经撤兵，只是通信兵被红军俘虏了。',
+      '三封“同意”里，有两封都是将军1的。将军3其实回了“反对”，已经撤兵，只是通信兵被红军俘虏了。',
     ),
     text(
       'From your camp, a lost no looks just like a lost yes. Until you have decided, aborting is safe in both cases, because nobody attacks without your word.',
-      '丢的是 no 还是 yes，你在营地里分不出来。但只要还没做决定，中止总是安全的：没有你的命令，谁也不会进攻。',
+      '丢的是“反对”还是“同意”，你在营地里分不出来。但只要还没做决定，中止总是安全的：没有你的命令，谁也不会进攻。',
     ),
     text(
       'A transfer between two banks works the same way. Either both record it, or neither does.',
@@ -67,16 +67,16 @@ export const allOrNone: Lesson = {
       cites: 'T1',
       text: text(
         'Count generals, not letters. Commit only when every general has said yes.',
-        '数将军，不数信。每个将军都回了 yes，才能提交。',
+        '数将军，不数信。每个将军都回了“同意”，才能提交。',
       ),
     },
     {
       cites: 'coordinator',
-      text: text('If a vote never comes, abort. Silence isn’t a yes.', '有将军始终没回音，就中止。沉默不等于 yes。'),
+      text: text('If a vote never comes, abort. Silence isn’t a yes.', '有将军始终没回音，就中止。沉默不等于“同意”。'),
     },
     {
       cites: 'participant',
-      text: text('Every general has a veto: one no stops the attack.', '每个将军都有否决权：一个 no 就能叫停进攻。'),
+      text: text('Every general has a veto: one no stops the attack.', '每个将军都有否决权：一个“反对”就能叫停进攻。'),
     },
   ],
   expect: { outcome: ['aborted'] },

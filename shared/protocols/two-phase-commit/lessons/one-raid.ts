@@ -24,7 +24,7 @@ export const oneRaid: Lesson = {
     ),
     text(
       'If general 1 had said no and gone home, you and general 3 would hold exactly the same letters. You are a majority, and still neither attacking nor leaving is safe.',
-      '假如将军1当初回了 no 并且撤了兵，你和将军3手里的信也会一模一样。你们两个虽然是多数，却进攻也不是，撤兵也不是。',
+      '假如将军1当初回了“反对”并且撤了兵，你和将军3手里的信也会一模一样。你们两个虽然是多数，却进攻也不是，撤兵也不是。',
     ),
   ],
   headline: text('Blocked, and right to wait', '阻塞了，但等待是对的'),
@@ -64,7 +64,7 @@ export const oneRaid: Lesson = {
       cites: 'T3',
       text: text(
         'A neighbour’s “unsure” doesn’t mean that nothing was decided.',
-        '邻近的将军回 unsure，不等于还没有人做出决定。',
+        '邻近的将军回“不确定”，不等于还没有人做出决定。',
       ),
     },
   ],

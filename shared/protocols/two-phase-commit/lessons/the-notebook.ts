@@ -23,7 +23,7 @@ export const theNotebook: Lesson = {
   after: [
     text(
       'Before the raid, you had three yes votes and wrote “committed”. One messenger got through, and army 1 attacked.',
-      '突袭之前，你收齐了三个 yes，写下了“已提交”。只有一个通信兵把信送到，将军1已经带兵进攻了。',
+      '突袭之前，你收齐了三个“同意”，写下了“已提交”。只有一个通信兵把信送到，将军1已经带兵进攻了。',
     ),
     text(
       'You didn’t need the votes any more: you would never have written that entry without them. Had the notebook shown no decision, nobody could have attacked, and aborting would have been safe.',

@@ -8,23 +8,23 @@ export const yesIsAPromise: Lesson = {
   ...outlineOf('yes-is-a-promise'),
   idea: text(
     'The officer may already have acted on your yes, so after saying it you can’t leave on your own.',
-    '参谋可能已经凭你的 yes 下了命令，所以回了 yes 就不能自己撤兵。',
+    '参谋可能已经凭你的“同意”下了命令，所以回了“同意”就不能自己撤兵。',
   ),
   before: [
     text('You are general 2, and your army is ready.', '你是将军2，你的军队准备好了。'),
     text(
       'Once you say yes, your soldiers wait in the open for the officer’s decision. It’s a cold night, and messengers get captured.',
-      '一旦回了 yes，士兵们就得在野外列阵，等参谋的决定。夜里很冷，通信兵还可能被俘。',
+      '一旦回了“同意”，士兵们就得在野外列阵，等参谋的决定。夜里很冷，通信兵还可能被俘。',
     ),
   ],
   after: [
     text(
       'The officer had three yes votes and committed. Armies 1 and 3 got the decision and attacked, counting on you. Only your messenger was captured.',
-      '参谋收齐了三个 yes，决定提交。另外两支军队收到决定就进攻了，都指望着你。被俘的只有给你送信的通信兵。',
+      '参谋收齐了三个“同意”，决定提交。另外两支军队收到决定就进攻了，都指望着你。被俘的只有给你送信的通信兵。',
     ),
     text(
       'A lost abort would have been just as silent, so you couldn’t attack on a guess either. You had to ask someone who knew.',
-      '如果丢的是 abort，你同样什么也收不到，所以也不能凭猜测进攻，只能去问知道结果的人。',
+      '如果丢的是“中止”，你同样什么也收不到，所以也不能凭猜测进攻，只能去问知道结果的人。',
     ),
     text(
       'A bank’s database waits in the same way: until it learns the decision, nobody else can use the money in the transfer.',
@@ -40,7 +40,7 @@ export const yesIsAPromise: Lesson = {
         say: {
           A2: text(
             'The officer asks whether you’re ready. Write “prepared” first, so that you can’t forget. Then say yes.',
-            '参谋来问你是否准备好了。先在记录本上记下“已就绪”，免得忘记，再回 yes。',
+            '参谋来问你是否准备好了。先在记录本上记下“已就绪”，免得忘记，再回“同意”。',
           ),
         },
       },
@@ -58,7 +58,7 @@ export const yesIsAPromise: Lesson = {
       cites: 'T3',
       text: text(
         'Before saying yes, a general may go home at any time. Afterwards, only the decision can release them.',
-        '回 yes 之前，将军随时可以撤兵；回了 yes，就只能听决定。',
+        '回“同意”之前，将军随时可以撤兵；回了“同意”，就只能听决定。',
       ),
     },
     {
