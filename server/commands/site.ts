@@ -42,7 +42,9 @@ const RARE_FONTS = /-(latin-ext|vietnamese|greek|cyrillic)-.*\.woff2$/;
 /** The constants that client/platform/site/offline.js describes. */
 function workerConstants(files: Files, version: string): string {
   // Hosts may rewrite HTML, so it has no reliable hash.
-  const cached = [...files].filter(([name]) => name !== 'offline.js' && !name.endsWith('.html') && !MATHS.test(name) && !RARE_FONTS.test(name));
+  const cached = [...files].filter(
+    ([name]) => name !== 'offline.js' && !name.endsWith('.html') && !MATHS.test(name) && !RARE_FONTS.test(name),
+  );
   const hashes = cached.map(([name, content]) => [name, createHash('sha256').update(content).digest('base64')]);
   const routes = `^(${PAGE_ADDRESSES.join('|').replaceAll(/:\w+/g, '[^/]+')})$`;
   return `const VERSION = '${version}';

@@ -1,9 +1,10 @@
 /** Two-phase commit by hand: in a room of four browsers, and alone. */
+import { readFileSync } from 'node:fs';
 import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, watchForChores } from './table/in-sight.ts';
-import { verdictOn } from './table/lesson.ts';
-import { change, LOOKS, lookAround } from './table/look.ts';
+import { optionsOn, startLesson, verdictOn } from './table/lesson.ts';
+import { change, look, LOOKS, lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { goOffline, serveSite } from './table/site.ts';
 import { onPhones } from './table/table.ts';
@@ -167,4 +168,45 @@ test('one person plays it with bots, from the home page and without a network', 
   await expect(tell.or(verdict)).toBeVisible();
   if (await tell.isVisible()) await send(officer, 'abort');
   await expect(verdict).toBeVisible();
+});
+
+test.describe('in Chinese', () => {
+  test.use({ locale: 'zh-CN', viewport: { width: 390, height: 664 } });
+
+  /** Looks at what is drawn, and at what only a screen reader says. */
+  async function expectNoEnglish(page, state) {
+    const said = `${await page.locator('main').textContent()} ${await page.locator('main').ariaSnapshot()}`;
+    const english = /(?<![a-z(（/-])(prepared?|yes|no|commit(ted)?|abort(ed)?|ask|unsure|working)(?![a-z-])/g;
+    expect.soft(said.replaceAll(/\/url:.*/g, '').match(english), state).toBeNull();
+    await look(page, `two-phase-commit-${state}`, 'phone-light-zh');
+  }
+
+  test('a lesson, a puzzle and a replay name no letter in English', async ({ page }) => {
+    const player = new Person(page, '玩家');
+    await startLesson(page, 'one-raid');
+    for (const [i, stamp] of ['记下“已就绪”', /^同意/, /^询问/, '记下“已就绪”'].entries()) {
+      await expect(player.stamp(stamp)).toBeVisible();
+      await expectNoEnglish(page, `desk-${i}`);
+      await player.move(player.stamp(stamp));
+    }
+    await optionsOn(page).first().waitFor();
+    await expectNoEnglish(page, 'question');
+
+    await page.goto('/puzzles/majority-commit');
+    await page.getByRole('button', { name: '把“准备”放给将军1' }).click();
+    await expect(page.getByRole('button', { name: '把将军1的“同意”放给参谋' })).toBeVisible();
+    await expectNoEnglish(page, 'puzzle');
+
+    await page.goto('/replay');
+    const buffer = readFileSync(new URL('../../examples/two-phase-commit/ask-a-neighbour.jsonl', import.meta.url));
+    await page.setInputFiles('input[type=file]', { name: '对局.jsonl', mimeType: 'application/jsonl', buffer });
+    await page.getByRole('listitem').getByRole('link').first().click();
+    await expect(page.getByRole('slider').last()).toBeVisible();
+    await page.keyboard.press('End');
+    await expectNoEnglish(page, 'replay');
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.getByRole('button', { name: '时空图' }).click();
+    await expect(page.locator('.timeline')).toContainText('同意');
+    await expectNoEnglish(page, 'diagram');
+  });
 });

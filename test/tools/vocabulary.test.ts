@@ -114,7 +114,8 @@ test('two-phase commit’s Chinese has no English but proper names and the textb
   const isAboutIt = (key) => /^(tpc_|(rule|remark)_T\d|def_|compare_|(lesson_)?goal_)/.test(key);
   const texts = Object.entries(zh).flatMap(([key, text]) => (isAboutIt(key) ? text : []));
   const lessons = readLessonTexts(LESSON_TEXTS, 'messages/protocols/two-phase-commit').map(({ story }) => story.zh);
-  const english = (text) => /[a-z]{2}/i.test(text.replaceAll(/\{\w+(, \w+,)?|\w+ \{|（[a-z -]+）|Paxos|Google|Spanner/g, ''));
+  const english = (text) =>
+    /[a-z]{2}/i.test(text.replaceAll(/\{\w+(, \w+,)?|\w+ \{|（[a-z -]+）|Paxos|Google|Spanner/g, ''));
   expect([...texts, ...lessons].filter(english)).toEqual([]);
 });
 

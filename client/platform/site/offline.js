@@ -129,7 +129,10 @@ async function file(path, request) {
   // The fonts for other alphabets aren't installed, so they are kept once a name has needed them.
   if (response.ok && path.endsWith('.woff2') && !response.headers.get('Content-Type')?.includes('html')) {
     const copy = response.clone();
-    await caches.open(NAME).then((cache) => cache.put(SCOPE + path, copy)).catch(() => undefined);
+    await caches
+      .open(NAME)
+      .then((cache) => cache.put(SCOPE + path, copy))
+      .catch(() => undefined);
   }
   return response;
 }

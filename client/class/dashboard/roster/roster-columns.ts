@@ -124,7 +124,11 @@ interface Meaning {
 
 /** Reads a heading for a name by its words, in any order, as in "Name of Pupil" and "Learner First MI". */
 function byWords(heading: string): Meaning | null {
-  const words = spaced(heading).normalize('NFKD').toLowerCase().replaceAll(/\p{M}/gu, '').split(/[^\p{L}\p{N}]+/u);
+  const words = spaced(heading)
+    .normalize('NFKD')
+    .toLowerCase()
+    .replaceAll(/\p{M}/gu, '')
+    .split(/[^\p{L}\p{N}]+/u);
   const text = words.join(' ').replaceAll(OWN, ' ').replaceAll(/ +/g, ' ').trim();
   const [isLast, isFirst] = [LAST, FIRST].map((part) => text.search(part) !== -1);
   if (!isLast && !isFirst) {
@@ -240,7 +244,9 @@ const contains = (whole: Column, part: Column): boolean =>
 /** Whether a column that has no role could be the rest of the students' names. */
 function mayHoldNames({ role, heading, cells }: Omit<Column, 'meaning'>): boolean {
   const isOther = !isPersonal(heading) || INSTITUTION.test(heading) || /middle|user|login|file|用户/i.test(heading);
-  return role === 'none' && !isOther && isVaried(cells) && mostly(cells, (cell) => isWords(cell) && !NO_NAME.test(cell));
+  return (
+    role === 'none' && !isOther && isVaried(cells) && mostly(cells, (cell) => isWords(cell) && !NO_NAME.test(cell))
+  );
 }
 
 /** Whether the column of names seems to have only a part of each: they are single words, and a heading or a spare column suggests more. */

@@ -77,8 +77,8 @@
       {m.desk_reply()}
       <select class="select" bind:value={form.reply}>
         {#each [null, ...replies] as kind (kind)}
-<option value={kind}>{kind === null ? m.stamp_silence() : kindWords(kind)}</option>
-{/each}
+          <option value={kind}>{kind === null ? m.stamp_silence() : kindWords(kind)}</option>
+        {/each}
       </select>
     </label>
   {/if}

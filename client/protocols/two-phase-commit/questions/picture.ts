@@ -51,7 +51,9 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
     story: letters.map(({ from, kind }) => ({ ...faceOf(kind as LetterKind), from })),
     partial: true,
     aside: sent ? [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }] : [],
-    open: letter ? { from: letter.from, kind: kindWords(letter.kind), words: meansWords(letter.kind as LetterKind) } : null,
+    open: letter
+      ? { from: letter.from, kind: kindWords(letter.kind), words: meansWords(letter.kind as LetterKind) }
+      : null,
     notebook: notebookLines((held.notebook as Notebook).state),
   };
 }
