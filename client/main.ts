@@ -17,6 +17,7 @@ import { loadCatalogue } from './platform/i18n/catalogues.ts';
 import { language } from './platform/i18n/language.svelte.ts';
 import { terms } from './platform/i18n/terms.svelte.ts';
 import { notedDetour } from './platform/net/detour-note.ts';
+import { followOtherTabs } from './platform/net/other-tabs.ts';
 import { fetchAhead } from './pages/ahead.ts';
 import { SYMBOLS } from './ui/parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
@@ -72,6 +73,7 @@ if (!('tooOld' in document.documentElement.dataset)) {
   repairLocation();
   if (!IS_EMBEDDED) {
     noteHowOpened();
+    followOtherTabs();
     startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
   }
   followTranslation(document);

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recallAccount } from '../../platform/net/campus-account.ts';
+  import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { signOutAccount } from '../../platform/net/sign-in.ts';
+  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
   /** An instructor's campus sign-in, which brings their classes to this browser. `code`: the class that they are missing. */
@@ -9,8 +11,11 @@
 
   const account = recallAccount();
 
-  function signOut(): void {
+  async function signOut(): Promise<void> {
     signOutAccount();
+    // Any page may be showing an instructor's classes or their games.
+    tellOtherTabs('deleted');
+    await offerToDelete();
     location.reload();
   }
 </script>
@@ -24,7 +29,7 @@
     {#if code !== '' || account.classes.length + account.started.length === 0}<p>{m.account_not_tied()}</p>{/if}
     <div class="wrap-2">
       <SignInButton purpose={{ kind: 'teach' }} label={m.account_refresh()} />
-      <button class="button" onclick={signOut}>{m.sign_in_out()}</button>
+      <button class="button" onclick={() => void signOut()}>{m.sign_in_out()}</button>
     </div>
     <p class="small quiet">{m.account_out_words()}</p>
   {/if}

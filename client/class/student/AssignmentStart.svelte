@@ -21,6 +21,7 @@
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import JoinQuestion from '../../game/room/joining/JoinQuestion.svelte';
   import { goToRoom } from '../../platform/browser/navigation.ts';
+  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
   import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
   import Worksheet from './Worksheet.svelte';
@@ -105,6 +106,11 @@
     void begin();
   }
 
+  function signOut(): void {
+    identity.signOut();
+    void offerToDelete();
+  }
+
   function switchPerson(): void {
     [last, name] = [null, ''];
     document.getElementById('name')?.focus();
@@ -134,7 +140,7 @@
       <p class="bold breaks">{m.door_continue({ name: card.name })}</p>
       <button class="button" onclick={identity.release}>{m.door_switch()}</button>
       {#if hasLink}
-        <button class="button" onclick={identity.signOut}>{m.class_sign_out()}</button>
+        <button class="button" onclick={signOut}>{m.class_sign_out()}</button>
       {/if}
     </div>
   {/if}

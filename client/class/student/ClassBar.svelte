@@ -3,6 +3,7 @@
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
+  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
@@ -29,6 +30,12 @@
     if ((await model.study(asksDeletion ? { type: 'leave' } : { type: 'leave', keep: true })) !== null) return;
     onsignout();
     await goHome();
+    await offerToDelete();
+  }
+
+  function signOut(): void {
+    onsignout();
+    void offerToDelete();
   }
 </script>
 
@@ -49,7 +56,7 @@
       {/if}
       <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
-      <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={onsignout}>{m.class_sign_out()}</SureButton>
+      <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={signOut}>{m.class_sign_out()}</SureButton>
       <p class="quiet small" id={uid}>{HAS_SIGN_IN ? m.class_sign_out_campus() : m.class_sign_out_words()}</p>
       <div class="stack-1 ruled">
         <p class="quiet small" id="{uid}-leave">{m.class_leave_words()}</p>

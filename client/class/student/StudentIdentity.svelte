@@ -20,6 +20,7 @@
   import { formatCode } from '../../platform/net/credentials.ts';
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';
   import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
   import {
     classCredentials,
@@ -60,6 +61,7 @@
     signOut: () => {
       expectSomebodyElse();
       if (place !== null) signOut(place);
+      tellOtherTabs('signed-out');
       refresh();
     },
   };

@@ -1,5 +1,5 @@
 /** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
-import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
+import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
 
 export interface Credential {
   readonly code: string;
@@ -37,6 +37,8 @@ export interface CredentialStore {
   readonly forget: (code: string) => void;
   /** Deletes a credential that is no longer valid. */
   readonly drop: (place: Credential) => void;
+  /** Drops this tab's credentials that the browser no longer has. True if there were any. */
+  readonly dropDeleted: () => boolean;
 }
 
 /** Stands in for the token of a tab that has released its credential. */
@@ -103,6 +105,20 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
       if (token !== null) drop({ code, token });
     },
     drop,
+    dropDeleted: () => {
+      const codes = [...held.keys(), ...keysUnder(keyOf('')).map((key) => key.slice(keyOf('').length))];
+      const deleted = codes.filter((code) => {
+        const token = held.get(code) ?? tabMemory.recall(keyOf(code)) ?? RELEASED;
+        return token !== RELEASED && !stored(code).some((place) => place.token === token);
+      });
+      for (const code of deleted) {
+        held.delete(code);
+        tabMemory.forget(keyOf(code));
+        // Otherwise this tab would continue as somebody else who has used the browser.
+        if (stored(code).length > 0) hold(code, RELEASED);
+      }
+      return deleted.length > 0;
+    },
   };
 }
 

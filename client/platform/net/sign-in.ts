@@ -1,7 +1,7 @@
 /** Campus sign-in: the way to the provider, and what this tab does when it is back. */
 import { forgetClassNote } from './class-notes.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { askToPersist, tabMemory } from '../browser/storage.ts';
+import { askToPersist, forget, tabMemory } from '../browser/storage.ts';
 import {
   expectSomebodyElse,
   expectsSomebodyElse,
@@ -14,6 +14,7 @@ import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
 import { once } from './join-requests.ts';
 import { askAbout } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
+import { forgetVisit } from './recent-places.ts';
 import { withRetry, type Refusal } from './retry-when-busy.ts';
 import { signIn } from './student-requests.ts';
 
@@ -118,7 +119,10 @@ function forgetAccount(): void {
   const { classes = [], started = [] } = recallAccount() ?? {};
   rememberAccount(null);
   for (const place of started) dropOwnClass(place);
-  for (const { code } of classes) if (recallOwnClass(code) === null) forgetClassNote(code);
+  for (const { code } of classes.filter((one) => recallOwnClass(one.code) === null)) {
+    forgetClassNote(code);
+    forgetVisit(code);
+  }
 }
 
 /** Signs the instructor out of this browser. Neither the server nor the provider is told. */
@@ -126,4 +130,5 @@ export function signOutAccount(): void {
   forgetAccount();
   endVisit();
   expectSomebodyElse();
+  forget('name');
 }

@@ -1,5 +1,6 @@
 /** This browser's student credentials for classes. A personal link's secret is one of them. */
 import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
+import { homeOf } from './balancer-key.ts';
 import { credentialsIn, rememberPerson, roomCredentials, type Credential } from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');
@@ -34,10 +35,14 @@ export function signOut(place: Credential): void {
 
 /** The next student must not find the last one's worksheets or attempts. */
 function forgetHomework(code: string): void {
-  for (const key of keysUnder(`attempt/${code}/`)) {
-    for (const room of roomCredentials.all(recall(key) ?? '')) roomCredentials.drop(room);
-    forget(key);
-  }
+  const latest = keysUnder(`attempt/${code}/`);
+  // Only the last attempt at each homework is listed. The earlier ones are known by their home.
+  const earlier = keysUnder('room/')
+    .map((key) => key.slice('room/'.length))
+    .filter((room) => homeOf(room) === code);
+  for (const room of [...latest.map((key) => recall(key) ?? ''), ...earlier].flatMap(roomCredentials.all))
+    roomCredentials.drop(room);
+  for (const key of latest) forget(key);
   for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
   rememberPerson(code, null);
 }

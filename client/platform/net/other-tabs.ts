@@ -1,0 +1,32 @@
+/** Signing out applies to every tab, including one that is restored later: each has its own copy of its tokens. */
+import { keysUnder, onStored, recall, remember, tabMemory } from '../browser/storage.ts';
+import { roomCredentials } from './credentials.ts';
+import { classCredentials } from './student-credentials.ts';
+
+/** After `deleted`, any page may be showing something that is gone. */
+const NEWS = ['signed-out', 'deleted'] as const;
+
+export function tellOtherTabs(news: (typeof NEWS)[number]): void {
+  const at = String(Date.now());
+  if (remember(news, at)) tabMemory.remember(news, at);
+}
+
+/** Drops this tab's tokens that another tab has deleted. True if the page may still show what they opened. */
+function catchUp(): boolean {
+  const unheard = NEWS.filter((news) => recall(news) !== null && recall(news) !== tabMemory.recall(news));
+  if (unheard.length === 0) return false;
+  for (const news of unheard) tabMemory.remember(news, recall(news) ?? '');
+  const hasLost = [classCredentials.dropDeleted(), roomCredentials.dropDeleted()].includes(true);
+  if (!hasLost && !unheard.includes('deleted')) return false;
+  for (const key of keysUnder('worksheet/')) tabMemory.forget(key);
+  return true;
+}
+
+/** Call it before the first page is shown. */
+export function followOtherTabs(): void {
+  const follow = (): void => void (catchUp() && location.reload());
+  catchUp();
+  for (const news of NEWS) onStored(news, follow);
+  // A page in the back-forward cache hears nothing.
+  addEventListener('pageshow', follow);
+}

@@ -1,0 +1,65 @@
+/** What signing out leaves in a browser, and what the other tabs make of it. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { rememberHome } from '../../../../client/platform/net/balancer-key.ts';
+import {
+  recallPlace,
+  rememberAttempt,
+  rememberPlace,
+  roomCredentials,
+} from '../../../../client/platform/net/credentials.ts';
+import { followOtherTabs } from '../../../../client/platform/net/other-tabs.ts';
+import { classCredentials, signOut } from '../../../../client/platform/net/student-credentials.ts';
+import { deleteLeftBehind, leftBehind } from '../../../../client/replay/library/left-behind.ts';
+import { library } from '../../../../client/replay/library/library.ts';
+
+afterEach(() => {
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+const KEYS = {
+  games: ['side-lines', 'awaited/s1', 'drafts/s1/A1', 'room/0SOLO22'],
+  work: ['progress', 'solution:one', 'own-lesson/1', 'homework-draft/CLASS2'],
+  places: ['room/ROOM22', 'class/CLASS3', 'link/CLASS3', 'outbox/CLASS2/token'],
+  classes: ['desk/CLASS4', 'desks', 'desk-note/CLASS4'],
+};
+/** Settings, and the keys of another app and of a copy of this one under a path. */
+const OTHERS = ['theme', 'name-order', 'progress-bar', '/paxosprogress'];
+
+test.each(Object.keys(KEYS))('deleting the %s leaves everything else', async (kind) => {
+  const all = [...Object.values(KEYS).flat(), ...OTHERS];
+  for (const key of all) localStorage.setItem(key, 'x');
+  await library.keep({ card: { id: 's1', savedAt: 1 }, body: { kind: 'record', text: '' } });
+  expect(await leftBehind()).toEqual(Object.keys(KEYS));
+  expect(await deleteLeftBehind([kind])).toBe(true);
+  expect(all.filter((key) => localStorage.getItem(key) === null)).toEqual(KEYS[kind]);
+  expect(await library.list()).toHaveLength(kind === 'games' ? 0 : 1);
+  expect(await leftBehind()).toEqual(Object.keys(KEYS).filter((other) => other !== kind));
+  await library.remove('s1');
+});
+
+test('signing out closes a student’s earlier attempts too, and no other room', () => {
+  for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberPlace({ code, token: code });
+  for (const room of ['FIRST2', 'SECOND']) {
+    rememberHome(room, 'CLASS2');
+    rememberAttempt('CLASS2', 1, room);
+  }
+  signOut({ code: 'CLASS2', token: 'ann' });
+  expect(['FIRST2', 'SECOND', 'FRIEND'].filter(recallPlace)).toEqual(['FRIEND']);
+});
+
+test('a tab whose student has signed out elsewhere reloads as nobody, and other tabs carry on', () => {
+  const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
+  const signOutElsewhere = (remaining, at) => {
+    localStorage.setItem('class/CLASS5', remaining);
+    localStorage.setItem('signed-out', at);
+    dispatchEvent(new StorageEvent('storage', { key: 'signed-out' }));
+  };
+  roomCredentials.dropDeleted();
+  classCredentials.remember({ code: 'CLASS5', token: 'ann' });
+  followOtherTabs();
+  signOutElsewhere('ann cy', '1');
+  expect([classCredentials.recall('CLASS5')?.token, reload.mock.calls.length]).toEqual(['ann', 0]);
+  signOutElsewhere('cy', '2');
+  expect([classCredentials.recall('CLASS5'), reload.mock.calls.length]).toEqual([null, 1]);
+});
