@@ -104,12 +104,12 @@ const isPersonal = (heading: string): boolean =>
 const QUALIFIER = /^((student['’]?s?|stu|learner|pupil|participant|user|legal|official|primary|your) |学[生员]|真实)/i;
 /** Words that leave a name the student's own, wherever they stand. */
 const OWN =
-  /(student|learner|pupil)(en|s)?|\b(stu|stud|participant|candidate|member|legal|official|primary|required|what|is|please|enter|your|the|of|s|etudiante?|eleve|alumno|estudiante|del?|des|l)\b|[学學][生员員]|考生|同学|[你您]的|真实|请(输入|填写)/g;
+  /(student|learner|pupil)(en|s)?|\b(stu|stud|participant|candidate|member|legal|official|primary|required|what|is|please|enter|your|the|of|s|\d{4}|etudiante?|eleve|alumno|estudiante|del?|des|l)\b|[学學][生员員]|考生|同学|[你您]的|真实|请(输入|填写)/g;
 /** "Last" and "first" are about a name only at the end, or before another word about names: "Last Access" is not. */
-const ABOUT_NAMES = 'names?|nm|last|first|middle|mi?|init(ials?)?|and|or|full|pref(erred)?|chosen';
+const ABOUT_NAMES = 'names?|nm|last|first|middle|mi?|init(ials?)?|and|or|full|pref(erred)?|chosen|family|i';
 const partNamed = (bare: string, whole: string): RegExp =>
   new RegExp(`(${bare}) ?(names?|nm)\\b|${whole}|\\b(${bare})(?=$| (${ABOUT_NAMES})\\b)`, 'g');
-const LAST = partNamed('last|family', 'surnames?|\\bl ?name');
+const LAST = partNamed('last', '(sur|family ?)names?|\\bl ?name');
 const FIRST = partNamed('fi?rst|given', '(fore|christian )names?|\\bf ?name');
 
 const isPart = (role: Role | undefined): boolean => role === 'first' || role === 'last';
@@ -118,8 +118,8 @@ interface Meaning {
   readonly role: Role;
   /** Where several columns could have the role, the lowest wins. */
   readonly rank: number;
-  /** How many of the heading's words we don't know. */
-  readonly unknown?: number;
+  /** The heading's other words, if it was read by its words. */
+  readonly unknown?: readonly string[];
 }
 
 /** Reads a heading for a name by its words, in any order, as in "Name of Pupil" and "Learner First MI". */
@@ -136,9 +136,9 @@ function byWords(heading: string): Meaning | null {
     return known === undefined || known.role === 'id' ? null : { ...known, rank: known.rank + HEADINGS.length };
   }
   const rest = text.replaceAll(LAST, ' ').replaceAll(FIRST, ' ');
-  const unknown = rest.replaceAll(new RegExp(`\\b(${ABOUT_NAMES})\\b`, 'g'), '').match(/\p{L}+/gu)?.length ?? 0;
+  const unknown = rest.replaceAll(new RegExp(`\\b(${ABOUT_NAMES})\\b`, 'g'), '').match(/\p{L}+/gu) ?? [];
   // A legal name comes before a preferred one, and both before a name that may be somebody else's.
-  const tier = unknown > 0 ? 3 + unknown : /pref|chosen/.test(text) ? 2 : 1;
+  const tier = unknown.length > 0 ? 3 + unknown.length : /pref|chosen/.test(text) ? 2 : 1;
   return { role: isLast === isFirst ? 'name' : isLast ? 'last' : 'first', rank: tier * HEADINGS.length, unknown };
 }
 
@@ -152,7 +152,7 @@ function meaningOf(heading: string): Meaning | null {
   // "Surname (Parent)" is somebody else's, but "Name (as your teacher knows it)" is not.
   if (OTHER_PEOPLE.test(spaced(aside.split(' ').length > 2 ? part : heading))) return null;
   const worded = byWords(heading);
-  if (worded?.unknown === 0) return worded;
+  if (worded?.unknown?.length === 0) return worded;
   const [han = ''] = /^\p{Script=Han}+(?= ?[a-z])/iu.exec(heading) ?? [];
   const ending = isPersonal(part) ? spaced(part).replace(QUALIFIER, '') : '';
   const readings = [part, ending, ending.replace(QUALIFIER, ''), han.length > 1 ? han : ''];
@@ -162,14 +162,16 @@ function meaningOf(heading: string): Meaning | null {
   return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
 }
 
-/** "Scholar Last" could be a student, as James Last is, so it is a heading only beside the other part of a name. */
+/** "Scholar Last" could be a student, as James Last is, so it is a heading only beside "Scholar First". */
 function meaningsOf(cells: Cells): readonly (Meaning | null)[] {
-  const meanings = cells.map((cell) => meaningOf(cell.trim()));
+  // "Name:" labels the cell after it, unless it stands in a row of a form's questions.
+  const isAsked = (i: number): boolean => [cells[i - 1], cells[i + 1]].some((cell) => /[:：]$/.test(cell ?? ''));
+  const meanings = cells.map((cell, i) => meaningOf(cell.trim().replace(/[:：]$/, isAsked(i) ? '' : ':')));
   return meanings.map((meaning, i) => {
-    const heading = cells[i] ?? '';
-    if (!meaning?.unknown || /name|nm\b/i.test(heading)) return meaning;
-    const isPaired = meanings.some((other) => isPart(other?.role) && other?.role !== meaning.role);
-    return isPaired && isPersonal(heading) ? meaning : null;
+    if (!meaning?.unknown?.length || /name|nm\b/i.test(cells[i] ?? '')) return meaning;
+    const isPair = (other: Meaning | null): boolean =>
+      other?.role !== meaning.role && other?.unknown?.join() === meaning.unknown?.join();
+    return meanings.some(isPair) ? meaning : null;
   });
 }
 
@@ -185,7 +187,7 @@ export const isId = (cell: string): boolean =>
 /** How many cells of this row are known headings. A row with an id or an address has none. */
 export function headingsIn(cells: Cells): number {
   // With more unknown words it may be a title, such as "Sorted by surname".
-  const count = meaningsOf(cells).filter((meaning) => meaning !== null && (meaning.unknown ?? 0) < 2).length;
+  const count = meaningsOf(cells).filter((meaning) => meaning !== null && (meaning.unknown?.length ?? 0) < 2).length;
   return count === 1 && cells.some((cell) => isMail(cell) || /^\d{5,}$/.test(cell)) ? 0 : count;
 }
 
@@ -293,7 +295,7 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     if (meaning === null || column.role !== 'none') continue;
     if (HEADINGS[Math.floor(meaning.rank)]?.[1] === NUMBERS && isRowNumbers(cells)) continue;
     if (meaning.role === 'name' && mostly(cells, (cell) => /^\d+$/.test(cell))) continue;
-    if (meaning.unknown && !mostly(cells, (cell) => /\p{L}/u.test(cell))) continue;
+    if (meaning.unknown?.length && !mostly(cells, (cell) => /\p{L}/u.test(cell))) continue;
     // In Japanese, 名字 beside 名前 is the family name.
     give(heading === '名字' && keys.includes('名前') ? 'last' : meaning.role, column);
   }
@@ -305,7 +307,7 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     give(
       'name',
       columns.find((column, i) => {
-        const isNext = [columns[i - 1], columns[i + 1]].includes(parts[0]) && /name|known as|名$/i.test(column.heading);
+        const isNext = [columns[i - 1], columns[i + 1]].includes(parts[0]) && /name|known as|(family|preferred|名)$/i.test(column.heading);
         return mayHoldNames(column) && (isNext || parts.some((part) => contains(column, part)));
       }),
     );
