@@ -206,7 +206,7 @@ test.describe('in Chinese', () => {
     await expectNoEnglish(page, 'replay');
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.getByRole('button', { name: '时空图' }).click();
-    await expect(page.locator('.timeline')).toContainText('同意');
+    await expect(page.getByRole('group', { name: '时空图' })).toContainText('同意');
     await expectNoEnglish(page, 'diagram');
   });
 });

@@ -56,3 +56,9 @@
     <button class="button" onclick={onclose}>{m.left_keep()}</button>
   </div>
 </Dialog>
+
+<style>
+  legend {
+    padding: 0 0 var(--s-2);
+  }
+</style>

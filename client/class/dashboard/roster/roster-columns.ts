@@ -307,7 +307,9 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     give(
       'name',
       columns.find((column, i) => {
-        const isNext = [columns[i - 1], columns[i + 1]].includes(parts[0]) && /name|known as|(family|preferred|名)$/i.test(column.heading);
+        const isNext =
+          [columns[i - 1], columns[i + 1]].includes(parts[0]) &&
+          /name|known as|(family|preferred|名)$/i.test(column.heading);
         return mayHoldNames(column) && (isNext || parts.some((part) => contains(column, part)));
       }),
     );

@@ -64,7 +64,7 @@ export function phases({ seen }: SessionIndex, { decided }: Account): readonly P
     .sort((a, b) => a.seq - b.seq);
   const broken = (seen as readonly JudgedEvent[]).find(({ outcome }) => outcome === 'broken')?.event;
   const found: readonly (Phase | null | undefined)[] = [
-    { seq: 0, look: 'open', words: () => m.watch_undecided() },
+    { seq: 0, look: 'open', words: () => m.tpc_phase_undecided() },
     decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
     told && { seq: told.seq, look: 'known', words: () => m.tpc_phase_told() },
     broken && { seq: broken.seq, look: 'broken', words: () => m.tpc_phase_broken() },

@@ -267,7 +267,11 @@ describe('a heading is read by its words', () => {
     ]),
     ['a legal name after a preferred one', 'Pref First,First (Legal),Last / Idy,Ida,Moss / RR,Raj,Rao', NAMES],
     ['whole names beside one part', 'Who,ID,Learner First / Ida Moss,7001,Ida / Raj Rao,7002,Raj', TWO],
-    ['other columns that end in such a word', 'Paid First,Family,Surname,Name / Y,Red,Moss,Ida / N,Blue,Rao,Raj', NAMES],
+    [
+      'other columns that end in such a word',
+      'Paid First,Family,Surname,Name / Y,Red,Moss,Ida / N,Blue,Rao,Raj',
+      NAMES,
+    ],
     ['a student called Last is no heading', 'James Last / Ruth First', 'James Last; Ruth First'],
     [
       'a title that mentions names is no heading',
