@@ -9,7 +9,7 @@ import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
 import { voiceOf } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { beatOf } from '../verdict/story.ts';
-import { stateWords } from '../words.ts';
+import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function stops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
@@ -29,7 +29,7 @@ export function stops({ header: { armies } }: SessionIndex, account: Account): r
     words: (cast) =>
       beatOf(
         point,
-        voiceOf<Letter>(account, { cast }, ({ kind }) => kind),
+        voiceOf<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,
     reason: () => reasonOf(point),
   }));
@@ -64,7 +64,7 @@ export function phases({ seen }: SessionIndex, { decided }: Account): readonly P
     .sort((a, b) => a.seq - b.seq);
   const broken = (seen as readonly JudgedEvent[]).find(({ outcome }) => outcome === 'broken')?.event;
   const found: readonly (Phase | null | undefined)[] = [
-    { seq: 0, look: 'open', words: () => m.watch_undecided() },
+    { seq: 0, look: 'open', words: () => m.tpc_phase_undecided() },
     decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
     told && { seq: told.seq, look: 'known', words: () => m.tpc_phase_told() },
     broken && { seq: broken.seq, look: 'broken', words: () => m.tpc_phase_broken() },
