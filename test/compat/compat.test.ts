@@ -29,6 +29,7 @@ import { instructorAt } from '../support/live-class.ts';
 import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
+import { isLong } from '../support/seeds.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { commandsIn, gradedIn } from './commands.ts';
 import { Driver, FIRST_VISIT, RETURN_VISIT } from './driver.ts';
@@ -63,7 +64,10 @@ function instructorsEntry({ returnVisit }: ReturnType<typeof readReleases>[numbe
   return (entry?.payload ?? {}) as { code: string; token: string };
 }
 
-describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('release %s', (_, release) => {
+const RELEASES = readReleases();
+const LATEST_WIRE = Math.max(...RELEASES.map(({ wireVersion }) => wireVersion));
+
+describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('release %s', (_, release) => {
   const { name, wireVersion } = release;
   const fixture = (file: string) => path.join(release.folder, file);
 
@@ -177,12 +181,17 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
     }, 'the first night');
   });
 
-  test('its data folder is recovered with nothing lost when the first page is destroyed', async () => {
-    const folder = temporaryFolder();
-    cpSync(fixture('sqlite'), folder, { recursive: true });
-    writeFileSync(fileIn(folder), readFileSync(fileIn(folder)).fill(0, 0, 4096));
-    await expectStoredData(await openFolder(folder, { warn: () => undefined }));
-  });
+  // Recovering and restoring lead to the same migrations as opening the folder does.
+  const isSampled = isLong || wireVersion === 1 || wireVersion === LATEST_WIRE;
+
+  if (isSampled) {
+    test('its data folder is recovered with nothing lost when the first page is destroyed', async () => {
+      const folder = temporaryFolder();
+      cpSync(fixture('sqlite'), folder, { recursive: true });
+      writeFileSync(fileIn(folder), readFileSync(fileIn(folder)).fill(0, 0, 4096));
+      await expectStoredData(await openFolder(folder, { warn: () => undefined }));
+    });
+  }
 
   test('after the upgrade, a flipped bit in one of its games is detected', async () => {
     const folder = temporaryFolder();
@@ -196,7 +205,7 @@ describe.each(readReleases().map((one) => [numberOf(one.name), one] as const))('
     await expect(store.read(sessionStream(session))).rejects.toThrow(/corrupt/);
   });
 
-  if (existsSync(fixture('backup.db'))) {
+  if (isSampled && existsSync(fixture('backup.db'))) {
     test('its backup restores with nothing lost', async () => {
       const folder = temporaryFolder();
       expect(restore(folder, fixture('backup.db'))).toEqual({ before: null });

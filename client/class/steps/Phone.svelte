@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PuzzleReport } from '../../../shared/class/model/puzzle-attempts.ts';
+  import { blanksIn } from '../../../shared/class/model/questions.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkList from '../student/HomeworkList.svelte';
@@ -86,6 +87,10 @@
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
     <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
   </div>
+  <!-- A student who means to leave their blanks doesn't wait for their marks. -->
+  {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + blanksIn(quiz).length >= quiz.size}
+    <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
+  {/if}
 {:else if screen === 'wrap-up'}
   {@const hasMarks = view.marks.activities.offered > 0}
   {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { QuizCommand } from '../../../shared/class/model/questions.ts';
+  import { blanksIn, type QuizCommand } from '../../../shared/class/model/questions.ts';
   import type { QuizView } from '../../../shared/class/questions/quiz.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
@@ -31,7 +31,7 @@
   let heading = $state<HTMLElement>();
 
   const { size, answered, right, skipped = [] } = $derived(quiz);
-  const blank = $derived(skipped.filter(({ answer }) => answer === null));
+  const blank = $derived(blanksIn(quiz));
   const passed = $derived(answered + blank.length);
   /** The question on screen. There is none before the first, or once the last has been skipped. */
   const current = $derived.by(() => {
@@ -108,9 +108,10 @@
   <Fault of={refusal} />
   {#if isDone}
     {@const score = right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
+    {@const isUnfinished = quiz.purpose === 'homework' && blank.length > 0}
     <div class="card stack-2 pad-4">
       <p class="bold no-outline" tabindex="-1" {@attach (end: HTMLElement) => void (current === null && end.focus())}>
-        {answered === 0 ? m.quiz_done() : sentences([m.quiz_done(), score])}
+        {answered === 0 ? m.quiz_all_skipped() : sentences([isUnfinished ? m.quiz_unfinished() : m.quiz_done(), score])}
       </p>
       {#if right !== null && right > 0 && right < answered}<p class="small muted">{m.quiz_mark_lower()}</p>{/if}
       {#if blank.length > 0}

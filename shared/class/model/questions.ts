@@ -100,6 +100,13 @@ export type Posed = (Generated | { readonly own: number }) & { readonly skipped?
 /** The questions posed so far, by `quizId`. All but the last of each are answered or skipped. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
 
+/** The skipped questions of a quiz's view that are still unanswered. */
+export function blanksIn<One extends { readonly answer: string | null }>(quiz: {
+  readonly skipped?: readonly One[];
+}): One[] {
+  return quiz.skipped?.filter(({ answer }) => answer === null) ?? [];
+}
+
 export type QuizCommand =
   /** Asks for the next question. Does nothing while one is waiting for its answer, or after the last. */
   | { readonly type: 'pose' }

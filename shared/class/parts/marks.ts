@@ -185,6 +185,8 @@ export const marks: ClassPart<Marks> = {
     played: ({ marking }, { session, scope }) => (scope ? { marking: withGame(marking, session, scope, false) } : {}),
     // The gradebook shows the topic.
     'topic-set': ({ marking }, { meeting }) => (typeof meeting === 'string' ? {} : { marking: changed(marking) }),
+    // The dashboard's grid shows which question a student has reached.
+    skipped: ({ marking }) => ({ marking: changed(marking) }),
     stepped: (_, { afresh }) => (afresh ? { closed: undefined } : {}),
     'meeting-ended': (state) => ({
       portfolio: filedWork({ ...state, portfolio: withMissed(state) }),

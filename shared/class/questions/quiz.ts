@@ -122,12 +122,12 @@ export function quizAtStep(
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
-/** Whether the student has yet to reach the end of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
+/** Whether the student has more to answer of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
   const isOn = counted === undefined ? ticketContents(outline, state).fixed : (counted.ticket ?? hasBegun);
-  return isOn && posedIn(state, ticket).length > 0 && passedIn(state, ticket) < ticket.size;
+  return isOn && posedIn(state, ticket).length > 0 && length < ticket.size;
 }
 
 /** The pseudonym under which a student has got furthest in this meeting's ticket. */
@@ -288,10 +288,11 @@ function countTickets(outline: Outline, state: ClassState): TicketView {
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   const { size, own, fixed } = ticketContents(outline, state);
+  const unfinished = tickets.filter((quiz) => passedIn(state, quiz) < size);
   return {
     students: tickets.length,
-    finished: tickets.filter((quiz) => passedIn(state, quiz) >= size).length,
-    finishing: tickets.filter((quiz) => isFinishing(outline, state, quiz)).length,
+    finished: tickets.length - unfinished.length,
+    finishing: unfinished.filter((quiz) => isFinishing(outline, state, quiz)).length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),

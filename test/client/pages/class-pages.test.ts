@@ -19,6 +19,7 @@ import { analyse } from '../../../shared/learning/puzzles/search.ts';
 import InClass from '../../../client/pages/InClass.svelte';
 import { classCredentials, signOut } from '../../../client/platform/net/student-credentials.ts';
 import { OFFERED } from '../../../client/protocols/registry.ts';
+import { declineDeletion, leaveSideLines } from '../support/signing-out.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -133,7 +134,7 @@ test('a student skips questions of the exit ticket, and can go back to them afte
   expect(button('Confirm my answer').getAttribute('aria-disabled')).toBe('true');
 
   await show(ticket(asked(3), asked(1), asked(2), asked(3)));
-  expect(document.activeElement.textContent.trim()).toBe('You’re done.');
+  expect(document.activeElement.textContent).toContain('You’ve skipped every question');
   await press(button('Go back to 3 skipped questions'));
   await press(button('Skip question'));
   expect(screen.getByText('Question 2 of 3')).toBeTruthy();
@@ -145,8 +146,12 @@ test('a student skips questions of the exit ticket, and can go back to them afte
   await press(button('Next question'));
   await press(button('Skip question'));
   expect(screen.getByText('You’re done. You got 1 of 1 right.')).toBeTruthy();
-  expect(button('Go back to 2 skipped questions')).toBeTruthy();
   expect(() => line().take('study')).toThrow('study');
+
+  await press(button('Go back to 2 skipped questions'));
+  await show({ ...ticket(asked(3), asked(1), asked(2, key), asked(3)), activity: { kind: 'end', games: 'none' } });
+  expect(screen.getByText(/^Question 1 of 3/)).toBeTruthy();
+  expect(line().take('evidence').request.who).toBe(studentView().student);
 });
 
 test('the wrap-up shows the ticket’s mark and explains its last answer, instead of the last game', async () => {
@@ -287,6 +292,7 @@ describe('waiting and being seated', () => {
     'leaving is asked twice, and gives the place up; deletion is requested: %s',
     async (asks) => {
       await come(studentView());
+      leaveSideLines();
       if (asks) await press(screen.getByLabelText(/^Also ask my instructor to delete/));
       await press(button('Leave class'));
       expect(line().asked).toEqual([]);
@@ -297,14 +303,17 @@ describe('waiting and being seated', () => {
       await flush();
       expect(classCredentials.recall(CODE)).toBeNull();
       expect(goHome).toHaveBeenCalledOnce();
+      await declineDeletion();
     },
   );
 
-  test('signing out sends nothing', async () => {
+  test('signing out sends nothing, and offers to delete what the browser has stored', async () => {
     await come(studentView());
+    leaveSideLines();
     await press(button('Sign out'));
     await press(button('Yes, sign out'));
     expect([line().asked, classCredentials.all(CODE)]).toEqual([[], []]);
+    await declineDeletion();
   });
 });
 

@@ -166,7 +166,7 @@ async function turnedAway(card, refusal) {
 }
 
 test.each([
-  ['name-taken', {}, /do your homework without rejoining/],
+  ['name-taken', {}, /open your homework or ask to rejoin/],
   ['name-taken', { expectsStudents: true }, /ask to rejoin/],
   ['which-student', {}, /Student ID, email/],
   ['class-locked', {}, /locked/],
@@ -188,7 +188,7 @@ test('without open homework, a name that has joined before can only ask to rejoi
 test('the homework stays on offer while a request to rejoin waits', async () => {
   await turnedAway({ homework: HOMEWORK }, 'name-taken');
   await fireEvent.click(screen.getByRole('button', { name: /let me back in/ }));
-  expect(screen.getByRole('status').textContent).toMatch(/don’t have to wait/);
+  expect(screen.getByRole('status').textContent).toMatch(/doesn’t depend on this request/);
   expect(links()).toHaveLength(2);
 });
 

@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { declineDeletion, leaveSideLines } from '../../support/signing-out.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import {
   recallAttempt,
@@ -76,7 +77,9 @@ test('a link leaves the address bar, and replaces the last student with their at
   expect(classCredentials.all(code).map(({ token }) => token)).toEqual([BO]);
   expect([recallAttempt(code, 1), recallPlace('ROOM22')]).toEqual([null, null]);
 
+  leaveSideLines();
   await press('Sign out');
+  await declineDeletion();
   await showCard();
   expect(nameField()).not.toBeNull();
   expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);

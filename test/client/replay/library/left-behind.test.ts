@@ -55,7 +55,8 @@ test('a tab whose student has signed out elsewhere reloads as nobody, and other 
     localStorage.setItem('signed-out', at);
     dispatchEvent(new StorageEvent('storage', { key: 'signed-out' }));
   };
-  roomCredentials.dropDeleted();
+  // Other tests share these modules, and may have left tokens in them.
+  for (const credentials of [roomCredentials, classCredentials]) credentials.dropDeleted();
   classCredentials.remember({ code: 'CLASS5', token: 'ann' });
   followOtherTabs();
   signOutElsewhere('ann cy', '1');

@@ -144,7 +144,10 @@ test('a skip that arrives after the answer changes nothing', async () => {
 test('the dashboard shows skipped questions as blank, and their student as finished after the last question', async () => {
   const { term, token, send } = await classInTicket();
   const row = async () => accepted(await term.instructor.request('ticketAnswers', {})).rows.s1;
-  await work(send, [null, true]);
+  const { changes } = (await term.desk()).marking;
+  await work(send, [null]);
+  expect([await row(), (await term.desk()).marking.changes]).toEqual(['-?---', changes + 1]);
+  await work(send, [true]);
   expect([await row(), (await term.desk()).ticket.finished]).toEqual(['-r?--', 0]);
   const { skipped } = await work(send, [false, null, null]);
   expect([await row(), (await term.desk()).ticket.finished]).toEqual(['-rw--', 1]);
@@ -155,7 +158,10 @@ test('the dashboard shows skipped questions as blank, and their student as finis
   expect(await row()).toBe('-rwr-');
   term.now += 60_000;
   await term.teach({ type: 'go', from: 1, to: 2 });
-  expect(await term.enter(token)).toMatchObject({ quiz: null, marks: { participation: 100, understanding: 33 } });
+  expect((await term.desk()).ticket.finishing).toBe(0);
+  expect((await term.enter(token)).marks).toMatchObject({ participation: 100, understanding: 33 });
+  await term.study(token, answerFor(skipped[0], true));
+  expect((await term.enter(token)).marks.understanding).toBe(53);
 });
 
 test('homework is finished by going back to its skipped questions, whose keys stay sealed', async () => {
