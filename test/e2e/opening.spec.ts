@@ -56,7 +56,7 @@ test('who knows and the log work by keyboard without scrolling', async ({ page }
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
 
   await page.goto('/course/replicated-log');
-  await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'a minute');
+  await press(page, 'March', 'Scout', 'Outbid with #4', 'Send Scout again', 'Bid higher', 'one minute');
   await press(
     page,
     'at random',
