@@ -33,7 +33,10 @@ async function expectLicences(page: Page, home: string): Promise<void> {
 test('what needs a server says so; after the first visit lessons need no network @ci', async ({
   page,
   context,
+  tolerate,
 }, info) => {
+  // A tab of plain text names no icon, so the browser asks the host's root, which isn't part of the site.
+  tolerate(/\/favicon\.ico$/);
   const { server, home } = await serveSite(info.outputPath('site'));
 
   await page.goto(home);

@@ -2,6 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '../support/render.ts
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { explanationWords, questionWords } from '../../../client/learning/questions/words.ts';
+import { withoutKey } from '../../../shared/class/model/questions.ts';
 import type { StudentDiscussion } from '../../../shared/class/questions/discussion-views.ts';
 import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
@@ -106,9 +107,9 @@ test('an exit ticket says what a wrong answer costs, and sends only the answer t
 
 test('a student skips questions of the exit ticket, and can go back to them after the last one', async () => {
   const keyed = ['a', 'b', 'c'].map((seed) => generateQuestion('progress', seed));
-  const asked = (number, answer = null) => {
-    const { key: _, explanation: __, ...posed } = keyed[number - 1];
-    return { id: `ticket-1-s1-${number}`, question: answer === null ? posed : keyed[number - 1], answer };
+  const asked = (number, answer: string | null = null) => {
+    const question = keyed[number - 1];
+    return { id: `ticket-1-s1-${number}`, question: answer === null ? withoutKey(question) : question, answer };
   };
   const ticket = (current, ...skipped) => {
     const answered = Number(skipped.some(({ answer }) => answer !== null));

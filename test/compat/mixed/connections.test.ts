@@ -15,7 +15,7 @@ describe('a step of battles that a program starts has only the fields that it wa
   /** Seven students fill two rooms. Then all but one of the second room's leave, and each room plays on. */
   async function leftAlone(version, seed) {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
-    const { story: _, ...battles } = { ...anyStep(dice, 'battles'), sets: true };
+    const battles = { ...anyStep(dice, 'battles'), sets: true, story: undefined };
     await live.teach({ type: 'set-steps', steps: withIds([anyStep(dice, 'arrive'), battles, anyStep(dice, 'end')]) });
     await live.arrive(7, 'correct', { version, pace: [500, 1000] });
     await (await programOf(live, version)).go(1);
