@@ -193,7 +193,8 @@ describe('a copy of a meeting’s steps can be edited while it runs', () => {
     for (let at = 1; at < own.length; at += 1) {
       await go(at);
       const { id } = (await view()).agenda.steps[at];
-      if (way !== 'not at all' && at < own.length - 1) expect(id).toBe(own[at].id);
+      // The repeat of an id gets a suffix.
+      if (way !== 'not at all') expect(id.replace(/_1$/, '')).toBe(own[at].id);
       // A step without an id is known by its index, so nothing could ever be inserted before it.
       const place = way === 'not at all' ? own.length : dice.pick([1, own.length]);
       if (dice.below(2) === 0 || own.length > 20) continue;
