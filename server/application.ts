@@ -77,7 +77,8 @@ const CLOSE_TIMEOUT_MS = 1000;
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
   const { protocols, compat, shared = false, wireVersion = WIRE_VERSION } = options;
-  const { host: address, base, limits, origins, classPassword } = config;
+  const { host: address, base, publicUrl, limits, classPassword } = config;
+  const origins = publicUrl === null ? config.origins : [...config.origins, new URL(publicUrl).origin];
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // A server that takes over from another has to read hundreds of rooms at once.
   const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
@@ -94,7 +95,7 @@ export function createApplication(options: ApplicationOptions): Application {
     limits,
     log,
     metrics,
-    lan: lanOf(address, clock),
+    lan: publicUrl === null ? lanOf(address, clock) : () => [],
     diskShare: () => disk.share,
   };
   const host = createHost(hostDeps, compat?.host);
@@ -127,7 +128,19 @@ export function createApplication(options: ApplicationOptions): Application {
   const ready = () => cluster?.ready() ?? healthy();
   const hasSignIn = config.signIn !== undefined;
   const http = createServer(
-    createApp({ page, base, hasSignIn, log, clientOf, metrics, showMetrics: config.metrics, healthy, ready, routes }),
+    createApp({
+      page,
+      base,
+      publicUrl,
+      hasSignIn,
+      log,
+      clientOf,
+      metrics,
+      showMetrics: config.metrics,
+      healthy,
+      ready,
+      routes,
+    }),
   );
   // Tracks all connections, because the HTTP server does not close those that were upgraded to WebSocket.
   const connections = new Set<NetSocket>();

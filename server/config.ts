@@ -1,16 +1,14 @@
 /** Reads the server's settings from environment variables. An invalid value stops the start with an error message. */
 import path from 'node:path';
-import { basePathFrom } from './http/base-path.ts';
+import { siteAddressFrom, type SiteAddress } from './http/public-url.ts';
 import { limitsFrom, type Limits } from './limits/limits.ts';
 import { signInFrom, type SignInSettings } from './sign-in/settings.ts';
 import { trustedProxies, type TrustsProxy } from './system/client-address.ts';
 
-export interface Config {
+export interface Config extends SiteAddress {
   readonly port: number;
   /** Undefined: every address of this machine. */
   readonly host: string | undefined;
-  /** The path under which the page is reached; empty at the root. */
-  readonly base: string;
   /** The folder of the database; ":memory:" keeps nothing. */
   readonly data: string;
   /** The URL of a PostgreSQL database to use instead of the folder, or null. Other servers may share it. */
@@ -39,7 +37,9 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
   }
   const logLevel = env['LOG_LEVEL'] ?? 'warn';
   if (!LEVELS.includes(logLevel)) throw new Error(`LOG_LEVEL must be one of ${LEVELS.join(', ')}, not "${logLevel}".`);
-  const metrics = METRICS.find((choice) => choice === (env['METRICS'] ?? 'local'));
+  const site = siteAddressFrom(env);
+  // Through a raw TCP forward, anyone can make a request look as if it came from this machine.
+  const metrics = METRICS.find((choice) => choice === (env['METRICS'] ?? (site.publicUrl === null ? 'local' : 'off')));
   if (!metrics) throw new Error(`METRICS must be one of ${METRICS.join(', ')}, not "${env['METRICS']}".`);
   const data = env['DATA'] ?? path.join(root, 'data');
   if (data.trim() === '') {
@@ -50,11 +50,10 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
   if (database !== null && !(/^postgres(ql)?:/.test(database) && URL.canParse(database))) {
     throw new Error('DATABASE_URL must be a URL such as postgresql://user:password@host:5432/name.');
   }
-  const base = basePathFrom(env['BASE'] ?? '');
   return {
     port,
     host: env['HOST'] === '' ? undefined : env['HOST'],
-    base,
+    ...site,
     data,
     database,
     origins: (env['ORIGINS'] ?? '').split(/[\s,]+/).filter((origin) => origin !== ''),
@@ -63,6 +62,6 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     logLevel,
     limits: limitsFrom(env['LIMITS']),
     classPassword: env['CLASS_PASSWORD'] === '' ? null : (env['CLASS_PASSWORD'] ?? null),
-    signIn: signInFrom(env, base),
+    signIn: signInFrom(env, site),
   };
 }

@@ -6,6 +6,7 @@ import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { ROOT, run } from './command.ts';
+import { withProgress } from './progress.mjs';
 
 /** All inputs of the build. */
 const SOURCES = [
@@ -14,6 +15,8 @@ const SOURCES = [
   'shared',
   'messages',
   'examples',
+  'docs/hosting/phones.md',
+  'docs/hosting/phones.zh.md',
   'docs/players/lab.md',
   'docs/players/lab.zh.md',
   'docs/players/raft-lab.md',
@@ -104,8 +107,7 @@ async function build(): Promise<void> {
 /** Builds in a separate process, because the build needs several times as much memory as the server. */
 export async function buildIfStale(): Promise<void> {
   if (isBuilt()) return;
-  console.error('Building…');
-  const code = await run(process.execPath, ['tools/run.mjs', 'tools/build.ts']);
+  const code = await withProgress('Building', () => run(process.execPath, ['tools/run.mjs', 'tools/build.ts']));
   if (code !== 0) process.exit(code);
 }
 

@@ -1,7 +1,8 @@
 /** Brings node_modules in step with package-lock.json. Plain JavaScript with no dependencies: it runs before they exist. */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { withProgress } from './progress.mjs';
 
 const root = path.dirname(import.meta.dirname);
 
@@ -44,35 +45,38 @@ export function hasAllPackages() {
   );
 }
 
-export function install() {
-  if (!hasAllPackages()) {
-    console.error('Installing packages (npm ci)…');
-    runNpm('ci');
-  }
+export async function install() {
+  if (!hasAllPackages()) await runNpm('Installing packages', 'ci');
   const driver = packagesIn('node_modules/.package-lock.json')?.[`node_modules/${DRIVER}`];
   if (OLDER_DRIVER !== null && driver !== undefined && driver.version !== OLDER_DRIVER) {
-    console.error('Installing the SQLite driver for Node 20. If it has to be compiled, this takes a minute or two…');
-    runNpm('install', '--no-save', `${DRIVER}@${OLDER_DRIVER}`);
+    const stage = 'Installing the SQLite driver for Node 20, which takes a minute or two if it has to be compiled';
+    await runNpm(stage, 'install', '--no-save', `${DRIVER}@${OLDER_DRIVER}`);
   }
 }
 
 /**
  * All npm output goes to stderr, so that a script's own output stays clean.
+ * @param {string} stage
  * @param {string[]} args
  */
-function runNpm(...args) {
+async function runNpm(stage, ...args) {
   const npm = process.env['npm_execpath'];
   const [command, ...first] = npm === undefined ? ['npm'] : [process.execPath, npm];
   // The build needs the development packages, even if NODE_ENV is production or the caller is `npm install --global`.
   const flags = ['--include=dev', '--global=false', '--no-audit', '--no-fund'];
-  const done = spawnSync(command, [...first, ...args, ...flags], {
-    cwd: root,
-    // SQLite compiles in less than half the time that it takes with the driver's own -O3 (ADR 25). The last level wins.
-    env: { ...process.env, CFLAGS: `-O1 ${process.env['CFLAGS'] ?? ''}` },
-    stdio: ['ignore', 2, 2],
-    shell: npm === undefined && process.platform === 'win32',
+  // On Node 20, npm would warn about the locked driver, which the next stage replaces. Its spinner would garble our lines.
+  const quiet = ['--loglevel=error', '--progress=false'];
+  const code = await withProgress(stage, () => {
+    const child = spawn(command, [...first, ...args, ...flags, ...quiet], {
+      cwd: root,
+      // SQLite compiles in less than half the time that it takes with the driver's own -O3 (ADR 25). The last level wins.
+      env: { ...process.env, CFLAGS: `-O1 ${process.env['CFLAGS'] ?? ''}`, THREE_ARMIES_INSTALLING: 'yes' },
+      stdio: ['ignore', 2, 2],
+      shell: npm === undefined && process.platform === 'win32',
+    });
+    return new Promise((resolve) => child.on('error', () => resolve(1)).on('close', (status) => resolve(status ?? 1)));
   });
-  if (done.status === 0) return;
+  if (code === 0) return;
   console.error(
     'The packages could not be installed; see the error from npm above. If npm could not reach its registry, check' +
       ' your network, proxy or mirror, then run the same command again.',

@@ -5,7 +5,7 @@ import { ROOT } from './command.ts';
 
 export const runAsScript = (script: string, command: Command): Promise<void> =>
   runCommand(command, {
-    name: `npm run ${script} --`,
+    name: script === 'start' ? 'npm start --' : `npm run ${script} --`,
     args: process.argv.slice(2),
     // npm runs scripts in the package's folder, and says here where the user is.
     cwd: process.env['INIT_CWD'] ?? process.cwd(),

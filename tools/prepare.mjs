@@ -5,6 +5,8 @@ import { hasAllPackages } from './install.mjs';
 
 const {
   NODE_ENV,
+  // Set by install.mjs. The script that called it builds afterwards if it needs to, as a stage of its own.
+  THREE_ARMIES_INSTALLING,
   npm_command: command = '',
   npm_config_global: global,
   npm_config_local_prefix: project,
@@ -23,7 +25,7 @@ if (omitsDev && isOwnInstall) {
     'Three Armies was not built, because the build needs the development packages that you omitted. `npm start` and' +
       ' `npm run build` install them. To run without them, install the package that `npm pack` makes.',
   );
-} else {
+} else if (THREE_ARMIES_INSTALLING === undefined) {
   process.argv[2] = path.join(import.meta.dirname, 'build.ts');
   await import('./run.mjs');
 }

@@ -37,6 +37,8 @@ const PROGRAMS = {
     isThere: () => works('initdb', '--version') && (!isRoot || works('id', 'postgres')),
   },
   nginx: { packages: 'nginx-light', isThere: () => works('nginx', '-v') },
+  Caddy: { packages: 'caddy', isThere: () => works('caddy', 'version') },
+  Compose: { packages: 'docker-compose', isThere: () => works('docker-compose', 'version') },
   HAProxy: { packages: 'haproxy', isThere: () => works('haproxy', '-v') },
   LibreOffice: { packages: 'libreoffice-calc-nogui', isThere: () => works('soffice', '--version') },
   Python: { packages: 'python3', isThere: () => works('python3', '--version') },

@@ -21,7 +21,7 @@ if (script === undefined) {
   process.exit(2);
 }
 
-install();
+await install();
 await import('./typescript-loader.mjs');
 
 const file = path.resolve(script);

@@ -1,15 +1,29 @@
 /**
- * npm start: builds if the build is stale, then starts the server.
+ * npm start: builds if the build is stale, then runs `three-armies serve` with a clone's data folder.
  *
- * npm sends signals only to its shell. So package.json uses `exec` to replace the shell with Node. Windows has no
- * `exec` and runs the command after `||`.
+ * npm sends signals only to its shell, so Node has to replace that shell with `exec`, which Windows lacks. The script in
+ * package.json is written for both. A Unix shell reads its first half as a function that runs Node with `exec`, and cmd.exe
+ * as the value of an unused variable. The second half is the same command for both, and npm appends the user's arguments to it.
  */
 import { pathToFileURL } from 'node:url';
-import { BUILT_SERVER, buildIfStale } from './build.ts';
+import { buildIfStale, BUILT_SERVER } from './build.ts';
+import { runAsScript } from './npm-script.ts';
 import { unregister } from './typescript-loader.mjs';
+import { serveCommand } from '../server/commands/serve.ts';
 
-process.env['NODE_ENV'] ??= 'production';
-await buildIfStale();
-// The built server is plain JavaScript. The loader would only make its start slow.
-await unregister();
-await import(pathToFileURL(BUILT_SERVER).href);
+const command = serveCommand(async () => {
+  await buildIfStale();
+  // The built server is plain JavaScript. The loader would only make its start slow.
+  await unregister();
+  await import(pathToFileURL(BUILT_SERVER).href);
+});
+
+// npm takes any option before `--` for one of its own, and PowerShell drops the first `--`.
+const taken = Object.keys(command.options).filter(
+  (name) => name !== 'version' && process.env[`npm_config_${name.replace('-', '_')}`] !== undefined,
+);
+if (taken.length > 0) {
+  console.error(`npm has kept --${taken[0]} for itself. Put -- before the options, as in: npm start -- --port 3001`);
+  console.error("In PowerShell, put it in quotes: npm start '--' --port 3001");
+  process.exitCode = 2;
+} else await runAsScript('start', command);

@@ -28,7 +28,7 @@ const LONG_ONLY = [
   'shared/{host/march,protocols/{raft/search,paxos/march/any-night},learning/{lessons/any-play,puzzles/design}}',
   'client/{game/seat/steady-controls,learning/puzzles/puzzle-repairs}',
   'client/protocols/{paxos/desk/desk-lessons,raft/raft-board}',
-  'server/{fleet,two-versions,store/mend-file,commands/{raft-commands,replay-option}}',
+  'server/{fleet,https,two-versions,store/mend-file,commands/{raft-commands,replay-option}}',
   'server/programs/{breakdowns,check,faults,languages,mutants,raft-matrix,scores,variants}',
   'tools/{fences,bench/teaching}',
 ];
@@ -63,7 +63,7 @@ const AREAS: Readonly<Record<string, readonly string[]>> = {
     'e2e/{assignment,course-homework,*-links,meetings,namesakes,sections,sign-*,team,term,two-instructors,upload-marks}',
   ],
   labs: ['server/{programs,commands}/*', 'e2e/{lab,program}'],
-  server: ['server/**/*', 'e2e/{kill,subpath}'],
+  server: ['server/**/*', 'e2e/{kill,public-address,subpath}'],
   releases: ['{compat,shared/compat,client/compat,tools}/**/*'],
   pages: ['**/*'],
 };

@@ -4,6 +4,8 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 export interface FakeClock extends Clock {
   /** Lets time pass; whatever is due rings in order. */
   readonly advance: (milliseconds: number) => void;
+  /** Lets time pass as it does for a suspended process: whatever is due rings late, at the next `advance`. */
+  readonly jump: (milliseconds: number) => void;
 }
 
 export function fakeClock(): FakeClock {
@@ -30,5 +32,6 @@ export function fakeClock(): FakeClock {
       }
       now = end;
     },
+    jump: (milliseconds) => void (now += milliseconds),
   };
 }

@@ -83,6 +83,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.ask(socket, 'join', { code, name: 'twin' });
   await client.ask(socket, 'claim', { code, name: 'twin', token: newToken(), again: false });
   await client.ask(socket, 'answerClaim', { claim: 1, admit: true, room: code });
+  await client.ask(socket, 'admitClaims', { claims: [{ claim: 1, student: 's1' }] });
   for (const command of [{ type: 'sit', seat: 'P1' }, { type: 'fill' }, { type: 'start' }])
     await client.arrange(socket, command);
   for (let n = 1; n <= 1 + 200 * i; n += 1) await client.act(socket, { type: 'prepare', to: ALL, n });

@@ -13,6 +13,7 @@ import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
 import { Session, type SessionDeps } from '../../server/socket/session.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
+import { awakeClock } from '../../server/system/awake-clock.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
@@ -105,17 +106,21 @@ function count(counts: Map<string, number>, key: string): void {
 /** What the server is made of. By default, the same as in `server/main.ts`. */
 interface Build extends Pick<ApplicationOptions, 'compat'> {
   readonly protocols: Protocols;
+  /** The server watches for standstills. That takes a timer for each second, which would slow a term down. */
+  readonly maySleep?: boolean;
 }
 
 export class InProcessServer {
   readonly clock = fakeClock();
-  readonly wallTime = (): number => TERM_BEGINS + this.clock.now();
+  readonly wallTime = (): number => TERM_BEGINS + this.#timeAsleep + this.clock.now();
   readonly store: Store;
   /** How often each request was refused with each code, as in `act no-game`. */
   readonly refusals = new Map<string, number>();
   readonly #dice: Dice;
   readonly #build: Build;
   #lines: Line[] = [];
+  /** The time that the wall clock has counted, and the monotonic clock has not. */
+  #timeAsleep = 0;
   #running: { readonly host: Host; readonly deps: SessionDeps };
 
   constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT }) {
@@ -147,17 +152,29 @@ export class InProcessServer {
     for (let turns = 0; turns < 6; turns += 1) await turn();
   }
 
-  /** Closes every connection, and starts a server with nothing in memory on the same store. */
-  async restart(): Promise<void> {
+  /** The machine sleeps, and wakes without its connections. Whether its monotonic clock runs on depends on the system. */
+  async sleep(milliseconds: number, clockRunsOn: boolean): Promise<void> {
+    await this.settle();
+    if (clockRunsOn) this.clock.jump(milliseconds);
+    else this.#timeAsleep += milliseconds;
+    this.clock.advance(0);
+    for (const line of this.#lines.splice(0)) line.close();
+    await this.settle();
+  }
+
+  /** Closes every connection, and after a pause starts a server with nothing in memory on the same store. */
+  async restart(pause = 0): Promise<void> {
     await this.settle();
     await this.host.stop();
+    this.#timeAsleep += pause;
     for (const line of this.#lines.splice(0)) line.close();
     this.#running = this.#start();
   }
 
   #start(): { readonly host: Host; readonly deps: SessionDeps } {
-    const { store, clock, wallTime } = this;
-    const { protocols, compat } = this.#build;
+    const { store, wallTime } = this;
+    const { protocols, compat, maySleep = false } = this.#build;
+    const clock = maySleep ? awakeClock(this.clock, wallTime) : this.clock;
     const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
     const both = { protocols, clock, limits: LIMITS, log, metrics: newMetrics() };
     const host = createHost(

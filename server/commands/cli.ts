@@ -11,7 +11,7 @@ if (trouble !== null) {
   process.exit(1);
 }
 
-const serve = async (): Promise<Command> => (await import('./serve.ts')).serve;
+const serve = async (): Promise<Command> => (await import('./serve.ts')).serveCommand(() => import('../main.ts'));
 const COMMANDS = new Map<string, () => Promise<Command>>([
   ['serve', serve],
   ['judge', async () => (await import('./judge.ts')).judge],

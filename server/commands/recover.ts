@@ -34,7 +34,7 @@ Run it with the server's settings. With SQLite, stop the server first. With Post
 Options:
   --list           List the classes, to find a code
   --url ADDRESS    The site's public address, such as https://example.edu/paxos
-                   (default: http://localhost, with PORT and BASE)
+                   (default: PUBLIC_URL, or else http://localhost with PORT and BASE)
   --data FOLDER    Folder that stores the games (default: DATA if set, otherwise ${defaultData})
   -h, --help       Show this help`,
   options,
@@ -50,7 +50,9 @@ Options:
       const token = newToken();
       if (!(await recoverClass(deps, code, hashOf(token)))) throw new CommandError(`Class ${code} has been deleted.`);
       const notes = [
-        url === undefined && `Replace ${site} with your site's public address, including any path (BASE).`,
+        url === undefined &&
+          config.publicUrl === null &&
+          `Replace ${site} with your site's public address, including any path (BASE).`,
         url !== undefined &&
           new URL(site).pathname === '/' &&
           'If the site is served under a path (BASE), put that path before /desk.',
@@ -91,8 +93,8 @@ function readConfig(): Config {
 }
 
 /** The address of the home page, without a final slash. */
-function siteAt(url: string | undefined, { port, base }: Config): string {
-  if (url === undefined) return `http://localhost:${port}${base}`;
+function siteAt(url: string | undefined, { port, base, publicUrl }: Config): string {
+  if (url === undefined) return publicUrl ?? `http://localhost:${port}${base}`;
   if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
     throw new UsageError(`--url needs an address such as https://example.edu/paxos, not "${url}".`);
   const { origin, pathname } = new URL(url);

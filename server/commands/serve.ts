@@ -8,17 +8,20 @@ const options = {
   port: { type: 'string' },
   host: { type: 'string' },
   data: { type: 'string' },
+  'public-url': { type: 'string' },
   version: { type: 'boolean' },
 } as const;
 
-export const serve: Command<typeof options> = {
-  usage: '[--port NUMBER] [--host ADDRESS] [--data FOLDER]',
+/** `start` runs the server, once its settings are in the environment. */
+export const serveCommand = (start: () => Promise<unknown>): Command<typeof options> => ({
+  usage: '[--port NUMBER] [--host ADDRESS] [--data FOLDER] [--public-url URL]',
   help: ({ defaultData }) => `Serves the game to this machine and its network.
 
 Options:
   --port NUMBER     Port to listen on (default: 3000)
   --host ADDRESS    Address to listen on (default: all addresses)
   --data FOLDER     Folder that stores the games (default: ${defaultData})
+  --public-url URL  Address for QR codes and links, if students come through a tunnel or a proxy
   --version         Show the version
   -h, --help        Show this help
 
@@ -35,7 +38,7 @@ Other commands, each with its own --help:
 
 Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'reference', 'configuration.md')}`,
   options,
-  async run({ version, ...settings }, [operand], { defaultData }) {
+  async run({ version, data, ...settings }, [operand], { defaultData, cwd }) {
     if (operand !== undefined) {
       throw new UsageError(
         `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore, recover or site, or starter, check, grade or play.`,
@@ -45,9 +48,12 @@ Other settings are environment variables. See ${path.join(packageRoot(), 'docs',
       const manifest = readFileSync(path.join(packageRoot(), 'package.json'), 'utf8');
       return console.log((JSON.parse(manifest) as { version: string }).version);
     }
-    for (const [name, value] of Object.entries(settings)) process.env[name.toUpperCase()] = value;
+    for (const [name, value] of Object.entries(settings)) process.env[name.toUpperCase().replace('-', '_')] = value;
+    // npm runs a script in the package's folder, which may not be the user's.
+    if (data !== undefined)
+      process.env['DATA'] = ['', ':memory:'].includes(data.trim()) ? data : path.resolve(cwd, data);
     process.env['DATA'] ??= defaultData;
     process.env['NODE_ENV'] ??= 'production';
-    await import('../main.ts');
+    await start();
   },
-};
+});

@@ -1,4 +1,4 @@
-import type { RequestHandler } from 'express';
+import type { Request, RequestHandler } from 'express';
 import { readFile, readdir } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import path from 'node:path';
@@ -13,15 +13,14 @@ import { decodeLink, repairAddress } from '../../shared/wire/altered-links.ts';
 import { PACKAGE_FILE, PAGE_ADDRESSES, SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 import { peerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
-import { isAtServer } from '../system/network-addresses.ts';
+import { isAtServer, ownAddressOf } from '../system/network-addresses.ts';
 import { packageTar } from '../system/package-tar.ts';
 import { pageUnder } from './base-path.ts';
+import type { SiteAddress } from './public-url.ts';
 
-export interface AppOptions {
+export interface AppOptions extends SiteAddress {
   /** The folder of the built client. */
   readonly page: string;
-  /** The base path of the server. */
-  readonly base: string;
   readonly hasSignIn: boolean;
   readonly log: Logger;
   readonly clientOf: ClientOf;
@@ -59,7 +58,7 @@ const EMBED_POLICY = { ...POLICY, workerSrc: ["'none'"], formAction: ["'none'"],
 const FOR_ANY_ORIGIN = { 'Access-Control-Allow-Origin': '*', 'Cross-Origin-Resource-Policy': 'cross-origin' };
 
 export function createApp(options: AppOptions): Express {
-  const { page, base, hasSignIn, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
+  const { page, base, publicUrl, hasSignIn, log, clientOf, metrics, showMetrics, healthy, ready, routes } = options;
   const app = express();
   app.disable('x-powered-by');
   app.use(
@@ -111,16 +110,28 @@ export function createApp(options: AppOptions): Express {
   });
 
   app.get(`/${PACKAGE_FILE}`, packageDownload());
+  /** client/platform/browser/base.ts reads these attributes. */
+  const html = async (file: string, { socket }: Request) => {
+    const ownAddress = ownAddressOf(socket);
+    const attributes = [
+      hasSignIn && 'data-sign-in',
+      publicUrl !== null && `data-public-url="${publicUrl}"`,
+      ownAddress !== null && `data-own-address="${ownAddress}"`,
+    ];
+    const text = pageUnder(base, await readFile(path.join(page, file), 'utf8'));
+    return text.replace('<html', ['<html', ...attributes.filter(Boolean)].join(' '));
+  };
+  // An open page fetches this whenever it reconnects, to learn of a new build or a new public address.
+  app.get('/page.html', async (request, response) => {
+    response.set('Cache-Control', 'no-cache').type('html');
+    response.send(await html('page.html', request));
+  });
   const setHeaders = (response: ServerResponse) => response.setHeader('Cache-Control', 'no-cache');
   app.use(express.static(page, { cacheControl: false, index: false, setHeaders }));
-  const html = async (file: string) => {
-    const text = pageUnder(base, await readFile(path.join(page, file), 'utf8'));
-    return hasSignIn ? text.replace('<html', '<html data-sign-in') : text;
-  };
   if (hasSignIn) {
-    app.get(SIGN_IN_PAGE, async (_request, response) => {
+    app.get(SIGN_IN_PAGE, async (request, response) => {
       response.set('Cache-Control', 'no-store').type('html');
-      response.send(await html('page.html'));
+      response.send(await html('page.html', request));
     });
   }
   const embedPolicy = helmet.contentSecurityPolicy({ useDefaults: false, directives: EMBED_POLICY });
@@ -136,12 +147,12 @@ export function createApp(options: AppOptions): Express {
   app.get([...PAGE_ADDRESSES], async (request, response) => {
     response.set('Cache-Control', 'no-cache').type('html');
     // The home page has its own HTML, so it shows before its script loads.
-    response.send(await html(request.path === '/' ? 'index.html' : 'page.html'));
+    response.send(await html(request.path === '/' ? 'index.html' : 'page.html', request));
   });
 
-  app.use(async (_request, response) => {
+  app.use(async (request, response) => {
     response.status(404).set('Cache-Control', 'no-store').type('html');
-    response.send(await html('404.html'));
+    response.send(await html('404.html', request));
   });
   return app;
 }

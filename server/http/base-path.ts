@@ -1,10 +1,12 @@
 /** Support for serving under a base path, such as https://example.org/paxos/. */
 import type { Server } from 'node:http';
 
+export const isBasePath = (path: string): boolean => /^(\/[\w~-][\w.~-]*)*$/.test(path);
+
 /** From BASE: "/paxos", or nothing for the root. */
 export function basePathFrom(text: string): string {
   const base = text.replace(/\/+$/, '');
-  if (/^(\/[\w~-][\w.~-]*)*$/.test(base)) return base;
+  if (isBasePath(base)) return base;
   throw new Error(`BASE must be a path such as /paxos, not "${text}".`);
 }
 

@@ -55,8 +55,9 @@ export class Provider {
       nonce: checks.nonce,
       code_challenge: await oidc.calculatePKCECodeChallenge(checks.verifier),
       code_challenge_method: 'S256',
-      // Google has no `login`, so its list of accounts is the most that can be asked for.
-      ...(fresh && { prompt: issuer.hostname === GOOGLE ? 'select_account' : 'login' }),
+      // Google has no `login`, so its list of accounts is the most that can be asked for. The others must report
+      // `auth_time` only if they are sent `max_age`. A value of 0 makes Gluu ask again and again.
+      ...(fresh && (issuer.hostname === GOOGLE ? { prompt: 'select_account' } : { prompt: 'login', max_age: '1' })),
     });
     return { url: url.href, checks };
   }

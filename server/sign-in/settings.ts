@@ -1,6 +1,7 @@
 /** Reads the OIDC_ variables. A fault in them turns sign-in off with a message, but never stops the server. */
 import { IDENTIFIERS, type Identifiers } from '../../shared/class/students/roster.ts';
 import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
+import type { SiteAddress } from '../http/public-url.ts';
 
 /** Holds if this claim has this value, or is a list that contains it. */
 export interface Condition {
@@ -49,12 +50,12 @@ const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
 
 /** Undefined unless OIDC_ISSUER is set. */
-export function signInFrom(env: NodeJS.ProcessEnv, base: string): SignInSettings | undefined {
+export function signInFrom(env: NodeJS.ProcessEnv, site: SiteAddress): SignInSettings | undefined {
   const read = (name: Variable): string | null => env[`OIDC_${name}`]?.trim() || null;
   if (read('ISSUER') === null) return undefined;
   const limitsClasses = read('INSTRUCTORS') !== null;
   try {
-    return { provider: providerFrom(read, base), limitsClasses };
+    return { provider: providerFrom(read, site), limitsClasses };
   } catch (error) {
     return { provider: (error as Error).message, limitsClasses };
   }
@@ -84,17 +85,17 @@ export function signInReport(env: NodeJS.ProcessEnv, settings: SignInSettings | 
   ];
 }
 
-function providerFrom(read: (name: Variable) => string | null, base: string): ProviderSettings {
+function providerFrom(read: (name: Variable) => string | null, { base, publicUrl }: SiteAddress): ProviderSettings {
   const required = (name: Variable): string => read(name) ?? fail(`OIDC_${name} is not set.`);
-  const address = (name: string, text: string): URL => {
+  const address = (variable: string, text: string): URL => {
     const url = URL.canParse(text) ? new URL(text) : null;
     const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && LOOPBACK.test(url.hostname));
     if (url !== null && isSafe && url.search + url.hash + url.username === '') return url;
-    return fail(`OIDC_${name} must be an https:// address without a query. Only localhost may use http://.`);
+    return fail(`${variable} must be an https:// address without a query. Only localhost may use http://.`);
   };
 
   // Given the document's own address, openid-client wouldn't check which issuer it describes.
-  const issuer = address('ISSUER', required('ISSUER').replace(/\/\.well-known\/.*/, ''));
+  const issuer = address('OIDC_ISSUER', required('ISSUER').replace(/\/\.well-known\/.*/, ''));
   if (MANY_TENANTS.test(issuer.href))
     fail('OIDC_ISSUER admits every Microsoft tenant. Use your own: https://login.microsoftonline.com/TENANT-ID/v2.0');
   const tenantText = read('TENANT');
@@ -102,9 +103,14 @@ function providerFrom(read: (name: Variable) => string | null, base: string): Pr
   if (tenant === null && issuer.hostname === GOOGLE)
     fail('Google signs in anybody, so name your domain: OIDC_TENANT=hd=example.edu');
 
-  const redirectUri = address('REDIRECT_URI', required('REDIRECT_URI'));
-  if (redirectUri.pathname !== base + SIGN_IN_PAGE)
-    fail(`OIDC_REDIRECT_URI must be ${redirectUri.origin}${base}${SIGN_IN_PAGE}, here and at the provider.`);
+  // Sign-in works only at the redirect URI's origin, so that must be the one which every link names.
+  const redirectUri =
+    publicUrl !== null && read('REDIRECT_URI') === null
+      ? address('PUBLIC_URL', publicUrl + SIGN_IN_PAGE)
+      : address('OIDC_REDIRECT_URI', required('REDIRECT_URI'));
+  const expected = (publicUrl ?? redirectUri.origin + base) + SIGN_IN_PAGE;
+  if (redirectUri.origin + redirectUri.pathname !== expected)
+    fail(`OIDC_REDIRECT_URI must be ${expected}, here and at the provider.`);
 
   const matchClaim = read('MATCH_CLAIM');
   if (NAME_CLAIMS.includes(matchClaim ?? '')) fail('OIDC_MATCH_CLAIM must be an identifier, and not a name.');

@@ -158,6 +158,7 @@ const REQUESTS: Table<Requests> = {
   shortlist: RUN,
   answerClaim: ({ room, claim }, sender) =>
     room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',
+  admitClaims: ({ claims }) => ({ ...READ, students: claims.map(({ student }) => student) }),
   lead: ({ room, cursor }, sender) =>
     room === undefined && sender !== null ? { ...RUN, game: cursor?.session } : 'room',
   debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN : 'room'),

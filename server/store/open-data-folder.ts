@@ -11,7 +11,7 @@ import { storeInThread } from './store-in-thread.ts';
 
 export const fileIn = (folder: string): string => path.join(folder, 'three-armies.db');
 
-const ELSEWHERE = 'choose another folder: --data /some/folder, or DATA=/some/folder npm start';
+const ELSEWHERE = 'choose another folder with --data, as in: npm start -- --data /some/folder';
 
 /** Causes and advice, by the error codes of Node and SQLite. */
 const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [

@@ -1,3 +1,4 @@
+import { isIPv4, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { Peer } from './client-address.ts';
@@ -49,4 +50,13 @@ export function isAtServer({ address = '', headers }: Peer): boolean {
   if (headers['x-forwarded-for'] !== undefined || headers.forwarded !== undefined) return false;
   const named = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return OWN_MACHINE.test(address.replace('::ffff:', '')) && OWN_MACHINE.test(named);
+}
+
+/** The server's IPv4 network address, if its own machine has connected to that instead of to localhost. */
+export function ownAddressOf({
+  remoteAddress,
+  localAddress,
+}: Pick<Socket, 'remoteAddress' | 'localAddress'>): string | null {
+  const address = localAddress?.replace('::ffff:', '') ?? '';
+  return remoteAddress === localAddress && isIPv4(address) && !OWN_MACHINE.test(address) ? address : null;
 }

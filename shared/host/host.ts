@@ -72,6 +72,9 @@ export function createHost(
     { ...roomDeps, rooms, reader, protocols: protocols.filter(isTeachable) },
     parts.Classroom,
   );
+  clock.onWaking?.((standstill) => {
+    for (const one of [...rooms, ...classes]) one.afterStandstill(standstill);
+  });
   return {
     rooms,
     classes,
@@ -107,6 +110,7 @@ export function createHost(
       }),
     handOver: (pause) => handOver(rooms, classes, pause),
     stop: async () => {
+      for (const { term } of classes) term.noteStandstill({ from: wallTime() });
       rooms.stop();
       classes.stop();
       await commit.drained();

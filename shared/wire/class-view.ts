@@ -205,7 +205,15 @@ export interface ClaimView {
   readonly student: Student;
   /** Seconds waited when this view was sent. */
   readonly since: number;
+  /** Why `admitClaims` leaves this claim for the instructor to answer by itself. */
+  readonly doubt?: ClaimDoubt;
 }
+
+/**
+ * `contested`: another device has asked for the same student. `connected`: the student has the class open. `personal`: they
+ * joined with a personal link or have a campus account. `absent`: they haven't been in this sitting.
+ */
+export type ClaimDoubt = 'contested' | 'connected' | 'personal' | 'absent';
 
 /** Retention periods for automatic deletion, in days. */
 export interface Keeping {

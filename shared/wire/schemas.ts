@@ -9,6 +9,7 @@ import { isEngineCommand, type Move } from '../engine/game/commands.ts';
 import { letterId, milliseconds, number, numberOrNone, seat } from '../engine/game/schemas.ts';
 import { lessonId, MOST_QUESTIONS } from '../learning/lessons/schema.ts';
 import { MAX_ARMIES } from '../engine/game/seats.ts';
+import { MOST_NAMES } from '../engine/room/names.ts';
 import { CODE, plainCode } from '../engine/room/typed-text.ts';
 import { roomSettings, type SettingsSchema } from '../engine/room/settings-schema.ts';
 import { SPEEDS } from '../engine/room/settings.ts';
@@ -122,6 +123,8 @@ const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 
 const sessions = v.pipe(v.array(session), v.minLength(1), v.maxLength(SESSIONS_AT_ONCE));
 
+const claim = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+
 /** Says who does homework: a name, or in `as` a personal link or a student's token. */
 const WORKER = {
   code,
@@ -225,8 +228,12 @@ export function requestSchemas(protocols: BaseProtocols) {
     }),
     attend: v.strictObject({ code, name: rawName, token, identifier, namesake }),
     claim: v.strictObject({ code, name: rawName, token, again: v.boolean(), identifier }),
+    /** Approves those of these claims that have no `doubt`. */
+    admitClaims: v.strictObject({
+      claims: v.pipe(v.array(v.strictObject({ claim, student })), v.maxLength(MOST_NAMES)),
+    }),
     answerClaim: v.strictObject({
-      claim: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+      claim,
       admit: v.boolean(),
       /**
        * The code of a room that belongs to no class. Omitted: the claim is for the class that this socket has entered.

@@ -102,6 +102,9 @@ export const RAFT_SINCE = 7;
 /** The pause between a client's answer to one ping and the server's next. */
 export const PING_MS = 2500;
 
+/** A `claim` expires after this long without a retry. A phone in a pocket may be silent for a while. */
+export const CLAIM_EXPIRY_MS = 120_000;
+
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;
 
@@ -174,8 +177,14 @@ interface Data {
   readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
   readonly attend: Joined;
   /** `in`: the token is now valid for this student in the class. */
-  readonly claim: { readonly in: boolean };
+  readonly claim: {
+    readonly in: boolean;
+    /** This student needn't wait, because their personal link or campus account lets them in. */
+    readonly personal?: true;
+  };
   readonly answerClaim: object;
+  /** How many of the listed claims were approved. */
+  readonly admitClaims: { readonly admitted: number };
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
   readonly teach: object;
   readonly study: object;

@@ -19,7 +19,7 @@ export async function campusClass(env: Record<string, string> = {}, store?: Stor
   const term = await TermClass.open(store);
   onTestFinished(() => term.close());
   // The class is older than the operator's settings, which may not let just anybody start one.
-  term.options = { signIn: signInFrom({ ...campus.env, ...env }, '/paxos') };
+  term.options = { signIn: signInFrom({ ...campus.env, ...env }, { base: '/paxos', publicUrl: null }) };
   await term.restart();
   const ask = (name, payload) => term.phone.request(name, payload);
   const begin = async () => accepted(await ask('beginSignIn', { to: `${HOME}/desk` }));

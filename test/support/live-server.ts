@@ -34,6 +34,7 @@ export interface LiveOptions {
   readonly classPassword?: string;
   readonly signIn?: ApplicationOptions['config']['signIn'];
   readonly base?: string;
+  readonly publicUrl?: string;
   readonly metrics?: 'local' | 'all';
   /** The folder of the built client. */
   readonly page?: string;
@@ -75,6 +76,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     config: {
       host,
       base,
+      publicUrl: options.publicUrl ?? null,
       limits: { ...LIMITS, ...TEST_LIMITS, ...limits },
       origins,
       metrics: options.metrics ?? 'local',

@@ -1,6 +1,6 @@
 /** What a script does first in a clone, on each version of Node. A stand-in for npm reports how it was called. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { driverFailure } from '../../server/store/sqlite-driver.ts';
@@ -11,7 +11,13 @@ const ROOT = path.join(import.meta.dirname, '../..');
 /** The clone has exactly the locked packages. */
 function runOn(version: string, env: NodeJS.ProcessEnv = {}) {
   const clone = temporaryFolder();
-  for (const file of ['tools/run.mjs', 'tools/install.mjs', 'server/system/node-version.mjs', 'package-lock.json'])
+  for (const file of [
+    'tools/run.mjs',
+    'tools/install.mjs',
+    'tools/progress.mjs',
+    'server/system/node-version.mjs',
+    'package-lock.json',
+  ])
     cpSync(path.join(ROOT, file), path.join(clone, file));
   cpSync(path.join(ROOT, 'package-lock.json'), path.join(clone, 'node_modules/.package-lock.json'));
   const standIns = {
@@ -54,3 +60,20 @@ test('on Node 20, a clone gets the same driver as the package, and compiles it w
   expect(runOn('20.19.0').stderr).toContain(`CFLAGS="-O1 " npm install --no-save better-sqlite3@${older} `);
   expect(runOn('20.19.0', { CFLAGS: '-O3' }).stderr).toContain('CFLAGS="-O1 -O3"');
 });
+
+test('each stage of an installation says that it runs and how long it took, and npm is told not to warn', () => {
+  expect(runOn('20.19.0').stderr).toMatch(
+    /^Installing the SQLite driver.*…\n.* --loglevel=error .*\n {2}done in \d+ s\n$/,
+  );
+});
+
+test.runIf(existsSync(path.join(ROOT, '.git')))(
+  'with core.autocrlf=true, Git checks every file out as it is stored',
+  () => {
+    const git = (...args: string[]) =>
+      spawnSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd: ROOT, encoding: 'latin1' }).stdout;
+    const [crlf] = /(?<=^i\/crlf.*\t).*/m.exec(git('ls-files', '--eol', 'test/client'));
+    for (const file of ['.ci/run', 'SPEC.md', git('ls-files', 'test/conformance/scenarios').split('\n')[0], crlf])
+      expect(git('cat-file', '--filters', `:${file}`), file).toBe(git('cat-file', 'blob', `:${file}`));
+  },
+);

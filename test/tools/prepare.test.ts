@@ -12,7 +12,8 @@ function npmInClone(command: string, env: NodeJS.ProcessEnv): string {
   const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
   const manifest = { name: 'clone', version: '1.0.0', scripts, devDependencies: { vite: '8.0.0' } };
   const packages = { '': manifest, 'node_modules/vite': { version: '8.0.0', dev: true } };
-  for (const file of ['tools/prepare.mjs', 'tools/install.mjs']) cpSync(path.join(ROOT, file), path.join(clone, file));
+  for (const file of ['tools/prepare.mjs', 'tools/install.mjs', 'tools/progress.mjs'])
+    cpSync(path.join(ROOT, file), path.join(clone, file));
   writeFileSync(path.join(clone, 'tools/run.mjs'), 'console.error(`Running ${process.argv[2]}`);');
   writeFileSync(path.join(clone, 'package.json'), JSON.stringify(manifest));
   writeFileSync(path.join(clone, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages }));

@@ -2,17 +2,22 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { LIMITS } from '../../server/limits/limits.ts';
+import { freePort } from '../../tools/free-port.ts';
 import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';
 import { measureSlowness } from '../support/slowness.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
-const start = (env: Readonly<Record<string, string>> = {}) =>
-  spawn('npm', ['start'], {
+/** It gets a process group of its own, as a command in a terminal does. */
+const start = (env: Readonly<Record<string, string>> = {}, args: readonly string[] = []) =>
+  spawn('npm', ['start', ...args], {
     cwd: ROOT,
+    detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       ...process.env,
@@ -42,4 +47,30 @@ test.each(SIGNALS)('npm starts a light server, and %s to npm stops it in good or
 
 test('the exit code is that of the server', async () => {
   expect(await once(start({ PORT: 'nowhere' }), 'exit')).toEqual([1, null]);
+});
+
+test.each(isLong ? Array.from({ length: 20 }, (_, i) => SIGNALS[i % 2]) : ['SIGINT'])(
+  '%s to the whole group, which npm repeats, stops the server in good order',
+  async (signal) => {
+    const port = await freePort();
+    const options = ['--port', String(port), '--data', temporaryFolder(), '--public-url', 'https://paxos.example.org'];
+    const npm = start({}, ['--', ...options]);
+    onTestFinished(() => void npm.kill());
+    let printed = '';
+    npm.stdout.on('data', (chunk) => (printed += chunk));
+    expect(await readyAt(npm)).toBe(`http://127.0.0.1:${port}`);
+    process.kill(-npm.pid, signal);
+    expect(await once(npm, 'close')).toEqual([0, null]);
+    expect(printed).toMatch(/Students can use: https:\/\/paxos.example.org\n.*Games are stored.*has stopped/s);
+  },
+);
+
+test.each([
+  [['--', '--prot', '3001'], 'Unknown option "--prot"'],
+  [['--port=3001'], 'Put -- before the options'],
+])('npm start %j is refused', async (args, advice) => {
+  const npm = start({}, args);
+  onTestFinished(() => void npm.kill());
+  const [printed, [code]] = await Promise.all([text(npm.stderr), once(npm, 'exit')]);
+  expect([code, printed]).toEqual([2, expect.stringContaining(advice)]);
 });

@@ -36,12 +36,16 @@ export const ADMISSION = {
   },
 
   answerClaim: (session, payload) => (payload.room === undefined ? answerAsInstructor : answerInRoom)(session, payload),
+
+  admitClaims: asInstructor(async (classroom, { claims }) => {
+    const admitted = await classroom.claims.admitAll(claims);
+    return typeof admitted === 'number' ? { ok: true, admitted } : admitted;
+  }),
 } satisfies Partial<Handlers>;
 
-const answerAsInstructor = asInstructor((classroom, { claim, admit }: { claim: number; admit: boolean }) =>
-  carriedOut((answer) => {
-    classroom.answerClaim(claim, admit, answer);
-  }),
+const answerAsInstructor = asInstructor(
+  async ({ claims }, { claim, admit }: { claim: number; admit: boolean }) =>
+    (await claims.answer(claim, admit)) ?? ({ ok: true } as const),
 );
 
 const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; admit: boolean; room?: string }) =>
@@ -59,7 +63,9 @@ function claimInClass(classroom: Classroom, { token, again, ...introduction }: C
     identity.is === 'settled' ? identity.fits : [],
     introduction.name,
   );
-  return student === undefined ? refused('unknown-student') : answerTo(classroom.claims.ask(student, token, again));
+  if (student === undefined) return refused('unknown-student');
+  const answer = answerTo(classroom.claims.ask(student, token, again));
+  return answer.ok && classroom.claims.hasPersonalAccess(student) ? { ...answer, personal: true } : answer;
 }
 
 function claimInRoom(room: Room, { name: raw, token, again }: Claim): Answer<'claim'> {

@@ -5,6 +5,7 @@
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
+import { timeSince } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 /** The class may move on just after something has begun. Whatever is shorter than this counts against nobody. */
@@ -40,7 +41,7 @@ export function countingOf(state: ClassState, current: OpenActivity | null, now:
   };
   if (decided !== undefined || since === null || state.students.size === 0)
     return { ...known, counts: decided ?? false, countsIn: null };
-  const left = since + SHORTEST_ACTIVITY_MS - now;
+  const left = SHORTEST_ACTIVITY_MS - timeSince(state, since, now);
   return { ...known, counts: left <= 0, countsIn: left > 0 ? left : null };
 }
 
@@ -59,15 +60,15 @@ export function closing(
   if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
   // Passing through a step again must not count against those who came later.
-  const isPassing = state.closed?.has(activity) === true && !hasLasted(current, now);
+  const isPassing = state.closed?.has(activity) === true && !hasLasted(state, current, now);
   return [
     ...(isPassing ? [] : [{ type: 'activity-closed', activity, who } as const]),
     ...(counts ? [{ type: 'activity-counted', meeting: state.meeting, activity, on: true } as const, ...offers] : []),
   ];
 }
 
-export function hasLasted({ since }: Pick<OpenActivity, 'since'>, now: number): boolean {
-  return since !== null && now - since >= SHORTEST_ACTIVITY_MS;
+export function hasLasted(state: ClassState, { since }: Pick<OpenActivity, 'since'>, now: number): boolean {
+  return since !== null && timeSince(state, since, now) >= SHORTEST_ACTIVITY_MS;
 }
 
 /** Puts an activity into these students' marks. Those who have taken part keep their credit. */

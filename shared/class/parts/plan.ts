@@ -38,7 +38,11 @@ import { withProtocol } from './rooms.ts';
 import { newSeed } from '../../engine/room/campaign.ts';
 
 interface Planning {
-  state: { readonly plan: Plan };
+  state: {
+    readonly plan: Plan;
+    /** When the server didn't run during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
+    readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
+  };
   commands:
     /**
      * Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. Only the
@@ -83,6 +87,8 @@ interface Planning {
         readonly afresh?: true;
       })
     | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+    | { readonly type: 'server-stopped'; readonly at: number }
+    | { readonly type: 'server-resumed'; readonly at: number }
     | { readonly type: 'nights-held'; readonly on: boolean }
     | { readonly type: 'recess-set'; readonly on: boolean }
     | { readonly type: 'wall-held'; readonly scene: Plan['held'] };
@@ -130,11 +136,20 @@ export const plan: ClassPart<Planning> = {
     },
     stepped: (state, event) => ({ plan: stepped(state, event) }),
     'slide-shown': ({ plan }, { slide, beat = 0 }) => ({ plan: { ...plan, slide, beat, held: null } }),
+    'server-stopped': ({ standstills = [] }, { at }) => ({ standstills: [...standstills, { from: at, to: null }] }),
+    'server-resumed': ({ standstills = [] }, { at }) => ({
+      standstills: standstills.map(({ from, to }) => ({ from, to: to ?? at })),
+    }),
     'nights-held': ({ plan }, { on }) => ({ plan: { ...plan, nightsHeld: on } }),
     'recess-set': ({ plan }, { on }) => ({ plan: { ...plan, recess: on } }),
     'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
   },
-  follows: { 'meeting-ended': ({ plan, round }, { steps }) => ({ plan: newPlan(steps, round + 1, plan.steps) }) },
+  follows: {
+    'meeting-ended': ({ plan, round, standstills }, { steps }) => ({
+      plan: newPlan(steps, round + 1, plan.steps),
+      ...(standstills && { standstills: undefined }),
+    }),
+  },
 };
 
 /** A running step takes the changes to the plan's step, except for the fields that it was started without. */
@@ -286,7 +301,8 @@ export function takeStep(state: ClassState, change: StepChange, context: Decidin
 export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
   const { plan, rooms, students } = state;
   const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
-  const hadGames = gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(plan, now);
+  const hadGames =
+    gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(state, plan, now);
   // Each room has its own games, at its own pace, so somebody who comes later has missed them as one.
   return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
     ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]

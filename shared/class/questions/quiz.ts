@@ -25,7 +25,7 @@ import { answerEvidence, isUnanswered, optionOf, workIn, type Evidence, type Sco
 import type { Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import { EXTRA_TIME_MS } from '../model/plan.ts';
-import { isGradedByTicket, schemeOf, sittingOf } from '../state/sittings.ts';
+import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
 import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 import { traitsAt } from '../steps/traits.ts';
@@ -117,7 +117,9 @@ export function quizAtStep(
   const ticket = ticketOf(outline, state, ticketHolder(outline, state, student, aliases));
   if (traits.ticket === 'open') return ticket;
   const isExtraTime =
-    traits.ticket === 'finishing' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
+    traits.ticket === 'finishing' &&
+    state.plan.slide === 0 &&
+    timeSince(state, state.plan.since ?? 0, now) < EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
   return isFinishing(outline, state, ticket) ? ticket : null;
 }

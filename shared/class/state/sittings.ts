@@ -89,3 +89,9 @@ export function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: num
   const grace = at === steps.length - 1 && step?.minutes !== null ? 0 : 60;
   return since !== null && !traitsOf(step).isWrapUp && now < since + ((step?.minutes ?? 0) + grace) * 60_000;
 }
+
+/** The milliseconds from `since` to `now` in which the server was running. Students could do nothing in the others. */
+export function timeSince({ standstills = [] }: Pick<ClassState, 'standstills'>, since: number, now: number): number {
+  const lost = standstills.map(({ from, to }) => Math.max(0, Math.min(to ?? now, now) - Math.max(from, since)));
+  return lost.reduce((left, one) => left - one, now - since);
+}

@@ -2,7 +2,8 @@
  * Pending admission requests, from newcomers and from members who lost their token. They are in no log. A waiting
  * client keeps retrying, so its request is added again after a restart.
  */
-import type { Clock } from './clock.ts';
+import { CLAIM_EXPIRY_MS } from '../../wire/wire.ts';
+import type { Clock, Standstill } from './clock.ts';
 
 interface Claim {
   readonly claim: number;
@@ -12,10 +13,15 @@ interface Claim {
   readonly since: number;
   retriedAt: number;
   isRejected: boolean;
+  /** It has replaced a request with another token, so two devices may want this membership. */
+  readonly isContested: boolean;
 }
 
-/** A request expires after this long without a retry. A phone in a pocket may be silent for a while. */
-const EXPIRY_MS = 120_000;
+export interface WaitingRequest<Whose> extends Pick<Claim, 'claim' | 'isContested'> {
+  readonly whose: Whose;
+  /** Seconds since the first request. */
+  readonly since: number;
+}
 
 /** `Whose` identifies the requested membership. */
 export class AdmissionRequests<Whose extends string> {
@@ -36,11 +42,10 @@ export class AdmissionRequests<Whose extends string> {
     return [...this.#claims.keys()];
   }
 
-  /** `since` is in seconds. */
-  get waiting(): readonly { readonly claim: number; readonly whose: Whose; readonly since: number }[] {
+  get waiting(): readonly WaitingRequest<Whose>[] {
     const now = this.#clock.now();
-    return [...this.#claims].flatMap(([whose, { claim, since, isRejected }]) =>
-      isRejected ? [] : [{ claim, whose, since: Math.floor((now - since) / 1000) }],
+    return [...this.#claims].flatMap(([whose, { claim, since, isRejected, isContested }]) =>
+      isRejected ? [] : [{ claim, whose, isContested, since: Math.floor((now - since) / 1000) }],
     );
   }
 
@@ -58,8 +63,16 @@ export class AdmissionRequests<Whose extends string> {
     const now = this.#clock.now();
     // Moves the entry to the end, because requests are shown in the order they were made.
     this.#claims.delete(whose);
-    this.#claims.set(whose, { claim: (this.#last += 1), token, since: now, retriedAt: now, isRejected: false });
-    this.#setTimer();
+    const isContested = before !== undefined;
+    this.#claims.set(whose, {
+      claim: (this.#last += 1),
+      token,
+      since: now,
+      retriedAt: now,
+      isRejected: false,
+      isContested,
+    });
+    this.#expire();
     this.#changed();
     return 'waits';
   }
@@ -88,17 +101,23 @@ export class AdmissionRequests<Whose extends string> {
     if (this.#claims.delete(whose)) this.#changed();
   }
 
+  /** The clock leaves a standstill out, but a request must not outlast one, or it would be shown in next week's meeting. */
+  afterStandstill({ from, to }: Standstill): void {
+    for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
+    this.#expire();
+  }
+
   close(): void {
     this.#stopTimer?.();
     this.#stopTimer = null;
   }
 
-  #setTimer(): void {
-    this.#stopTimer ??= this.#clock.after(EXPIRY_MS / 4, () => {
-      this.#stopTimer = null;
-      const now = this.#clock.now();
-      for (const [whose, { retriedAt }] of this.#claims) if (now - retriedAt >= EXPIRY_MS) this.drop(whose);
-      if (this.#claims.size > 0) this.#setTimer();
-    });
+  /** Drops the expired requests, and runs again when the next one may expire. */
+  #expire(): void {
+    this.close();
+    const now = this.#clock.now();
+    for (const [whose, { retriedAt }] of this.#claims) if (now - retriedAt >= CLAIM_EXPIRY_MS) this.drop(whose);
+    const oldest = Math.min(...[...this.#claims.values()].map(({ retriedAt }) => retriedAt));
+    if (oldest < Infinity) this.#stopTimer = this.#clock.after(oldest + CLAIM_EXPIRY_MS - now, () => this.#expire());
   }
 }

@@ -8,6 +8,14 @@ export interface Clock {
   readonly soon: (run: () => void) => void;
   /** Milliseconds that the event loop has spent working rather than waiting. Without it, work takes no time. */
   readonly busy?: () => number;
+  /** Calls `listener` after each standstill. A clock that has this leaves standstills out of `now` and `after`. */
+  readonly onWaking?: (listener: (standstill: Standstill) => void) => void;
+}
+
+/** A time in which the host did not run, in milliseconds since 1970. */
+export interface Standstill {
+  readonly from: number;
+  readonly to: number;
 }
 
 /** Calls `callback` at this interval. Returns a function that stops it. */

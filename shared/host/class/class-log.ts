@@ -19,6 +19,7 @@ import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
+import { timeSince } from '../../class/state/sittings.ts';
 import { traitsAt } from '../../class/steps/traits.ts';
 
 interface Listeners {
@@ -211,7 +212,7 @@ export class ClassLog implements StreamOwner {
     const history = this.#history();
     if (event.type === 'arrived') history.arrived(event.student);
     const missOf = (student: string, since: number, activity: Activity) => {
-      const miss = history.missOf(student, this.#deps.wallTime() - since);
+      const miss = history.missOf(student, timeSince(before, since, this.#deps.wallTime()));
       return miss && this.#lateVotes.get(student) === activity ? ({ ...miss, late: true } as const) : miss;
     };
     this.#stream.add(event.type === 'participated' ? withMisses(before, event, missOf) : event);

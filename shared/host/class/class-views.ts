@@ -23,9 +23,9 @@ import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
-import type { AdmissionRequests } from '../base/admission-requests.ts';
+import type { RejoinRequests } from './rejoin-requests.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
-import { hasEarlierTicket, isGuest, isInRecess, sittingOf } from '../../class/state/sittings.ts';
+import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
 import { traitsAt } from '../../class/steps/traits.ts';
 
@@ -37,7 +37,7 @@ interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stall
   readonly plan: ShownPlan;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
-  readonly claims: AdmissionRequests<Student>;
+  readonly claims: RejoinRequests;
   readonly unreadable: ReadonlySet<string>;
   /** Milliseconds since 1970. */
   readonly now: () => number;
@@ -58,7 +58,7 @@ function recordNameField(names: ViewedClass['names'], student: string): { readon
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, protocols, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
-  const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
+  const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
   const countables = countablesIn(protocols, state, classroom.now());
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
@@ -124,7 +124,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
         presence.stuckOn(student),
       ),
     ),
-    claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
+    claims: claims.views,
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     ...(damaged.length > 0 && { damaged }),

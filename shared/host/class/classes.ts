@@ -165,6 +165,7 @@ export class Classes extends Registry<Classroom> {
     const stored = await readClass(this.#deps, code);
     if (stored === null) return null;
     const classroom = this.#build(code, { ...stored, ...(await readNames(this.#deps, code, stored.state)) });
+    classroom.term.resume();
     // Without its snapshot, a class may count as full. Then its first request has to wait for the space.
     const isShort = classroom.size() > limits.classLog / 2;
     const saving = classroom.archive.save('pause');

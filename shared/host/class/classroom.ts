@@ -21,7 +21,8 @@ import type { Room } from '../room/room.ts';
 import type { HeldStream } from '../base/event-stream.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
-import { AdmissionRequests } from '../base/admission-requests.ts';
+import type { Standstill } from '../base/clock.ts';
+import { RejoinRequests } from './rejoin-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
@@ -71,7 +72,7 @@ export class Classroom implements Running {
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
   readonly term: TermKeeper;
-  readonly claims: AdmissionRequests<Student>;
+  readonly claims: RejoinRequests;
   protected readonly deps: ClassDeps;
   protected readonly log: ClassLog;
   protected readonly rooms: ClassRooms;
@@ -119,7 +120,7 @@ export class Classroom implements Running {
     this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
     const { rooms, names, term, marker } = this;
     this.#teaching = new Teaching({ log, rooms, presence, names, term, marker }, deps);
-    this.claims = new AdmissionRequests(deps.clock, () => presence.changed());
+    this.claims = new RejoinRequests({ log, names, presence, enrolment: this.enrolment }, deps.clock);
   }
 
   /** The durable state. */
@@ -210,15 +211,9 @@ export class Classroom implements Running {
     this.log.runInternal(command, answer);
   }
 
-  /** Answers an admission request: admits the person as the claimed student, or rejects them. */
-  answerClaim(number: number, admit: boolean, answer: Answer): void {
-    const claim = this.claims.find(number);
-    if (claim === null) answer(refused('claim-over'));
-    else if (admit) this.runInternal({ type: 'rekey', student: claim.whose, token: claim.token }, answer);
-    else {
-      this.claims.turnDown(claim.whose);
-      answer(null);
-    }
+  afterStandstill(standstill: Standstill): void {
+    this.term.noteStandstill(standstill);
+    this.claims.afterStandstill(standstill);
   }
 
   /** With `step`, the command is refused if it arrives while the class is at any other. `version` is the sender's. */

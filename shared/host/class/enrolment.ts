@@ -168,9 +168,13 @@ export class Enrolment {
 
   /** Whether this student may see all the work in their record. */
   isTrusted(student: Student): boolean {
-    const { linksOnly } = this.#log.state;
+    return !this.#log.state.linksOnly || this.cameByLink(student);
+  }
+
+  /** Whether this student's token is their personal link. */
+  cameByLink(student: Student): boolean {
     const links = this.#names.recordOf(student)?.parts.flatMap(({ link }) => link ?? []) ?? [];
-    return !linksOnly || links.some((link) => studentWith(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
+    return links.some((link) => studentWith(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
   }
 
   /** Null deletes the name, here and in every room. */

@@ -14,7 +14,7 @@ import type { CommandOf } from '../../class/model/class.ts';
 import type { Student } from '../../class/model/people.ts';
 import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
-import { isGradedByTicket } from '../../class/state/sittings.ts';
+import { isGradedByTicket, timeSince } from '../../class/state/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import type { Played } from '../../class/state/games.ts';
@@ -203,8 +203,8 @@ export class GameMarker {
 
   #missOf(student: Student, { session, at }: Played, isPartner: boolean): Miss | null {
     const now = this.#deps.wallTime();
-    const miss =
-      at === null ? null : this.#history.missOf(student, now - at, now - (this.#endedAt.get(session) ?? now));
+    const ago = (time: number): number => timeSince(this.#log.decided, time, now);
+    const miss = at === null ? null : this.#history.missOf(student, ago(at), ago(this.#endedAt.get(session) ?? now));
     return miss && isPartner ? { ...miss, partner: true } : miss;
   }
 

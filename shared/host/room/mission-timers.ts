@@ -184,6 +184,11 @@ export class MissionTimers {
     this.#setBot(seat, false);
   }
 
+  /** After a standstill every player has to reconnect, so each gets their whole time to move again. */
+  restartWaits(): void {
+    this.#dueSince.clear();
+  }
+
   /** A host who ends a mission by hand also decides when the next one starts. */
   noteEnd(): void {
     const { state } = this.#pending;

@@ -7,6 +7,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { KnockView } from '../../wire/room-view.ts';
 import type { Answer as WireAnswer } from '../../wire/wire.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
+import type { Standstill } from '../base/clock.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { roomStream } from '../base/stream-names.ts';
 import type { Answer, StreamWriter } from '../base/stream-writer.ts';
@@ -170,6 +171,10 @@ export class RoomMembers {
     for (const { whose } of this.#requests.waiting) {
       if (!whose.startsWith(NEW) && !members.has(whose)) this.#requests.drop(whose);
     }
+  }
+
+  afterStandstill(standstill: Standstill): void {
+    this.#requests.afterStandstill(standstill);
   }
 
   close(): void {

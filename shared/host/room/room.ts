@@ -7,6 +7,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { Seen, WireCommand } from '../../wire/schemas.ts';
 import { SETS_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
+import type { Standstill } from '../base/clock.ts';
 import type { HeldStream } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
 import type { Running } from '../base/registry.ts';
@@ -254,6 +255,11 @@ export class Room implements Running {
     if (!this.#dormant) return;
     this.#dormant = false;
     this.#holdOrRelease();
+  }
+
+  afterStandstill(standstill: Standstill): void {
+    this.missions.restartWaits();
+    this.members.afterStandstill(standstill);
   }
 
   /** Tells all subscribers that the store has failed or recovered. */

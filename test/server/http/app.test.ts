@@ -24,7 +24,16 @@ beforeAll(async () => {
   writeFileSync(path.join(page, 'assets', 'index-abc.js'), `// ${'long enough to be worth packing '.repeat(100)}`);
   const log = pino({ level: 'silent' });
   const clientOf = clientAddressResolver(trustedProxies('loopback'), log);
-  const parts = { page, base: '', log, clientOf, metrics: newMetrics(), healthy: () => healthy, ready: () => healthy };
+  const parts = {
+    page,
+    base: '',
+    publicUrl: null,
+    log,
+    clientOf,
+    metrics: newMetrics(),
+    healthy: () => healthy,
+    ready: () => healthy,
+  };
   server = createServer(createApp({ ...parts, showMetrics: 'local', routes: Router() }));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

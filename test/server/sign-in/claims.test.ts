@@ -8,7 +8,7 @@ const ENV = {
   OIDC_CLIENT_SECRET: 'secret',
   OIDC_REDIRECT_URI: 'https://example.edu/paxos/sign-in',
 };
-const settings = (env = {}) => signInFrom({ ...ENV, ...env }, '/paxos').provider;
+const settings = (env = {}) => signInFrom({ ...ENV, ...env }, { base: '/paxos', publicUrl: null }).provider;
 const vouched = (claims, env = {}) => accountIn(claims, 'p', settings(env)).identifiers.map(({ value }) => value);
 
 test.each([
@@ -72,7 +72,7 @@ test.each([
 });
 
 test('the server says who may start a class, and warns of settings that would silently let anybody', () => {
-  const report = (env) => signInReport(env, signInFrom(env, '')).join('\n');
+  const report = (env) => signInReport(env, signInFrom(env, { base: '', publicUrl: null })).join('\n');
   const client = {
     OIDC_CLIENT_ID: 'id',
     OIDC_CLIENT_SECRET: 's3cret',

@@ -246,7 +246,9 @@ test('faulty settings leave the server running, and still limit who may start a 
 });
 
 test('without OIDC_ISSUER, the other variables change nothing', async () => {
-  const server = await startServer({ signIn: signInFrom({ OIDC_ISSUER: ' ', OIDC_INSTRUCTORS: 'prof' }, '') });
+  const server = await startServer({
+    signIn: signInFrom({ OIDC_ISSUER: ' ', OIDC_INSTRUCTORS: 'prof' }, { base: '', publicUrl: null }),
+  });
   const instructor = instructorAt(server);
   onTestFinished(() => (instructor.close(), server.close()));
   const token = newToken();

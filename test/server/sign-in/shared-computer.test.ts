@@ -22,12 +22,14 @@ async function computer(options: CampusOptions, skew = 0) {
   /** `obeys`: the provider heeds `prompt`. `lingers`: the time between logging in and coming back. */
   async function signIn(sub: string, { fresh = true, obeys = false, lingers = 0 } = {}) {
     const { url, flow } = accepted(await ask('beginSignIn', { to: HOME, fresh }));
-    const response = await logIn(obeys ? url : url.replace('&prompt=login', ''), sub, cookies);
+    const response = await logIn(obeys ? url : url.replace('&prompt=login&max_age=1', ''), sub, cookies);
     wait(lingers);
     return ask('finishSignIn', { flow, response });
   }
   return { campus, term, cookies, wait, signIn };
 }
+
+const promptIn = (url: string) => ['prompt', 'max_age'].map((name) => new URL(url).searchParams.get(name));
 
 const WITH_AUTH_TIME = { client: { require_auth_time: true } };
 
@@ -89,8 +91,22 @@ test('Google is asked to show its list of accounts', async () => {
     .mockImplementation(() => Promise.resolve(Response.json({ issuer, authorization_endpoint: `${issuer}/auth` })));
   onTestFinished(() => fetched.mockRestore());
   const env = { OIDC_ISSUER: issuer, OIDC_TENANT: 'hd=example.edu', OIDC_REDIRECT_URI: `${HOME}/sign-in` };
-  const settings = signInFrom({ ...env, OIDC_CLIENT_ID: 'id', OIDC_CLIENT_SECRET: 'secret' }, '/paxos');
-  const promptFor = async (fresh: boolean) =>
-    new URL((await new Provider(settings.provider, 1000).begin(fresh)).url).searchParams.get('prompt');
-  expect([await promptFor(true), await promptFor(false)]).toEqual(['select_account', null]);
+  const settings = signInFrom(
+    { ...env, OIDC_CLIENT_ID: 'id', OIDC_CLIENT_SECRET: 'secret' },
+    { base: '/paxos', publicUrl: null },
+  );
+  const promptFor = async (fresh: boolean) => promptIn((await new Provider(settings.provider, 1000).begin(fresh)).url);
+  expect([await promptFor(true), await promptFor(false)]).toEqual([
+    ['select_account', null],
+    [null, null],
+  ]);
+});
+
+test('max_age=1 goes with prompt=login, and with no other sign-in', async () => {
+  const { ask } = await campusClass();
+  const promptFor = async (fresh: boolean) => promptIn(accepted(await ask('beginSignIn', { to: HOME, fresh })).url);
+  expect([await promptFor(true), await promptFor(false)]).toEqual([
+    ['login', '1'],
+    [null, null],
+  ]);
 });

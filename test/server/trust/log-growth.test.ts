@@ -432,6 +432,10 @@ describe('in a class', () => {
         await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
         await instructor.request('answerClaim', { claim: i + 1, admit: true });
       },
+      admitClaims: async (i) => {
+        await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
+        await instructor.request('admitClaims', { claims: [{ claim: i + 1, student: 's1' }] });
+      },
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
       roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),

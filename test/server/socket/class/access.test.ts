@@ -61,6 +61,7 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       evidence: { scope: { meeting: 1 }, who: record },
       markHistory: { record, column },
       answerClaim: { claim, admit: false },
+      admitClaims: { claims: [{ claim, student: `s${n}` }] },
     },
     mark: {
       'uploads add': { title: 'Lab', marks: [{ record, mark: 50 }] },

@@ -58,7 +58,7 @@ test('whoever has lost their place in a game is let back in: the same student, o
   expect(await line.request('attend', { code, name: 'Student 1', token })).toMatchObject({ code: 'name-taken' });
   expect(await claim()).toEqual({ ok: true, in: false });
   const number = await claimOf('s1');
-  expect(instructor.desk.claims).toEqual([{ claim: number, student: 's1', since: 0 }]);
+  expect(instructor.desk.claims).toEqual([{ claim: number, student: 's1', since: 0, doubt: 'connected' }]);
   expect(await claim(true)).toEqual({ ok: true, in: false });
   // Before that they see nothing, and are nobody.
   expect(await line.enterClass(code, token)).toMatchObject({ code: 'bad-token' });

@@ -1,0 +1,72 @@
+/**
+ * Students' requests to rejoin from another browser. When the server's address changes, the whole class asks at once, because
+ * a browser keeps its tokens by address. So the instructor can admit all requests that raise no doubt together.
+ */
+import type { Student } from '../../class/model/people.ts';
+import { hasAccount } from '../../class/students/accounts.ts';
+import type { ClaimDoubt, ClaimView } from '../../wire/class-view.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import { AdmissionRequests, type WaitingRequest } from '../base/admission-requests.ts';
+import type { Clock } from '../base/clock.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { Enrolment } from './enrolment.ts';
+
+interface ClassParts {
+  readonly log: ClassLog;
+  readonly names: ClassNames;
+  readonly presence: ClassPresence;
+  readonly enrolment: Enrolment;
+}
+
+export class RejoinRequests extends AdmissionRequests<Student> {
+  readonly #class: ClassParts;
+
+  constructor(parts: ClassParts, clock: Clock) {
+    super(clock, () => parts.presence.changed());
+    this.#class = parts;
+  }
+
+  get views(): readonly ClaimView[] {
+    return this.waiting.map((request) => {
+      const doubt = this.#doubtAbout(request);
+      return { claim: request.claim, student: request.whose, since: request.since, ...(doubt && { doubt }) };
+    });
+  }
+
+  /** Whether the student has a way back that proves who they are. A link that was made but never opened doesn't count. */
+  hasPersonalAccess(student: Student): boolean {
+    const record = this.#class.names.recordOf(student);
+    return (record !== null && hasAccount(record)) || this.#class.enrolment.cameByLink(student);
+  }
+
+  /** Admits the person as the claimed student, or declines their request. */
+  async answer(number: number, admit: boolean): Promise<Refused | null> {
+    const claim = this.find(number);
+    if (claim === null) return refused('claim-over');
+    if (admit) return this.#class.log.record({ type: 'rekey', student: claim.whose, token: claim.token });
+    this.turnDown(claim.whose);
+    return null;
+  }
+
+  /**
+   * Admits those of the listed requests that still wait and raise no doubt, and returns their number. Each must name its
+   * student too, because claims are numbered afresh after a restart.
+   */
+  async admitAll(listed: readonly Pick<ClaimView, 'claim' | 'student'>[]): Promise<number | Refused> {
+    const students = new Map(listed.map(({ claim, student }) => [claim, student]));
+    const clear = this.views.filter(({ claim, student, doubt }) => students.get(claim) === student && !doubt);
+    const answers = await Promise.all(clear.map(({ claim }) => this.answer(claim, true)));
+    // A colleague may have pressed at the same moment.
+    const failure = answers.find((refusal) => refusal !== null && refusal.code !== 'claim-over');
+    return failure ?? answers.filter((refusal) => refusal === null).length;
+  }
+
+  #doubtAbout({ whose, isContested }: WaitingRequest<Student>): ClaimDoubt | null {
+    if (isContested) return 'contested';
+    if (this.#class.presence.whereabouts(whose).is === 'here') return 'connected';
+    if (this.hasPersonalAccess(whose)) return 'personal';
+    return this.#class.log.state.students.has(whose) ? null : 'absent';
+  }
+}

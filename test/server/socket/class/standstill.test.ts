@@ -1,0 +1,100 @@
+/** A server that sleeps or is stopped for two minutes during a meeting, in simulated time. */
+import { describe, expect, test } from 'vitest';
+import { newToken } from '../../../../server/system/random-ids.ts';
+import { BattleClass } from '../../../support/battle-class.ts';
+
+const TWO_MINUTES = 120_000;
+const STANDSTILLS = {
+  'a sleep in which the clock runs on': ({ server }, ms) => server.sleep(ms, true),
+  'a sleep in which the clock stands still': ({ server }, ms) => server.sleep(ms, false),
+  'a stop and a later start': ({ server }, ms) => server.restart(ms),
+};
+
+/** The phones come back one after another, within twenty seconds. */
+async function reconnect(live, onEachSecond = () => false) {
+  for (const person of live.people) person.page = null;
+  await live.openDesk();
+  for (const person of live.people) {
+    live.connect(person);
+    await live.pass(Math.floor(20 / live.people.length), onEachSecond);
+  }
+}
+
+const coveredIn = (live) =>
+  live.rooms.flatMap((room) => [...(room?.state.chairs.values() ?? [])].filter(({ member, bot }) => member && bot));
+
+async function participationIn(live) {
+  const { marks } = await live.desk.ask('marks', { scope: { meeting: 1 } });
+  return live.people.map(({ student }) => marks[student]?.participation ?? null);
+}
+
+describe.each(Object.entries(STANDSTILLS))('%s', (_, standStill) => {
+  test.each([12, 40])('no bot takes a seat, %i seconds into a battle of slow players', async (seconds) => {
+    const live = await BattleClass.open('standstill');
+    await live.arrive(6, 'correct', { pace: [45_000, 50_000] });
+    await live.next();
+    await live.pass(seconds);
+    const places = live.people.map((person) => live.placeOf(person));
+    await standStill(live, TWO_MINUTES);
+    const covered = [];
+    await reconnect(live, () => void covered.push(...coveredIn(live)));
+    await live.pass(10, () => void covered.push(...coveredIn(live)));
+    expect(covered).toEqual([]);
+    expect(live.people.map((person) => live.placeOf(person))).toEqual(places);
+    expect(live.rooms[0].game.now()).toBeLessThan((seconds + 35) * 1000);
+  });
+
+  /** Two students answer, and one never does. Returns their marks after a step that was open for this many seconds. */
+  async function afterStep(step, seconds, interrupt) {
+    const live = await BattleClass.open('standstill');
+    const steps = [{ kind: 'arrive' }, step, { kind: 'end' }].map((one) => ({ minutes: 5, ...one }));
+    await live.teach({ type: 'set-steps', steps });
+    await live.arrive(2, 'correct', { pace: [500, 1000] });
+    await live.arrive(1, 'idle');
+    await live.next();
+    await live.pass(10);
+    await interrupt(live);
+    await reconnect(live);
+    await live.pass(seconds - 29);
+    const { elapsed } = (await live.desk.ask('enterClass', { code: live.code, token: live.token })).class.agenda;
+    await live.next();
+    return { marks: await participationIn(live), elapsed: Math.round(elapsed / 5000) };
+  }
+
+  const VOTE = { kind: 'vote', question: { text: 'Which?', options: ['This', 'That'], answer: 0 } };
+  test.each([{ kind: 'warm-up' }, VOTE, { kind: 'ticket' }, { kind: 'battles' }])(
+    'a $kind step has the marks and the timer that it would have had without it',
+    async (step) => {
+      const idleMarks = [];
+      for (const seconds of [35, 100]) {
+        const usual = await afterStep(step, seconds, ({ server }) => server.sleep(0, true));
+        expect(await afterStep(step, seconds, (live) => standStill(live, TWO_MINUTES))).toEqual(usual);
+        idleMarks.push(usual.marks[2]);
+      }
+      expect(idleMarks).toEqual([null, 0]);
+    },
+  );
+
+  test('a request to rejoin from a closed browser is gone, and can no longer sign the student out', async () => {
+    const live = await BattleClass.open('standstill');
+    const [{ name }] = await live.arrive(1);
+    await live.server.connect().ask('claim', { code: live.code, name, token: newToken(), again: false });
+    await live.pass(5);
+    const [{ claim }] = live.desk.view.claims;
+    await standStill(live, 7 * 24 * 60 * 60_000);
+    await reconnect(live);
+    expect(live.desk.view.claims).toEqual([]);
+    await expect(live.desk.ask('answerClaim', { claim, admit: true })).rejects.toThrow('claim-over');
+  });
+});
+
+test('a countdown to the next battle goes on where it stopped', async () => {
+  const live = await BattleClass.open('standstill');
+  await live.arrive(2);
+  await live.next();
+  const [room] = live.rooms;
+  await live.pass(400, () => room.missions.nextIn > 0);
+  const left = room.missions.nextIn;
+  await live.server.sleep(TWO_MINUTES, true);
+  expect([room.playing, room.missions.nextIn]).toEqual([false, left]);
+});
