@@ -44,6 +44,8 @@ export default defineConfig({
         '--js-flags=--max-lazy --no-maglev --no-opt --single-threaded-gc',
         ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
         ...['--disable-component-update', '--disable-sync'],
+        // These names stand for a tunnel's. Unlike localhost, they are no secure context.
+        '--host-resolver-rules=MAP *.test 127.0.0.1',
         // A seat keeps its audio open, and would otherwise wake a hundred times a second to fill a buffer.
         '--audio-buffer-size=8192',
         // Pages are laid out and painted as ever. They become pixels only where pictures are kept.

@@ -20,7 +20,6 @@
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
   import Gradebook from '../class/dashboard/gradebook/Gradebook.svelte';
   import StoredSheets from '../compat/dashboard/StoredSheets.svelte';
-  import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
@@ -32,10 +31,11 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import { startOf } from '../platform/net/debrief-follow.svelte.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import { forgetOwnClass, isLinkSaved } from '../platform/net/instructor-credentials.ts';
-  import { isTiedHere } from '../platform/net/campus-account.ts';
+  import { forgetOwnClass } from '../platform/net/instructor-credentials.ts';
   import { keptUntil, noteClass } from '../platform/net/class-notes.ts';
   import NoLink from '../class/dashboard/NoLink.svelte';
+  import OpenAtPublicUrl from '../class/dashboard/OpenAtPublicUrl.svelte';
+  import WayBackIn from '../class/dashboard/WayBackIn.svelte';
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
   import type { Filter } from '../class/dashboard/students/student-list.ts';
@@ -156,11 +156,9 @@
 <svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
 
 {#snippet access()}
-  {#if view && rehearsalOf(view) === undefined && model.may('owner') && !view.recoverable && !isLinkSaved(place) && !isTiedHere(place)}
-    <p class="small muted">
-      {m.desk_unsecured()}
-      <a class="muted" href={withBase(`/desk/${view.code}?tab=settings`)}>{m.desk_secure()}</a>
-    </p>
+  {#if view && rehearsalOf(view) === undefined}
+    <WayBackIn {model} {view} {place} />
+    <OpenAtPublicUrl {place} />
   {/if}
 {/snippet}
 
@@ -253,6 +251,7 @@
             {#snippet marks(record: string)}<StudentMarks {model} {view} {record} />{/snippet}
           </StudentsTab>
         {:else if tab === 'marks'}
+          {#if rehearsalOf(view) === undefined}<WayBackIn {model} {view} {place} onlyIfUrgent />{/if}
           <Gradebook {model} {view} bind:openedId={address.column} />
           {#if model.may('co-instructor')}<StoredSheets {model} {view} />{/if}
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}

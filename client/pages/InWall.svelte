@@ -3,7 +3,7 @@
   import { meetingProtocol, classProtocols } from '../class/model/class-protocols.ts';
   import WallRecess from '../class/steps/WallRecess.svelte';
   import WallReplay from '../class/projector/WallReplay.svelte';
-  import { chosenHost, hostsFor } from '../platform/net/invite-address.ts';
+  import { asTyped, inviteAddress } from '../platform/net/invite-address.svelte.ts';
   import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
@@ -132,7 +132,7 @@
       <footer>
         <b class="breaks">{foot}</b>
         <p>
-          {m.wall_late({ address: chosenHost(hostsFor(location, view.lan)) })} <strong>{formatCode(view.code)}</strong>
+          {m.wall_late({ address: asTyped(inviteAddress(view.lan)) })} <strong>{formatCode(view.code)}</strong>
         </p>
       </footer>
     {/if}

@@ -52,7 +52,7 @@ function watch(context: BrowserContext, report: (line: string) => void): void {
   const origins = new Set<string>();
   context.on('request', (request) => {
     const { origin, hostname } = new URL(request.url());
-    if (request.isNavigationRequest() && hostname === '127.0.0.1') origins.add(origin);
+    if (request.isNavigationRequest() && /^127\.0\.0\.1$|\.test$/.test(hostname)) origins.add(origin);
     if (!origins.has(origin)) report(`left the origin: ${request.url()}`);
   });
   context.on('console', (message) => {

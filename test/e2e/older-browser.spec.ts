@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAst } from 'vite';
 import { expect, NO_NETWORK, test } from './fixtures.ts';
+import { instructorAt } from './table/class.ts';
 import { Person } from './table/person.ts';
 
 const SCRIPTS = path.join(import.meta.dirname, '../../dist/client/assets');
@@ -45,6 +46,36 @@ test('the oldest supported browser opens a lesson and the puzzles', async ({ pag
     await page.goto(address);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect(page.getByText('Loading…')).toHaveCount(0);
+  }
+});
+
+test('without container units, as in Safari 15, the QR code and the code keep their size', async ({
+  page,
+  context,
+}) => {
+  await context.route('**/assets/*.css', async (route) => {
+    const sheet = readFileSync(path.join(SCRIPTS, path.basename(route.request().url())), 'utf8');
+    await route.fulfill({ contentType: 'text/css', body: sheet.replaceAll(/(?<=\d)cq[iwhb]/g, 'unknown') });
+  });
+  const { code } = await instructorAt(page);
+  for (const [address, width] of [
+    [`/desk/${code}`, 1024],
+    [`/desk/${code}`, 360],
+    [`/desk/${code}/wall`, 1024],
+  ]) {
+    await page.setViewportSize({ width, height: 768 });
+    await page.goto(address);
+    expect((await page.getByRole('img', { name: /QR code/ }).boundingBox()).width).toBeGreaterThanOrEqual(100);
+    expect(
+      (
+        await page
+          .getByRole('main')
+          .getByRole('heading')
+          .filter({ hasText: code.slice(0, 3) })
+          .last()
+          .boundingBox()
+      ).height,
+    ).toBeGreaterThan(30);
   }
 });
 

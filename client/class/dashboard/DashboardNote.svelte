@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
+  import { isAtPublicUrl } from '../../platform/browser/public-url.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { codeFrom } from '../../../shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../../platform/net/credentials.ts';
@@ -8,7 +9,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import Page from '../../ui/parts/Page.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
-  import { adoptLink, recallOwnClass, recoverDesk } from '../../platform/net/instructor-credentials.ts';
+  import { adoptLink, ownClasses, recallOwnClass, recoverDesk } from '../../platform/net/instructor-credentials.ts';
   import SignedIn from './SignedIn.svelte';
 
   /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
@@ -57,6 +58,7 @@
     <h1 class="heading-6">{heading}</h1>
     {#if HAS_SIGN_IN}<SignedIn {code} />{/if}
     {@render children()}
+    {#if isAtPublicUrl() && !HAS_SIGN_IN && ownClasses().length === 0}<p>{m.desk_other_address()}</p>{/if}
     <form class="card pad-4 stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
       <TextField
         id="code"

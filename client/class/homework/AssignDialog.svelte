@@ -33,6 +33,7 @@
   import { usualDeadline } from '../meetings/term.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import MeetingSelect from './MeetingSelect.svelte';
+  import LaptopNote from './LaptopNote.svelte';
   import ChapterChoice from './ChapterChoice.svelte';
   import { choicesOf } from '../lessons/lesson-choices.ts';
   import LessonOptions from '../lessons/LessonOptions.svelte';
@@ -220,6 +221,7 @@
     novalidate
   >
     <DeadlineField bind:this={deadline} bind:typed={due} stored={offeredDeadline} onedit={keep} />
+    <LaptopNote />
     {#if !practice}
       <div class="tiles" style:--tile="13rem" style:gap="0" role="radiogroup" aria-label={m.assign_kind()}>
         {#each kinds as [value, words] (value)}

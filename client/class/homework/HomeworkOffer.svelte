@@ -15,6 +15,7 @@
   import { classProtocols } from '../model/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
+  import LaptopNote from './LaptopNote.svelte';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DeskProps {
@@ -135,6 +136,7 @@
     {#if mayEdit && toMeet.length > 0 && (usual !== null || drafts.length > 0)}
       <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
     {/if}
+    {#if mayEdit}<LaptopNote />{/if}
   </section>
 {/if}
 <HomeworkForms bind:this={forms} {model} {view} />

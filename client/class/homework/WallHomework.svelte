@@ -14,7 +14,7 @@
 
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
+  import { inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
@@ -27,7 +27,7 @@
   <h2>{m.homework_heading()}</h2>
   <ul>
     {#each homework as one (one.assignment)}
-      {@const link = `${joinLink(chosenHost(hostsFor(location, view.lan)), view.code)}/assignment/${one.assignment}`}
+      {@const link = `${joinLink(inviteAddress(view.lan), view.code)}/assignment/${one.assignment}`}
       <li>
         <QrCode text={link} label={m.desk_qr({ address: link })} />
         <!-- The page behind the code has the whole title. -->

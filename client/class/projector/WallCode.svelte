@@ -2,7 +2,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
-  import { chosenHost, hostsFor, joinLink } from '../../platform/net/invite-address.ts';
+  import { asTyped, inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';
   import { cellsFor } from './name-size.ts';
   import WallName from './WallName.svelte';
@@ -10,7 +10,7 @@
   /** Shows how to join the class, and who is here. */
   let { view }: { view: DeskView } = $props();
 
-  const host = $derived(chosenHost(hostsFor(location, view.lan)));
+  const home = $derived(inviteAddress(view.lan));
   const present = $derived(view.students.filter(({ is }) => is === 'here'));
   const names = $derived(present.map(({ name }) => name ?? m.room_nameless()));
   let width = $state(0);
@@ -20,10 +20,10 @@
 
 <div class="wall">
   <section class="way on-valley">
-    <p class="label">{m.wall_join({ address: host })}</p>
+    <p class="label">{m.wall_join({ address: asTyped(home) })}</p>
     <h1 translate="no" aria-label={m.desk_title({ code: [...view.code].join(' ') })}>{formatCode(view.code)}</h1>
     <div class="qr">
-      <QrCode text={joinLink(host, view.code)} label={m.desk_qr({ address: joinLink(host, view.code) })} />
+      <QrCode text={joinLink(home, view.code)} label={m.desk_qr({ address: joinLink(home, view.code) })} />
     </div>
   </section>
   <section class="who" aria-labelledby="wall-who">

@@ -2,7 +2,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
-  import { chosenHost, hostsFor } from '../../platform/net/invite-address.ts';
+  import { asTyped, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
 
   /** The projector between two meetings. The class's code leads to the homework too, for those who can't scan. */
@@ -15,7 +15,7 @@
   <div class="over on-valley">
     <h1>{m.class_over()}</h1>
     {#if homework.length > 0}
-      <p class="breaks">{m.wall_join({ address: chosenHost(hostsFor(location, view.lan)) })}</p>
+      <p class="breaks">{m.wall_join({ address: asTyped(inviteAddress(view.lan)) })}</p>
       <strong translate="no">{formatCode(view.code)}</strong>
     {/if}
   </div>

@@ -1,5 +1,6 @@
 /** Notices that a newer version has replaced this page's, on a server or on the static site. */
 import { BASE } from './base.ts';
+import { readPublicUrl } from './public-url.svelte.ts';
 import { tabMemory } from './storage.ts';
 import { unsaved } from './unsaved.svelte.ts';
 
@@ -16,17 +17,20 @@ const isWriting = (): boolean =>
 
 /**
  * Reloads the page if the server now has another build. Queued commands are in storage, and are sent afterwards. If the
- * reload would lose something, or has been tried already, the user is asked instead.
+ * reload would lose something, or has been tried already, the user is asked instead. A new public address needs no reload.
  *
  * `home` is the load balancer's key, so the answer comes from the server that has this page's socket.
  */
 export async function reloadIfUpgraded(home = ''): Promise<void> {
   const own = buildIn(document.querySelector('script[type=module]')?.outerHTML ?? '');
   if (own === undefined) return;
-  const served = await fetch(`${BASE}/page.html?home=${home}`, { cache: 'no-store' })
-    .then(async (response) => buildIn(await response.text()))
-    .catch(() => undefined);
-  if (served === undefined || served === own) return;
+  const html = await fetch(`${BASE}/page.html?home=${home}`, { cache: 'no-store' })
+    .then((response) => response.text())
+    .catch(() => '');
+  const served = buildIn(html);
+  if (served === undefined) return;
+  readPublicUrl(html);
+  if (served === own) return;
   update.isAvailable = true;
   // A cache, or another server of a cluster, may send the old build again. This key prevents a reload loop.
   const tried = `reloaded/${own}/${served}`;

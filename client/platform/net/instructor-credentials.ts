@@ -1,7 +1,7 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
 import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { BASE } from '../browser/base.ts';
+import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';
 import { noteStarted, noteUntied, proofFields, recallAccount } from './campus-account.ts';
 import { forgetClassNote } from './class-notes.ts';
@@ -74,13 +74,13 @@ export function forgetOwnClass(code: string): void {
   );
 }
 
-/** The instructor's link, with a host that other machines can reach. The part after # never reaches a server log. */
-export function linkOf({ code, token }: Credential, host = location.host + BASE): string {
-  return `${location.protocol}//${host}/desk/${code}#${token}`;
+/** The instructor's link, at an address that other machines can reach. The part after # never reaches a server log. */
+export function linkOf({ code, token }: Credential, address = siteAddress()): string {
+  return `${address}/desk/${code}#${token}`;
 }
 
-export function downloadLink(place: Credential, host?: string): void {
-  saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, host)}\n`, 'text/plain');
+export function downloadLink(place: Credential, address?: string): void {
+  saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, address)}\n`, 'text/plain');
 }
 
 /** Stores the token, because a saved link is worthless once it has been replaced. */

@@ -1,26 +1,26 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { chooseHost } from '../../platform/net/invite-address.ts';
+  import { addressesFor, asTyped, chooseAddress, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
 
   /** Lets the user choose the address of this machine that the others can reach. Hidden if there is no choice. */
-  let { hosts, host = $bindable() }: { hosts: readonly string[]; host: string } = $props();
+  let { lan, class: box }: { lan: readonly string[] | null; class: string } = $props();
 
   const uid = $props.id();
+  const addresses = $derived(addressesFor(lan));
 </script>
 
-{#if hosts.length > 1}
-  <label class="small" for={uid}>{m.desk_host()}</label>
-  <select
-    class="select"
-    id={uid}
-    value={host}
-    onchange={({ currentTarget }) => {
-      host = currentTarget.value;
-      chooseHost(host);
-    }}
-  >
-    {#each hosts as one (one)}<option value={one}>{one}</option>{/each}
-  </select>
+{#if addresses.length > 1}
+  <div class={box}>
+    <label class="small" for={uid}>{m.desk_host()}</label>
+    <select
+      class="select"
+      id={uid}
+      value={inviteAddress(lan)}
+      onchange={(event) => chooseAddress(event.currentTarget.value)}
+    >
+      {#each addresses as address (address)}<option value={address}>{asTyped(address)}</option>{/each}
+    </select>
+  </div>
 {/if}
 
 <style>

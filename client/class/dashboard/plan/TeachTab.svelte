@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { StepKind } from '../../../../shared/class/model/plan.ts';
+  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';
@@ -39,6 +40,7 @@
   <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
 {:else if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}
+  {#if traitsOf(step).isWrapUp}{@render access()}{/if}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
       <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />
     </WithAnyProtocol>{/key}

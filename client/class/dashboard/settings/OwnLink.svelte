@@ -13,11 +13,12 @@
     noteLinkSaved,
     takeNext,
   } from '../../../platform/net/instructor-credentials.ts';
-  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import { asTyped, inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../../ui/parts/QrCode.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import CopyLink from '../CopyLink.svelte';
+  import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 
   /** The instructor's ways into the class. */
   interface Props extends DeskProps {
@@ -27,8 +28,8 @@
   }
   let { place, view, model, onplace }: Props = $props();
 
-  const host = $derived(chosenHost(hostsFor(location, view.lan)));
-  const link = $derived(linkOf(place, host));
+  const home = $derived(inviteAddress(view.lan));
+  const link = $derived(linkOf(place, home));
   let isSaved = $derived(isLinkSaved(place));
   const isSecure = $derived(isSaved || view.recoverable || isTiedHere(place));
   /** Whether the QR code is shown. Students who see the screen could scan the link. */
@@ -38,7 +39,7 @@
   let status = $state<(() => string) | null>(null);
 
   function download(): void {
-    downloadLink(place, host);
+    downloadLink(place, home);
     noteLinkSaved(place);
     isSaved = true;
     status = m.desk_link_downloaded;
@@ -50,7 +51,7 @@
     isShort = !isLongPassphrase(passphrase);
     if (isShort || (await model.ask('passphrase', { passphrase })) !== null) return;
     passphrase = '';
-    status = () => m.desk_passphrase_saved({ address: `${host}/desk`, code: place.code });
+    status = () => m.desk_passphrase_saved({ address: `${asTyped(home)}/desk`, code: place.code });
   }
 
   async function replace(): Promise<void> {
@@ -98,6 +99,7 @@
   </button>
   <SureButton sure={m.desk_link_replace_sure()} onsure={() => void replace()}>{m.desk_link_replace()}</SureButton>
 </CopyLink>
+<OpenAtPublicUrl {place} />
 {#if pictured}
   <p>{m.desk_link_scan()}</p>
   <div style:width="12rem"><QrCode text={link} label={m.desk_link()} /></div>

@@ -1,14 +1,12 @@
 <script lang="ts">
-  import { allStudents, rosterByKey, withIdentifier } from '../../../ui/words/identities.ts';
   import type { LimitWarning } from '../../../../shared/wire/class-view.ts';
-  import AdmissionNotice from '../../../game/room/notices/AdmissionNotice.svelte';
   import Notice from '../../../game/room/notices/Notice.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { sentences } from '../../../ui/words/text.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
+  import RejoinRequests from './RejoinRequests.svelte';
 
   /** What awaits the instructor on every tab: limits that are near, requests to rejoin, and campus accounts to match. */
   let { model, view }: DeskProps = $props();
@@ -25,7 +23,6 @@
   const keyOf = ({ limit, assignment, used, most }: LimitWarning): string => `${limit} ${assignment} ${used >= most}`;
   let dismissed = $state.raw<readonly string[]>([]);
   let isMatching = $state(false);
-  const entries = $derived(rosterByKey(view.roster));
 </script>
 
 <div class="screen-only" role="status">
@@ -33,20 +30,6 @@
     <Notice icon="warn" onclose={() => (dismissed = [...dismissed, keyOf(warning)])}>
       {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
     </Notice>
-  {/each}
-  {#if hidden.names && view.claims.length > 0}
-    <Notice icon="wait">{m.desk_claims()}{#snippet action()}<NamesSwitch />{/snippet}</Notice>
-  {/if}
-  {#each hidden.names ? [] : view.claims as { claim, student } (claim)}
-    {@const known = allStudents(view).find((one) => one.student === student)}
-    {@const entry = entries.get(known?.key)}
-    {@const isHere = view.students.some((one) => one.student === student && one.is === 'here')}
-    <AdmissionNotice onanswer={(admit) => model.ask('answerClaim', { claim, admit })}>
-      {sentences([
-        m.desk_claim({ name: withIdentifier(entry?.name ?? known?.name ?? m.room_nameless(), entry) }),
-        isHere ? m.desk_claim_here() : m.desk_claim_away(),
-      ])}
-    </AdmissionNotice>
   {/each}
   <!-- It names nobody, because students may see the screen. -->
   {#if view.waitingAccounts !== undefined}
@@ -60,4 +43,5 @@
     </Notice>
   {/if}
 </div>
+<RejoinRequests {model} {view} />
 {#if isMatching}<MatchAccounts {model} {view} onclose={() => (isMatching = false)} />{/if}

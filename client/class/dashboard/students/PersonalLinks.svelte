@@ -3,7 +3,7 @@
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { chosenHost, hostsFor, isOwnMachine, personalLink } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress, isLoopback, personalLink } from '../../../platform/net/invite-address.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -19,8 +19,7 @@
 
   const uid = $props.id();
 
-  const hosts = $derived(hostsFor(location, view.lan));
-  let host = $derived(chosenHost(hosts));
+  const home = $derived(inviteAddress(view.lan));
   let section = $state<string | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let printed = $state.raw<readonly LinkCard[] | null>(null);
@@ -37,7 +36,7 @@
       const secret = secrets.get(student.record);
       return secret === undefined || student.key === undefined
         ? []
-        : [{ student, link: personalLink(host, view.code, secret) }];
+        : [{ student, link: personalLink(home, view.code, secret) }];
     });
     await use(cards);
   }
@@ -75,9 +74,9 @@
     <p>{m.links_no_roster()}</p>
   {:else}
     <p>{m.links_words()}</p>
-    <p class="muted breaks">{personalLink(host, view.code, '…')}</p>
-    {#if isOwnMachine(host)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
-    {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+    <p class="muted breaks">{personalLink(home, view.code, '…')}</p>
+    {#if isLoopback(home)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
+    <AddressChoice lan={view.lan} class="valley-box" />
     <div class="wrap-2">
       <SectionFilter {view} bind:section />
       <button class="button" onclick={() => void withCards(download)}><Icon name="save" />{m.links_export()}</button>

@@ -2,7 +2,7 @@
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { chosenHost, hostsFor, personalLink } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress, personalLink } from '../../../platform/net/invite-address.svelte.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
@@ -17,9 +17,7 @@
     () => model.status.state,
   );
   const secret = $derived(links.answer?.links.find((one) => one.record === record)?.link);
-  const link = $derived(
-    secret === undefined ? null : personalLink(chosenHost(hostsFor(location, view.lan)), view.code, secret),
-  );
+  const link = $derived(secret === undefined ? null : personalLink(inviteAddress(view.lan), view.code, secret));
 
   async function renew(): Promise<void> {
     await replace();

@@ -5,7 +5,7 @@
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { linkOf } from '../../../platform/net/instructor-credentials.ts';
-  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import { newToken } from '../../../platform/net/new-token.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
@@ -37,7 +37,7 @@
 
   const isAssistant = $derived(role !== 'co-instructor');
   const offered = $derived(new Set([...(view.sections ?? []), ...(before?.sections ?? [])]));
-  const link = $derived(linkOf({ code: view.code, token }, chosenHost(hostsFor(location, view.lan))));
+  const link = $derived(linkOf({ code: view.code, token }, inviteAddress(view.lan)));
 
   async function run(command: Requests['team']['command']): Promise<void> {
     const reply = await withRetry(() => model.request('team', { command }));

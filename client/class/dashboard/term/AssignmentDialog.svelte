@@ -3,7 +3,7 @@
   import type { AssignmentView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
@@ -46,9 +46,8 @@
 
   const { assignment: number, until, records, attempts, scored, deadlines = [] } = $derived(assignment);
   const { sections = [] } = $derived(view);
-  const hosts = $derived(hostsFor(location, view.lan));
-  let host = $derived(chosenHost(hosts));
-  const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
+  const home = $derived(inviteAddress(view.lan));
+  const link = $derived(`${joinLink(home, view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= clock.now));
   const taking = $derived(isOpen(assignment, clock.now));
   const summary = $derived([
@@ -102,7 +101,7 @@
       <div class="stack-2 stretched">
         <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
         <CopyLink {link} label={m.assign_link()} copied={m.assign_copied()} />
-        {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+        <AddressChoice lan={view.lan} class="valley-box" />
       </div>
     </div>
     {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}

@@ -2,7 +2,7 @@
   import type { RoomView } from '../../../../shared/wire/room-view.ts';
   import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { chosenHost, hostsFor } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
 
   /** The road's code, and a link with which friends can race it. */
@@ -10,7 +10,7 @@
 
   const copying = new Copying();
   let field = $state<HTMLInputElement>();
-  const address = $derived(`${location.protocol}//${chosenHost(hostsFor(location, lan ?? []))}/?road=${road}`);
+  const address = $derived(`${inviteAddress(lan)}/?road=${road}`);
 </script>
 
 <div class="stack-1 ruled">

@@ -1,6 +1,9 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import type { Introduction } from '../../../../shared/class/students/identify.ts';
+  import { refused } from '../../../../shared/wire/refusal.ts';
+  import { CLAIM_EXPIRY_MS } from '../../../../shared/wire/wire.ts';
+  import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { claimPlace, enterByName } from '../../../platform/net/join-requests.ts';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
@@ -32,6 +35,7 @@
   const words = $derived(WORDS[of]);
 
   let refusal = $state.raw<Refusal | null>(null);
+  let isPersonal = $state(false);
   let closed = false;
   onDestroy(() => {
     closed = true;
@@ -47,10 +51,17 @@
   /** Null while nobody has answered. */
   async function ask(said: Introduction, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
     const reply = await claimPlace(of, code, said, again);
+    if (reply.ok) isPersonal = reply.personal === true;
     if (reply.ok) return reply.in ? reply : null;
     // The name is now free, or approval is no longer needed.
     if (reply.code === 'unknown-student' || reply.code === 'unknown-member') return enterByName(of, code, said);
     return TEMPORARY.has(reply.code) ? null : reply;
+  }
+
+  /** The request expired while this page slept, unless it was approved. A retry would revive it, perhaps a week later. */
+  async function afterSleep(said: Introduction): Promise<{ readonly ok: true } | Refusal> {
+    const reply = await enterByName(of, code, said);
+    return reply.ok ? reply : refused('claim-over');
   }
 
   async function claim(name: string): Promise<void> {
@@ -59,9 +70,10 @@
     refusal = null;
     let reply = await ask(said, false);
     while (reply === null) {
+      const askedAt = Date.now();
       await new Promise((resolve) => setTimeout(resolve, EVERY_MS));
       if (closed) return;
-      reply = await ask(said, true);
+      reply = await (Date.now() - askedAt < CLAIM_EXPIRY_MS ? ask(said, true) : afterSleep(said));
     }
     if (closed) return;
     if (reply.ok) return void onback();
@@ -71,7 +83,10 @@
 </script>
 
 {#snippet status()}
-  {#if refusal === null}
+  {#if refusal === null && isPersonal}
+    <p><b>{words.asked()}</b></p>
+    <p>{m.class_claim_personal()} <a href={withBase('/')}>{m.class_claim_paste()}</a></p>
+  {:else if refusal === null}
     <p><b>{words.asked()}</b></p>
     <p>{homework ? m.class_claim_meanwhile() : m.class_claim_wait()}</p>
   {:else}

@@ -1,10 +1,17 @@
 <script lang="ts">
-  import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../../../platform/net/invite-address.ts';
+  import {
+    asTyped,
+    inviteAddress,
+    isAtServer,
+    isLoopback,
+    joinLink,
+  } from '../../../platform/net/invite-address.svelte.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
+  import Later from '../../../ui/parts/Later.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
 
   /** The code of a room or a class. `share`: with its link and QR code. `lan`: the server's addresses in its network, if known. */
@@ -25,10 +32,10 @@
   const words = $derived(WORDS[of]);
   const copying = new Copying();
   let link = $state<HTMLInputElement>();
+  let needsHelp = $state(false);
 
-  const hosts = $derived(hostsFor(location, lan ?? []));
-  let host = $derived(chosenHost(hosts));
-  const address = $derived(joinLink(host, code, of));
+  const home = $derived(inviteAddress(lan));
+  const address = $derived(joinLink(home, code, of));
 
   const action = $derived(canShare() ? m.room_share() : m.room_copy());
 </script>
@@ -48,7 +55,7 @@
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
     {#if of === 'class'}
       <!-- Students type it, so it is never cut short. -->
-      <p class="address bold breaks">{host}<wbr />/class/{code}</p>
+      <p class="address bold breaks">{asTyped(home)}<wbr />/class/{code}</p>
     {:else}
       <div class="link">
         <input class="link-text" bind:this={link} readonly value={address} aria-label={m.room_link()} />
@@ -62,13 +69,29 @@
         </button>
       </div>
     {/if}
-    {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}
-    {#if lan !== null && isOwnMachine(host)}<p class="small below">{words.onlyHere()}</p>{/if}
+    {#if isAtServer()}
+      <div class="line-1-2 below">
+        <AddressChoice {lan} class="line-1-2" />
+        <button
+          class="bare-button text-button tap-line small"
+          aria-haspopup="dialog"
+          onclick={() => (needsHelp = true)}
+        >
+          {m.phones_help()}
+        </button>
+      </div>
+    {/if}
+    {#if lan !== null && isLoopback(home)}<p class="small below">{words.onlyHere()}</p>{/if}
     <p class="small below no-gap" role="status">
       {#if copying.done === 'yes'}{m.room_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
     </p>
   {/if}
 </div>
+{#if needsHelp}
+  <Later part={() => import('./PhonesHelp.svelte')} quiet>
+    {#snippet children(PhonesHelp)}<PhonesHelp onclose={() => (needsHelp = false)} />{/snippet}
+  </Later>
+{/if}
 
 <style>
   .plate {
@@ -84,23 +107,15 @@
   }
   .room-code {
     font: 600 var(--text-6) / 1.1 var(--font-display);
-    /* However wide its letters are, a code stays on one line. */
-    font-size: 15cqi;
     letter-spacing: 0.04em;
     color: var(--lantern);
     white-space: nowrap;
   }
-  .share .room-code {
-    font-size: min(3 * var(--text-6), 10cqi);
-  }
   .plate > .qr {
     grid-area: 1 / 2 / span 3;
     align-self: center;
-    width: clamp(8.5rem, 22cqi, 11.5rem);
-    margin-left: 3cqi;
-  }
-  .address {
-    font-size: clamp(var(--text-1), 3cqi, var(--text-4));
+    width: 8.5rem;
+    margin-left: var(--s-3);
   }
   .link {
     display: flex;
@@ -119,6 +134,23 @@
     width: 0;
     background: var(--valley-deep);
     text-overflow: ellipsis;
+  }
+  /* Safari 15 has no container units, and keeps the fixed sizes above. */
+  @supports (width: 1cqi) {
+    /* However wide its letters are, a code stays on one line. */
+    .room-code {
+      font-size: 15cqi;
+    }
+    .share .room-code {
+      font-size: min(3 * var(--text-6), 10cqi);
+    }
+    .plate > .qr {
+      width: clamp(8.5rem, 22cqi, 11.5rem);
+      margin-left: 3cqi;
+    }
+    .address {
+      font-size: clamp(var(--text-1), 3cqi, var(--text-4));
+    }
   }
   @media not all and (min-width: 62rem) {
     .share {

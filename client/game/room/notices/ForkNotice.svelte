@@ -8,7 +8,7 @@
   import { isAlone } from '../../../platform/net/alone-room-code.ts';
   import { forksToStart } from '../../../platform/net/fork-game.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
-  import { chosenHost, hostsFor, joinLink } from '../../../platform/net/invite-address.ts';
+  import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
   import { untrack } from 'svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
@@ -41,7 +41,7 @@
   <Notice icon="share">
     {m.fork_invite()}{sentenceGap()}<b class="heading-4" translate="no">{formatCode(code)}</b>
     <span class="breaks" translate="no">
-      {joinLink(chosenHost(hostsFor(location, model.view?.lan ?? [])), code, 'room')}
+      {joinLink(inviteAddress(model.view?.lan ?? []), code, 'room')}
     </span>
   </Notice>
 {/if}

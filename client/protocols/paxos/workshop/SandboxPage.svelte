@@ -10,7 +10,7 @@
     readQuery,
     type Sandbox,
   } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
-  import { BASE } from '../../../platform/browser/base.ts';
+  import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
   import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import { searchOf, showInSandbox } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -40,7 +40,7 @@
   const copying = new Copying();
 
   const query = $derived(queryOf(sandbox, attempt.moves));
-  const link = $derived(`${location.origin}${BASE}/sandbox?${String(new URLSearchParams(query))}`);
+  const link = $derived(`${siteAddress()}/sandbox?${String(new URLSearchParams(query))}`);
 
   $effect(() => {
     const shown = query;

@@ -2,6 +2,8 @@
   import { onMount } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
+  import { isLoopback } from '../../../platform/net/invite-address.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
 
   interface Props {
@@ -16,8 +18,6 @@
   const uid = $props.id();
   const copying = new Copying();
   let field = $state<HTMLInputElement>();
-
-  const alone = /^(localhost|127\..*|\[::1\])$/.test(location.hostname);
 
   onMount(() => {
     if (takesFocus) field?.select();
@@ -37,7 +37,7 @@
     {#if copying.done === 'yes'}{isCode ? m.share_code_copied() : m.share_copied()}
     {:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
   </p>
-  {#if alone}<p class="small notice">{m.share_alone({ host: location.host })}</p>{/if}
+  {#if isLoopback(siteAddress())}<p class="small notice">{m.share_alone({ host: new URL(siteAddress()).host })}</p>{/if}
 </div>
 
 <style>

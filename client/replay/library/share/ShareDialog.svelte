@@ -4,7 +4,8 @@
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import { protocolOfRecord, readRecord } from '../../../../shared/engine/judge/judge.ts';
   import type { Offer, ShareDays, ShareRequests } from '../../../../shared/wire/shares.ts';
-  import { HAS_SERVER, withBase } from '../../../platform/browser/base.ts';
+  import { HAS_SERVER } from '../../../platform/browser/base.ts';
+  import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
   import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
   import { saveFile } from '../../../platform/browser/save-file.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -142,7 +143,7 @@
 
   /** A static site's page is a folder, and not every host redirects to it. */
   function addressOf(page: string, end: string): string {
-    const url = new URL(withBase(HAS_SERVER ? page : `${page}/`) + end, location.origin);
+    const url = new URL(siteAddress() + (HAS_SERVER ? page : `${page}/`) + end);
     if (terms.textbook) url.searchParams.set('terms', 'textbook');
     return url.href;
   }

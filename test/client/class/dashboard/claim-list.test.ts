@@ -5,24 +5,43 @@ import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
 
-test('one press lets somebody back in to their place, another turns them down; the desk says whether it is open', async () => {
-  const students = [student('s1', 'Ann'), student('s2', 'Bob', null, { is: 'away', awayFor: 70 })];
-  const claims = [
-    { claim: 4, student: 's1', since: 3 },
-    { claim: 7, student: 's2', since: 0 },
-  ];
+const students = ['Ann', 'Bob', 'Cem', 'Dan'].map((name, i) => student(`s${i + 1}`, name));
+
+function dashboardWith(claims) {
   const view = deskView({ students, claims });
   const { model, request } = fakeModel(view);
   render(DashboardNotices, { view, model });
-  const [ann, bob] = screen.getAllByText(/is asking to rejoin/).map((words) => words.closest('p'));
-  if (!ann || !bob) throw new Error('nobody waits');
-  expect(ann.textContent).toMatch(/Ann.*Someone is already connected under this name/s);
-  expect(bob.textContent).toMatch(/Bob.*No one is connected under this name/s);
-  await fireEvent.click(within(bob).getByRole('button', { name: 'Let them in' }));
-  await fireEvent.click(within(ann).getByRole('button', { name: 'Decline' }));
+  return request;
+}
+
+test.each([
+  [undefined, /Ann is asking to rejoin. No one is connected under this name/],
+  ['connected', /Ann is asking to rejoin. Someone is already connected under this name/],
+  ['contested', /Ann is asking to rejoin. Conflict: two devices/],
+])('a single request is answered with one press, and shows its doubt: %s', async (doubt, words) => {
+  const request = dashboardWith([{ claim: 4, student: 's1', since: 3, doubt }]);
+  const notice = screen.getByText(words).closest('p');
+  await fireEvent.click(within(notice).getByRole('button', { name: 'Let them in' }));
+  await fireEvent.click(within(notice).getByRole('button', { name: 'Decline' }));
   expect(request.mock.calls).toEqual([
-    ['answerClaim', { claim: 7, admit: true }],
+    ['answerClaim', { claim: 4, admit: true }],
     ['answerClaim', { claim: 4, admit: false }],
+  ]);
+});
+
+test('several requests make one list, whose button sends only those without a doubt', async () => {
+  const doubts = [undefined, 'contested', undefined, 'personal'];
+  const request = dashboardWith(doubts.map((doubt, i) => ({ claim: i + 1, student: `s${i + 1}`, since: 0, doubt })));
+  expect(screen.getAllByRole('button')).toHaveLength(1);
+  await fireEvent.click(screen.getByRole('button', { name: 'See who' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Let all 2 in' }));
+  const conflict = within(screen.getByRole('region', { name: /^Conflict/ }));
+  expect(conflict.getByRole('listitem').textContent).toContain('Bob');
+  await fireEvent.click(conflict.getByRole('button', { name: 'Decline' }));
+  const claims = [1, 3].map((claim) => ({ claim, student: `s${claim}` }));
+  expect(request.mock.calls).toEqual([
+    ['admitClaims', { claims }],
+    ['answerClaim', { claim: 2, admit: false }],
   ]);
 });
 

@@ -1,7 +1,9 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { chooseHost, chosenHost, hostsFor } from '../../../../client/platform/net/invite-address.ts';
+import WayBackIn from '../../../../client/class/dashboard/WayBackIn.svelte';
+import { readPublicUrl } from '../../../../client/platform/browser/public-url.svelte.ts';
+import { addressesFor, chooseAddress, inviteAddress } from '../../../../client/platform/net/invite-address.svelte.ts';
 import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
 import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
@@ -13,7 +15,7 @@ import WallCode from '../../../../client/class/projector/WallCode.svelte';
 import { withRoster } from '../../../../shared/class/students/identify.ts';
 import { rosterEffect } from '../../../../shared/class/students/roster-effect.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
-import { deskView, fakeModel, STUDENTS } from '../../support/dashboard.ts';
+import { deskView, fakeModel, STUDENTS, student } from '../../support/dashboard.ts';
 import { listed } from '../../../support/listed.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
@@ -25,11 +27,12 @@ beforeEach(() => {
 afterEach(() => {
   cleanup();
   takeNext(PLACE.code);
+  readPublicUrl('');
 });
 
 const here = (host: string) => {
   const { hostname, port } = new URL(`http://${host}`);
-  return { host, hostname, port };
+  return { protocol: 'http:', host, hostname, port };
 };
 
 test.each([
@@ -41,13 +44,23 @@ test.each([
   ['localhost', ['192.168.1.5'], ['192.168.1.5']],
   ['localhost:3000', [], ['localhost:3000']],
 ])('students reach %s, in the network %j, at %j', (host, lan, hosts) => {
-  expect(hostsFor(here(host), lan)).toEqual(hosts);
+  expect(addressesFor(lan, here(host))).toEqual(hosts.map((one) => `http://${one}`));
 });
 
 test('the address that was chosen counts, as long as there is one like it', () => {
-  chooseHost('10.0.0.1:3000');
-  expect(chosenHost(['192.168.1.5:3000', '10.0.0.1:3000'])).toBe('10.0.0.1:3000');
-  expect(chosenHost(['192.168.1.5:3000'])).toBe('192.168.1.5:3000');
+  chooseAddress(`http://10.0.0.1:${location.port}`);
+  expect(inviteAddress(['192.168.1.5', '10.0.0.1'])).toBe(`http://10.0.0.1:${location.port}`);
+  expect(inviteAddress(['192.168.1.5'])).toBe(`http://192.168.1.5:${location.port}`);
+});
+
+test('the public address replaces every other one, with its scheme, as soon as the server names it', async () => {
+  render(CodePlate, { code: 'K7Q4MX', of: 'class', share: true, lan: ['192.168.1.5', '10.0.0.1'] });
+  readPublicUrl('<html data-public-url="https://paxos.example.org/game" data-base="/game">');
+  const link = 'https://paxos.example.org/game/class/K7Q4MX';
+  expect(
+    (await screen.findByRole('img', { name: new RegExp(link) })).parentElement.parentElement.textContent,
+  ).toContain(link);
+  expect(screen.queryByRole('combobox')).toBeNull();
 });
 
 test('the address to type and the QR code lead to the same place, which phones can reach', () => {
@@ -293,4 +306,18 @@ test('the wrap-up gives the projector’s count, and tells it apart from those w
   render(End, { model, view, step: { kind: 'end' }, access });
   screen.getByText(/^1 of 3 finished the exit ticket, and 1 is still answering/);
   expect(endInfo.next({ view }).warning).toBe('Ends the exit ticket for 1 student who is still answering.');
+});
+
+test.each([
+  ['a new class is reminded', { students: [] }, /^Only this browser can open the class/],
+  ['a class with marks is urged', { meeting: 2, students: [student('s1', 'Ann')] }, /this class and its marks/],
+  [
+    'a class with a passphrase isn’t asked',
+    { meeting: 2, students: [student('s1', 'Ann')], recoverable: true },
+    /^\s*$/,
+  ],
+])('%s to set a passphrase', (_, fields, words) => {
+  const view = deskView({ recoverable: false, ...fields });
+  const place = { code: 'W4YB4K', token: 'unsaved' };
+  expect(render(WayBackIn, { model: fakeModel(view).model, view, place }).container.textContent).toMatch(words);
 });

@@ -194,6 +194,30 @@ test('whoever is turned down is told so kindly, and asks anew with another secre
   expect((await claim(false)).request.token).not.toBe(first.request.token);
 });
 
+test.each([
+  ['lets its request expire', refused('name-taken'), 0],
+  ['comes in if it was admitted meanwhile', { ok: true, code: CODE, token: 'a'.repeat(32) }, 1],
+])('a page that has slept for a week %s', async (_, answer, times) => {
+  const entered = vi.fn();
+  await look(false, entered);
+  await enterAsAnn();
+  (await attendance()).answer(refused('name-taken'));
+  await flush();
+  await press(button('That’s me, let me back in'));
+  const first = await claim(false);
+  first.answer({ ok: true, in: false, personal: true });
+  await flush();
+  expect(screen.getByText(/Your personal link or campus account lets you in/)).toBeTruthy();
+  vi.setSystemTime(Date.now() + 7 * 86_400_000);
+  await vi.advanceTimersByTimeAsync(4000);
+  const check = await attendance();
+  expect(check.request.token).toBe(first.request.token);
+  check.answer(answer);
+  await flush();
+  expect(entered).toHaveBeenCalledTimes(times);
+  expect(screen.queryAllByText(/no longer active/)).toHaveLength(1 - times);
+});
+
 test('the code of a room that is no class goes on to the room', async () => {
   render(EnterByCode, { code: CODE, of: 'class', onentered: () => undefined });
   line().open();

@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { isAtPublicUrl, site } from '../../platform/browser/public-url.svelte.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import type { Credential } from '../../platform/net/credentials.ts';
+  import { linkOf } from '../../platform/net/instructor-credentials.ts';
+
+  /** A browser keeps its classes by address, so at the public one it needs the instructor link. */
+  let { place }: { place: Credential } = $props();
+</script>
+
+{#if site.publicUrl !== null && !isAtPublicUrl()}
+  <!-- A link would show its secret in the status bar, and the class may see this screen. -->
+  <p class="small muted">
+    <button class="bare-button text-button tap-line" onclick={() => open(linkOf(place), '_blank', 'noopener')}>
+      {m.desk_open_public()}
+    </button>
+  </p>
+{/if}

@@ -1,0 +1,33 @@
+<script lang="ts">
+  import { withBase } from '../../platform/browser/base.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { isTiedHere } from '../../platform/net/campus-account.ts';
+  import type { Credential } from '../../platform/net/credentials.ts';
+  import { isLinkSaved } from '../../platform/net/instructor-credentials.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
+
+  /** Asks the owner for a passphrase if only this browser can open the class. Once it has marks, the request is urgent. */
+  let {
+    model,
+    view,
+    place,
+    onlyIfUrgent = false,
+  }: DeskProps & { place: Credential; onlyIfUrgent?: boolean } = $props();
+
+  const isUnsecured = $derived(model.may('owner') && !view.recoverable && !isLinkSaved(place) && !isTiedHere(place));
+  const hasMarks = $derived(
+    (view.students.length + view.absent.length > 0 && (view.meeting > 1 || view.agenda.at > 0 || !!view.recess)) ||
+      view.marking.uploads !== undefined ||
+      view.assignments.some(({ attempts }) => attempts > 0),
+  );
+  const settings = $derived(withBase(`/desk/${view.code}?tab=settings`));
+</script>
+
+{#if isUnsecured && hasMarks}
+  <div class="callout spread wrap-2 screen-only">
+    <p class="stretched">{m.desk_unsecured_marks()}</p>
+    <a class="button" href={settings}>{m.desk_secure()}</a>
+  </div>
+{:else if isUnsecured && !onlyIfUrgent}
+  <p class="small muted">{m.desk_unsecured()} <a class="muted" href={settings}>{m.desk_secure()}</a></p>
+{/if}
