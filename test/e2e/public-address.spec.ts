@@ -150,6 +150,7 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
 
   const second = await laptop.start('second.test');
   await expect(wall.getByText(second).first()).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Go and see' }).getByRole('button', { name: /^Phones/ })).toBeVisible();
   const annAgain = await joinByProjector(browser, wall, code, 'Ann');
   await annAgain.button('That’s me, let me back in').click();
   const phones = [...names, 'Twice'].map((name) => ({

@@ -28,7 +28,8 @@
   </section>
   <section class="who" aria-labelledby="wall-who">
     <h2 id="wall-who">
-      {names.length === 0 ? m.wall_nobody() : m.wall_here({ count: names.length })}
+      {#if names.length > 0}{m.wall_here({ count: names.length })}
+      {:else}{view.students.length > 0 ? m.wall_nobody_connected() : m.wall_nobody()}{/if}
     </h2>
     <ul
       bind:clientWidth={width}

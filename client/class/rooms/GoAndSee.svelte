@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import PhonesHelpButton from '../../game/room/joining/PhonesHelpButton.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { isAtServer } from '../../platform/net/invite-address.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { listed } from '../../ui/words/text.ts';
   import type { DeskProps } from '../model/class-model.svelte.ts';
@@ -58,6 +60,7 @@
   const visited = $derived(everyone.find(({ student }) => student === picked));
   const unlisted = $derived(needy.filter((student) => !students.includes(student)).length);
 
+  const isDeserted = $derived(view.students.length > 0 && view.students.every(({ is }) => is !== 'here'));
   /** A room reports its own players' absence. */
   const offline = $derived(
     view.students.filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
@@ -88,6 +91,7 @@
   </div>
   {#if entries.length > 0}
     <PeopleList people={entries} {cards} onpick={(student: string) => ([picked, held] = [student, null])} />
+  {:else if isDeserted}<p class="calm row-2 bold"><Icon name="offline" />{m.wall_nobody_connected()}</p>
   {:else if hidesMistakes}<p class="calm">{m.people_help_hidden()}</p>
   {:else}<p class="calm row-2 bold"><Icon name="check" />{m.people_help_nobody()}</p>{/if}
   {#if unlisted > 0 || (showsAll && needy.length > MOST)}
@@ -96,6 +100,7 @@
     </button>
   {/if}
   {#if offline.length > 0}<p class="calm item-line small breaks"><Icon name="offline" />{offlineWords}</p>{/if}
+  {#if isDeserted && isAtServer()}<div><PhonesHelpButton /></div>{/if}
 </section>
 {#if visited !== undefined}
   {@const card = cards.find(({ code }) => code === visited.room?.code)}

@@ -19,6 +19,7 @@
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
   import { isOpen } from '../../../../shared/class/state/assignments.ts';
+  import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
@@ -104,6 +105,7 @@
         <AddressChoice lan={view.lan} class="valley-box" />
       </div>
     </div>
+    {#if taking}<LaptopNote />{/if}
     {#if model.may('co-instructor') && view.roster.length > 0 && !view.linksOnly}
       <p class="small muted">{m.assign_by_name()}</p>
     {/if}

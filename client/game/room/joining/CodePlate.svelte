@@ -11,8 +11,8 @@
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import Later from '../../../ui/parts/Later.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
+  import PhonesHelpButton from './PhonesHelpButton.svelte';
 
   /** The code of a room or a class. `share`: with its link and QR code. `lan`: the server's addresses in its network, if known. */
   interface Props {
@@ -32,7 +32,6 @@
   const words = $derived(WORDS[of]);
   const copying = new Copying();
   let link = $state<HTMLInputElement>();
-  let needsHelp = $state(false);
 
   const home = $derived(inviteAddress(lan));
   const address = $derived(joinLink(home, code, of));
@@ -72,13 +71,7 @@
     {#if isAtServer()}
       <div class="line-1-2 below">
         <AddressChoice {lan} class="line-1-2" />
-        <button
-          class="bare-button text-button tap-line small"
-          aria-haspopup="dialog"
-          onclick={() => (needsHelp = true)}
-        >
-          {m.phones_help()}
-        </button>
+        <PhonesHelpButton />
       </div>
     {/if}
     {#if lan !== null && isLoopback(home)}<p class="small below">{words.onlyHere()}</p>{/if}
@@ -87,11 +80,6 @@
     </p>
   {/if}
 </div>
-{#if needsHelp}
-  <Later part={() => import('./PhonesHelp.svelte')} quiet>
-    {#snippet children(PhonesHelp)}<PhonesHelp onclose={() => (needsHelp = false)} />{/snippet}
-  </Later>
-{/if}
 
 <style>
   .plate {
@@ -101,6 +89,9 @@
     grid-template-columns: minmax(0, 1fr) auto;
     padding: var(--s-4) var(--s-5);
     border-radius: var(--r-paper);
+  }
+  .plate :global(dialog) {
+    --focus: var(--action);
   }
   .plate > * {
     grid-column: 1;
