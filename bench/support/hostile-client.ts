@@ -83,7 +83,6 @@ const playing: Trade = async (client, socket, i) => {
   await client.ask(socket, 'join', { code, name: 'twin' });
   await client.ask(socket, 'claim', { code, name: 'twin', token: newToken(), again: false });
   await client.ask(socket, 'answerClaim', { claim: 1, admit: true, room: code });
-  await client.ask(socket, 'admitClaims', { claims: [{ claim: 1, student: 's1' }] });
   for (const command of [{ type: 'sit', seat: 'P1' }, { type: 'fill' }, { type: 'start' }])
     await client.arrange(socket, command);
   for (let n = 1; n <= 1 + 200 * i; n += 1) await client.act(socket, { type: 'prepare', to: ALL, n });
@@ -104,6 +103,7 @@ const teaching: Trade = async (client, socket) => {
   const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
   await ask('enterClass', { code, token });
   await ask('attend', { code, name: 'pupil', token: newToken() });
+  await ask('admitClaims', { claims: [{ claim: 1, student: 's1' }] });
   await ask('nudge', { student: 's1' });
   await ask('hint', { student: 's1' });
   await ask('nameStudent', { student: 's1', name: 'other' });

@@ -13,6 +13,6 @@ test('the demo has a stuck student, an offline one and a broken room @picture @j
   await expect(page.getByRole('list', { name: 'Rooms' }).getByRole('heading')).toHaveCount(4);
   await expect(listed('Pia', 'Offline')).toBeVisible();
   await expect(listed('Eli', 'Stuck')).toBeVisible();
-  await expect(page.getByRole('listitem', { name: 'Room 3' })).toContainText('were both chosen');
+  await expect(page.getByRole('listitem', { name: 'Room 3' })).toContainText(/were (both|all) chosen/);
   await picture('dashboard', page);
 });

@@ -198,7 +198,7 @@ test('on a shared computer, the last person isn’t let back in by a provider th
 }) => {
   const { home, campus } = await startSite(false, { client: { require_auth_time: true } });
   campus.intercept = (request) => {
-    request.url = request.url.replace('&prompt=login', '');
+    request.url = request.url.replace('&prompt=login', '').replace('&max_age=1', '');
     return false;
   };
   await page.goto(`${home}/desk`);

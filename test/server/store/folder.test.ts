@@ -36,12 +36,12 @@ test('what is no folder is named, with what to do', async () => {
   const file = path.join(temporaryFolder(), 'file');
   writeFileSync(file, '');
   expect(await refusalIn(file)).toMatch(
-    /the path is a file, not a folder\.\nMove the file, or choose another folder: --data /,
+    /the path is a file, not a folder\.\nMove the file, or choose another folder with --data/,
   );
 });
 
 test.each([
-  ['ENOSPC', /the disk is full\.\nFree up some space, or choose another folder: /],
+  ['ENOSPC', /the disk is full\.\nFree up some space, or choose another folder with --data/],
   ['SQLITE_FULL', /the disk is full/],
   ['EACCES', /the folder is not writable\.\nGive this user write permission/],
   ['SQLITE_CANTOPEN', /the folder is not writable/],

@@ -433,8 +433,11 @@ describe('in a class', () => {
         await instructor.request('answerClaim', { claim: i + 1, admit: true });
       },
       admitClaims: async (i) => {
-        await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
-        await instructor.request('admitClaims', { claims: [{ claim: i + 1, student: 's1' }] });
+        if (i === 0) await guest.request('attend', { code, name: 'Away', token: newToken() });
+        await guest.request('claim', { code, name: 'Away', token: newToken(), again: false });
+        await instructor.enterClass(instructor.token);
+        const claims = instructor.desk.claims.map(({ claim, student }) => ({ claim, student }));
+        await instructor.request('admitClaims', { claims });
       },
       join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
       attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
