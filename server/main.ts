@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Logger } from 'pino';
 import { newLog } from './system/log.ts';
-import { startMessage } from './system/start-message.ts';
+import { startMessage } from './start-message.ts';
 import { awakeClock } from './system/awake-clock.ts';
 import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';

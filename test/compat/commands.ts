@@ -14,7 +14,9 @@ export async function commandsIn(root: string): Promise<Record<string, Command['
   const exported = (await Promise.all(modules)).flatMap(
     (module) => Object.entries(module) as [string, Partial<Command>][],
   );
-  return Object.fromEntries(exported.flatMap(([name, { options }]) => (options ? [[name, options]] : [])));
+  // `serve` is made from a function that starts the server.
+  const commands = exported.map(([name, one]) => (name === 'serveCommand' ? ['serve', one()] : [name, one]));
+  return Object.fromEntries(commands.flatMap(([name, { options }]) => (options ? [[name, options]] : [])));
 }
 
 /** The rows that `grade` writes for a program that crashes and for a missing one, without wording, seeds and paths. */

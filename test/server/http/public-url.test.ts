@@ -6,7 +6,7 @@ import { encode } from 'uqr';
 import { expect, onTestFinished, test } from 'vitest';
 import { configFrom } from '../../../server/config.ts';
 import { ownAddressOf } from '../../../server/system/network-addresses.ts';
-import { startMessage } from '../../../server/system/start-message.ts';
+import { startMessage } from '../../../server/start-message.ts';
 import { instructorAt } from '../../support/live-class.ts';
 import { startServer } from '../../support/live-server.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -1,9 +1,9 @@
 /** What the server prints once it is listening: where to open it, and where its data is. */
 import path from 'node:path';
 import { encode } from 'uqr';
-import type { Config } from '../config.ts';
-import { nameOf } from '../store/open-postgres.ts';
-import { lanAddresses, listensEverywhere } from './network-addresses.ts';
+import type { Config } from './config.ts';
+import { nameOf } from './store/open-postgres.ts';
+import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
 
 /** `port`: the one that the server got. `isTerminal`: a person reads the output, so it may have a QR code. */
 export function startMessage(
