@@ -195,7 +195,9 @@ test('a class, its replay and its homework work through a tunnel, and thirty stu
     await expect
       .poll(async () => {
         let here;
-        await besideDesk(page, async ({ desk }) => (here = desk.students.find(({ name }) => name === 'Linked')));
+        await besideDesk(page, ({ desk }) =>
+          Promise.resolve((here = desk.students.find(({ name }) => name === 'Linked'))),
+        );
         return here;
       })
       .toMatchObject({ student: ids.at(-1), is: 'here' });

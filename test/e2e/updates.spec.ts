@@ -13,7 +13,8 @@ const OLD_FILE = /status of 404.*\/assets\//;
 
 const test = base.extend<{ host: StaticHost & { readonly folder: string } }>({
   host: async ({ context: _, tolerate }, use, info) => {
-    tolerate(OLD_FILE, NO_NETWORK);
+    // For a file that names no icon, a full browser asks the host for one.
+    tolerate(OLD_FILE, NO_NETWORK, /status of 404.*\/favicon\.ico$/);
     const folder = info.outputPath('site');
     const host = await serveFolder(folder);
     await use({ ...host, folder });

@@ -59,7 +59,7 @@ test.each(isLong ? Array.from({ length: 20 }, (_, i) => SIGNALS[i % 2]) : ['SIGI
     let printed = '';
     npm.stdout.on('data', (chunk) => (printed += chunk));
     expect(await readyAt(npm)).toBe(`http://127.0.0.1:${port}`);
-    process.kill(-npm.pid, signal);
+    process.kill(-Number(npm.pid), signal);
     expect(await once(npm, 'close')).toEqual([0, null]);
     expect(printed).toMatch(/Students can use: https:\/\/paxos.example.org\n.*Games are stored.*has stopped/s);
   },

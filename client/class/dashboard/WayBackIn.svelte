@@ -20,14 +20,14 @@
       view.marking.uploads !== undefined ||
       view.assignments.some(({ attempts }) => attempts > 0),
   );
-  const settings = $derived(withBase(`/desk/${view.code}?tab=settings`));
+  const settings = $derived(`/desk/${view.code}?tab=settings`);
 </script>
 
 {#if isUnsecured && hasMarks}
   <div class="callout spread wrap-2 screen-only">
     <p class="stretched">{m.desk_unsecured_marks()}</p>
-    <a class="button" href={settings}>{m.desk_secure()}</a>
+    <a class="button" href={withBase(settings)}>{m.desk_secure()}</a>
   </div>
 {:else if isUnsecured && !onlyIfUrgent}
-  <p class="small muted">{m.desk_unsecured()} <a class="muted" href={settings}>{m.desk_secure()}</a></p>
+  <p class="small muted">{m.desk_unsecured()} <a class="muted" href={withBase(settings)}>{m.desk_secure()}</a></p>
 {/if}
