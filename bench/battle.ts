@@ -2,16 +2,17 @@
  * npm run --silent bench -- battle [SETS] [SLOWNESS] [PATIENCE_SECONDS]
  *
  * Simulated people play a room's first set, with help off. Each size of group plays this many correct sets, and as many in which
- * one person has a misconception. Prints tables, then one line of JSON.
+ * one person has a misconception. A quarter of the correct groups play on, for the later sets. Prints tables, then one line of JSON.
  */
 import { Dice } from '../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, isProposer, proposersOf } from '../shared/engine/game/seats.ts';
 import { TRICKS } from '../shared/engine/room/battle-set.ts';
 import { featsOf, followsUnchosen, gameIn, isParted, longestSilence } from './support/battle-figures.ts';
-import { MOMENTS, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
+import { MOMENTS, predictionsIn, refutedFor, secondsOf, SHORTCUTS } from './support/battle-figures.ts';
 import { BattleTable, MISCONCEPTIONS, type Company, type Misconception } from './support/battle-table.ts';
 
 const [SETS = 40, slowness = 1, patience] = process.argv.slice(2).map(Number);
+const LATER_SETS = 4;
 const GROUPS = [1, 2, 3, 4, 6];
 
 async function play(company: Company, sets: number): ReturnType<BattleTable['playSet']> {
@@ -35,6 +36,7 @@ async function trialOf(size: number, number: number) {
     seats,
     slowness,
     sets: true,
+    settings: { drawn: true },
     ...(patience !== undefined && { patience: patience * 1000 }),
   };
   // Half of the misconceptions are about the role that their holder takes in the second battle.
@@ -45,7 +47,8 @@ async function trialOf(size: number, number: number) {
     .filter((_, i) => (i % 2 === 0) === isAtOnce)
     .map((one) => ({ trick: one.header.ambush?.trick, isParted: isParted(one) }));
   // Three officers can't all have their own time chosen in the two battles that one set gives them.
-  const correct = (await play(company, size > 4 ? 2 : 1)).map((battle) => {
+  const [teaching, later] = [size > 4 ? 2 : 1, number % 8 < 2 ? LATER_SETS : 0];
+  const all = (await play(company, teaching + later)).map((battle) => {
     const game = gameIn(battle);
     const people = battle.people.map(({ seat, busy }) => ({
       ...{ seat, feats: featsOf(game, seat), refuted: refutedFor(game, seat) },
@@ -57,9 +60,15 @@ async function trialOf(size: number, number: number) {
       seconds: secondsOf(battle),
       isParted: isParted(battle),
       isUnchosen: followsUnchosen(game),
+      predictions: predictionsIn(game),
     };
   });
-  return { size, seats, exposed, correct };
+  const hasMetAll = (battles: typeof all): boolean =>
+    seats.every((_, i) => MOMENTS.every((moment) => battles.some(({ people }) => people[i]?.feats.includes(moment))));
+  const drawn = all.flatMap((battle, i) =>
+    i >= TRICKS.length && hasMetAll(all.slice(0, i)) ? { ...battle, place: i % TRICKS.length } : [],
+  );
+  return { size, seats, exposed, correct: all.slice(0, teaching * TRICKS.length), drawn };
 }
 
 type Trial = Awaited<ReturnType<typeof trialOf>>;
@@ -85,6 +94,23 @@ function ofBattles(battles: Trial['correct']): Figures {
       people.map(({ silence }) => silence),
       0.9,
     ),
+  };
+}
+
+/** How often the best rule names the chosen time: one rule for all of these battles, or one for each place in a set. */
+function ofLaterSets(battles: Trial['drawn']): Figures {
+  const bestFor = (some: typeof battles): number =>
+    Math.max(
+      ...Object.keys(some[0]?.predictions ?? {}).map((rule) => mean(some.map((one) => one.predictions[rule] ?? 0))),
+    );
+  const byPlace = [...TRICKS.keys()].map((place) => bestFor(battles.filter((one) => one.place === place)));
+  const { partedIfCorrect = NaN, medianS = NaN, inFourMinutes = NaN } = ofBattles(battles);
+  return {
+    battles: battles.length,
+    firstWins: mean(battles.map(({ predictions }) => predictions['first'] ?? 0)),
+    bestRule: bestFor(battles),
+    bestRuleByPlace: mean(byPlace),
+    ...{ partedIfCorrect, medianS, inFourMinutes },
   };
 }
 
@@ -117,4 +143,10 @@ const tricks = Object.fromEntries(
 );
 console.table({ ...groups, all: ofSets(trials) });
 console.table(tricks);
-console.log(JSON.stringify({ sets: SETS, ...ofSets(trials), groups, tricks }));
+const laterOf = (some: readonly Trial[]): Figures => ofLaterSets(some.flatMap(({ drawn }) => drawn));
+const later = {
+  ...Object.fromEntries(GROUPS.map((size) => [size, laterOf(trials.filter((one) => one.size === size))])),
+  all: laterOf(trials),
+};
+console.table(later);
+console.log(JSON.stringify({ sets: SETS, ...ofSets(trials), groups, tricks, later }));

@@ -1,7 +1,7 @@
 /** What a battle's record says about the experience of its players. */
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import { gameOf, type Game } from '../../shared/protocols/paxos/account/ballots.ts';
-import { FEATS, featsIn, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
+import { featsIn, MOMENTS as BY_ROLE, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import type { Letter } from '../../shared/protocols/paxos/letters.ts';
 import { sessionIndexOf } from '../../shared/protocols/paxos/replay/session-index.ts';
@@ -24,7 +24,7 @@ export function isParted({ events }: PlayedBattle): boolean {
 
 export const gameIn = (battle: PlayedBattle): Game => gameOf(sessionIndexOf(battle), judgeRecord(battle));
 
-export const MOMENTS = FEATS.slice(0, 6);
+export const MOMENTS = Object.values(BY_ROLE).flat();
 
 export const featsOf = (game: Game, seat: Seat): readonly Feat['type'][] =>
   featsIn(game).flatMap((feat) => (feat.seat === seat ? feat.type : []));
@@ -66,4 +66,22 @@ export function longestSilence(battle: PlayedBattle, seat: Seat): number {
     if (isMove && event.type === 'answered') open -= 1;
   }
   return longest / 1000;
+}
+
+/** What a player might learn by heart. Each rule picks one of the times that were proposed, which it gets in their order. */
+const RULES: Readonly<Record<string, (times: readonly string[]) => string | undefined>> = {
+  first: (times) => times[0],
+  second: (times) => times[1] ?? times[0],
+  last: (times) => times.at(-1),
+  earliest: (times) => times.toSorted()[0],
+  latest: (times) => times.toSorted().at(-1),
+};
+
+/** For each such rule, and for "the lowest number wins": whether it names this battle's chosen time. */
+export function predictionsIn({ ballots, verdict }: Game): Readonly<Record<string, boolean>> {
+  const proposals = ballots.flatMap(({ n, proposal }) => (proposal ? { n, ...proposal } : []));
+  const times = [...new Set(proposals.toSorted((a, b) => a.seq - b.seq).map(({ value }) => value))];
+  const chosen = verdict.chosen[0]?.value;
+  const lowest = proposals.toSorted((a, b) => a.n - b.n)[0]?.value === chosen;
+  return { lowest, ...Object.fromEntries(Object.entries(RULES).map(([name, rule]) => [name, rule(times) === chosen])) };
 }

@@ -1,6 +1,14 @@
 /** Simulated people play battles on the real host, in simulated time. One of them may have a misconception. */
 import { Dice } from '../../shared/engine/game/dice.ts';
-import { acceptorsOf, isAcceptor, isProposer, quorumOf, type Seat } from '../../shared/engine/game/seats.ts';
+import {
+  acceptorsOf,
+  armyOf,
+  isAcceptor,
+  isProposer,
+  quorumOf,
+  seatsOf,
+  type Seat,
+} from '../../shared/engine/game/seats.ts';
 import { TRICKS } from '../../shared/engine/room/battle-set.ts';
 import { battleSettings } from '../../shared/engine/room/battle.ts';
 import type { RoomSettings } from '../../shared/engine/room/settings.ts';
@@ -14,7 +22,7 @@ import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
 import { isRefused, patienceInBattle } from '../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import { gather, pass, type Friend } from './friend.ts';
+import { gather, pass, type Friend, type Habits } from './friend.ts';
 import { SimulatedHost } from './simulated-host.ts';
 
 export const MISCONCEPTIONS = {
@@ -41,6 +49,8 @@ export interface Company {
   readonly patience?: number;
   /** The most of its own numbers that an officer skips. */
   readonly skips?: number;
+  /** What a person does who commands the red army. */
+  readonly command?: Habits['command'];
 }
 
 export interface PlayedBattle {
@@ -55,6 +65,10 @@ interface Person {
 }
 
 const RESEND_MS = 30_000;
+/** Against a friend, the least time between two resends. */
+const AGAIN_MS = 20_000;
+/** The same for an announcement, which needs no reply. */
+const NEWS_MS = 12_000;
 const LONGEST_BACK_OFF_MS = 10_000;
 
 function generalMove(
@@ -98,16 +112,30 @@ function officerMove(view: PlayerView, now: number, company: Company, belief?: M
   return belief === 'own-time' ? { ...move, value: wish } : move;
 }
 
+/** When the desk's time is up, it resends to the silent generals. It asks again only if that can't help. */
+function moveAgainstFriend(view: PlayerView, now: number, hasRival: boolean): PlayerCommand | null {
+  const patience = patienceInBattle(view, hasRival);
+  const move = officerBot(view, { wish: view.header.wish ?? '', patience }, now);
+  const news = view.sent.findLast((one) => one.kind === 'announce');
+  // The battle would have ended if every army had heard.
+  if (move === null && news !== undefined && now - view.lastSentAt >= NEWS_MS) {
+    const to = seatsOf(view.header.armies).filter((seat) => armyOf(seat) !== armyOf(view.seat));
+    return { type: 'announce', to, value: news.value };
+  }
+  const isTimeOut = move?.type === 'prepare' && view.proposer.highest > 0 && view.mishap !== 'raid' && !isRefused(view);
+  return isTimeOut ? (resend(view, now, AGAIN_MS) ?? (now - view.lastSentAt < AGAIN_MS ? null : move)) : move;
+}
+
 function timesSent({ sent }: PlayerView): number {
   const last = sent.findLast(isRequest);
   return sent.filter((one) => one.kind === last?.kind && one.n === last.n && one.to === last.to).length;
 }
 
-function resend(view: PlayerView, now: number): PlayerCommand | null {
+function resend(view: PlayerView, now: number, after = RESEND_MS): PlayerCommand | null {
   const { sent, received, knowledge, header, lastSentAt } = view;
   const last = sent.findLast(isRequest);
   const isDone = knowledge.known.size + knowledge.told.size > 0 || isRefused(view);
-  if (last === undefined || isDone || now - lastSentAt < RESEND_MS) return null;
+  if (last === undefined || isDone || now - lastSentAt < after) return null;
   const { n } = last;
   const asks = new Set(sent.flatMap((one) => (one.kind === last.kind && one.n === n ? [one.id] : [])));
   const replies = [...received.values()].filter(({ letter }) => 're' in letter && asks.has(letter.re));
@@ -137,10 +165,13 @@ export class BattleTable {
     const friends: readonly Friend[] = await gather(world, room, seats.length, {
       pace: [3000 * slowness, 8000 * slowness],
       catches: 'first',
+      ...(company.command && { command: company.command }),
       lapse: 25_000 * slowness,
       choose(view, now) {
         const first = seats[friends.findIndex(({ play }) => play === view)];
         const belief = first && company.mistaken?.[first];
+        if (view.header.redLimits && isProposer(view.seat) && !view.down)
+          return moveAgainstFriend(view, now, friends.filter(({ play }) => play && isProposer(play.seat)).length > 1);
         return view.down ? null : (isAcceptor(view.seat) ? generalMove : officerMove)(view, now, company, belief);
       },
     });
@@ -154,11 +185,20 @@ export class BattleTable {
     await this.world.settle();
   }
 
-  /** As on the page, the players swap roles within a set, and keep them from one set to the next. */
+  /** The friend whose turn it is commands the red army. */
+  async playVersus(): Promise<PlayedBattle> {
+    const [host] = this.friends;
+    await this.world.settle();
+    host?.arrange({ type: 'start', red: host.view?.versus?.next ?? null });
+    await this.world.settle();
+    return this.finish();
+  }
+
+  /** As on the page, the players swap roles after each battle. Unless the sets are drawn, they keep them from one set to the next. */
   async playSet(): Promise<readonly (PlayedBattle & { readonly people: readonly Person[] })[]> {
     const battles = [];
     for (const place of TRICKS.keys()) {
-      await this.start(place > 0);
+      await this.start(place > 0 || (this.room.state.settings.drawn === true && this.room.state.sets !== undefined));
       const played = await this.finish();
       battles.push({ ...played, people: this.friends.map(({ play, busy }) => ({ seat: play?.seat ?? 'P1', busy })) });
     }
@@ -166,8 +206,8 @@ export class BattleTable {
   }
 
   /** Lets up to this many seconds of the battle pass. */
-  async wait(seconds: number): Promise<void> {
-    await pass(this.world, this.friends, seconds, () => this.room.state.phase === 'over');
+  async wait(seconds: number, until = (): boolean => this.room.state.phase === 'over'): Promise<void> {
+    await pass(this.world, this.friends, seconds, until);
   }
 
   /** Throws unless the battle ends by itself. */

@@ -31,12 +31,14 @@ export interface Habits {
    * acceptance, one letter in three, or the first letters that it sees.
    */
   readonly catches: 'majority' | 'acceptance' | 'random' | 'first';
+  /** What it does as the red army in a battle, about each event that it sees. */
+  readonly command?: (event: RedEvent, friend: Friend) => void;
   /** How it picks a move, if not impatiently. */
   readonly choose?: (view: NightView, now: number) => PlayerCommand | null;
 }
 
 /** How long a commander takes to see a messenger and tap it, in milliseconds. */
-const REACTION_MS = 1500;
+export const REACTION_MS = 1500;
 
 /** The move that is due or, failing that, any retry that the desk offers. */
 function impatientMove(view: NightView, now: number): PlayerCommand | null {
@@ -69,7 +71,7 @@ function retriesOf(view: NightView): readonly PlayerCommand[] {
 type Departure = Extract<RedEvent, { type: 'departed' }>;
 
 /** Counts majorities from the lanes alone. A letter to every general starts a new count, and a resend continues it. */
-class Lookout {
+export class Lookout {
   readonly #armies: number;
   readonly #asked = new Map<Seat, { readonly at: number; count: number }>();
   readonly #replied = new Map<Seat, Set<Seat>>();
@@ -193,6 +195,7 @@ export class Friend {
   readonly #take = (frame: Json): void => {
     for (const event of (JSON.parse(frame.text) as LogFrame).events) {
       if (this.play !== null) protocol.viewEvent(this.play, event as PlayerEvent);
+      else if (this.#habits.command && this.view?.you.role === 'red') this.#habits.command(event as RedEvent, this);
       else if (event.type === 'departed' && this.view?.you.role === 'red') this.#spot(event as Departure);
     }
   };

@@ -26,6 +26,6 @@ export class MixedRoom extends Room {
   }
 
   protected override changesViews(before: RoomState, after: RoomState): boolean {
-    return updatesViews(before, after);
+    return super.changesViews(before, after) && updatesViews(before, after);
   }
 }

@@ -1,11 +1,11 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Score, Sets, Trick } from '../engine/room/battle-set.ts';
+import type { Score, Sets, Trick, Winner } from '../engine/room/battle-set.ts';
 import type { Parent, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { Progress, Stars, RuleId } from '../engine/game/verdict.ts';
 import type { BestRun } from '../engine/room/best-run.ts';
-import type { Member, Reaction } from '../engine/room/events.ts';
+import type { Member, Prediction, Reaction } from '../engine/room/events.ts';
 import type { PartView } from '../engine/room/hosting.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
 import { type CampaignTotal, type Phase, type Sight } from '../engine/room/state.ts';
@@ -89,6 +89,15 @@ export interface SeriesView {
   readonly ready: readonly Member[];
   /** The room's wins and losses in this meeting's sets, less those of a person who played alone. */
   readonly score?: Score;
+}
+
+export interface VersusView {
+  /** The room's one score, for its sets and its games against a friend. */
+  readonly score: Score;
+  /** Set if the game that has just ended was against a friend. */
+  readonly winner?: Winner;
+  /** Between games: whose turn it is to command the red army. Null if no such game can be played. */
+  readonly next: Member | null;
 }
 
 /** The set of four to which the room's current or last battle belongs. */
@@ -218,6 +227,12 @@ export interface RoomView {
   readonly series: SeriesView | null;
   /** Null unless the current or last game is a battle of a set. */
   readonly set: SetView | null;
+  /** After a battle: milliseconds since it ended, when this view was sent. Left out if the server has restarted since. */
+  readonly sinceDawn?: number;
+  /** Only with the setting `versus`, outside a class. */
+  readonly versus?: VersusView;
+  /** Only while the setting `predictions` is in effect: the viewer's own, and after dawn everyone's. */
+  readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
   /** Set after a game outside a class, unless the next mission follows by itself. */
   readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */

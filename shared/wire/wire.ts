@@ -92,6 +92,8 @@ export const SLOW_FOR_RED_SINCE = 10;
 export const SETS_SINCE = 10;
 /** The first version that knows the second marking scheme, whose first step makes the disconnected absent. */
 export const SCHEME_SINCE = 10;
+/** The first version that knows the settings `drawn`, `versus`, `predictions` and `standingOrders`. */
+export const TOGETHER_SINCE = 11;
 /** The first version whose students can skip a question. */
 export const SKIPS_SINCE = 11;
 /** The first version whose clients know the march. */

@@ -31,6 +31,23 @@ export const RAID_MS = 30_000;
 /** A campaign's raids are shorter, because its nights have a clock. */
 export const NIGHT_RAID_MS = 15_000;
 
+/** With `redLimits`: the red army's commands, and how many of its moves each costs. */
+export const RED_MOVES = { capture: 1, hold: 1, copy: 1, raid: 2 } as const;
+export type RedMove = keyof typeof RED_MOVES;
+/** With `redLimits`, a hold and a raid end by themselves after this long, in milliseconds of game time. */
+export const RED_MOVE_MS = { hold: 20_000, raid: 10_000 };
+
+/** The move that an event with `byRed` records. It accepts the events of the red army's own log too. */
+export function redMoveIn(event: { readonly type: string; readonly byRed?: true }): RedMove | null {
+  const moves: Readonly<Record<string, RedMove>> = {
+    captured: 'capture',
+    diverted: 'hold',
+    departed: 'copy',
+    crashed: 'raid',
+  };
+  return event.byRed ? (moves[event.type] ?? null) : null;
+}
+
 /** Takes a seat down for a while, or brings it back early. */
 export interface RaidCommand {
   readonly type: 'raid' | 'recover';

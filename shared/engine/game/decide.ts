@@ -11,6 +11,8 @@ import {
   type EngineCommand,
   NIGHT_RAID_MS,
   RAID_MS,
+  RED_MOVE_MS,
+  RED_MOVES,
   type HostCommand,
   type Move,
   type RaidCommand,
@@ -58,6 +60,7 @@ function move(protocol: Protocol, state: GameState, command: Move, actor: Actor,
 
 function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand, actor: Actor, at: number): Outcome {
   if (actor.role === 'red' && state.header.campaign !== undefined) return catchMessenger(state, command, at);
+  if (actor.role === 'red' && state.header.redLimits !== undefined) return spendMove(protocol, state, command, at);
   switch (command.type) {
     case 'arrive': {
       const happening = protocol.nextHappening(state);
@@ -98,14 +101,25 @@ function catchMessenger(state: GameState, command: EngineCommand, at: number): O
   return 'code' in caught ? caught : [{ type: 'captured', letter: command.letter, copy: command.copy, byRed: true }];
 }
 
+/** Against friends, each command is paid for out of an allowance, and none stops a messenger or a seat for long. */
+function spendMove(protocol: Protocol, state: GameState, command: EngineCommand, at: number): Outcome {
+  let outcome: Outcome;
+  if (command.type === 'raid') outcome = raid(protocol, state, command, at);
+  else if (command.type === 'hold') outcome = divert(state, { ...command, type: 'delay', by: RED_MOVE_MS.hold }, at);
+  else if (command.type === 'capture' || command.type === 'copy') outcome = divert(state, command, at);
+  else return refuse('not-your-act', { act: command.type });
+  if (state.catches + RED_MOVES[command.type] > (state.header.redLimits?.moves ?? 0)) return refuse('no-catches', {});
+  return 'code' in outcome ? outcome : outcome.map((event) => ({ ...event, byRed: true }));
+}
+
 /** In a lesson, only the scene raids, because its plot depends on who is down. */
 function raid({ outline }: Protocol, { header, referee }: GameState, { type, seat }: RaidCommand, at: number): Outcome {
-  const { armies, lesson, scene, campaign } = header;
+  const { armies, lesson, scene, campaign, redLimits } = header;
   if (lesson !== undefined || scene !== undefined) return refuse('not-your-act', { act: type });
   if (!outline.seats(armies).includes(seat)) return refuse('unknown-seat', { seat, armies });
   const isDown = referee.messages.down.has(seat);
   if (type === 'recover') return isDown ? [{ type: 'recovered', seat }] : refuse('seat-up', { seat });
-  const due = at + (campaign === undefined ? RAID_MS : NIGHT_RAID_MS);
+  const due = at + (campaign ? NIGHT_RAID_MS : redLimits ? RED_MOVE_MS.raid : RAID_MS);
   return isDown ? refuse('seat-down', { seat }) : [{ type: 'crashed', seat, due }];
 }
 
@@ -204,8 +218,10 @@ export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent
     }
     case 'departed':
     case 'diverted': {
-      const { type, letter, copy, due, fate, until } = event;
-      return { seq, at, type, letter, copy, due, fate, until };
+      const { type, letter, copy, due, fate, until, byRed } = event;
+      // Every letter departs, so the usual case is kept free of a spread.
+      const stamped = { seq, at, type, letter, copy, due, fate, until };
+      return byRed ? { ...stamped, byRed } : stamped;
     }
     case 'answered': {
       const { by, re, notebook, reply } = event;
@@ -219,8 +235,10 @@ export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent
       const { seat, player, bot, program } = event;
       return { seq, at, type: 'seated', seat, player, bot, ...(program && { program }) };
     }
-    case 'crashed':
-      return { seq, at, type: 'crashed', seat: event.seat, ...(event.due === undefined ? {} : { due: event.due }) };
+    case 'crashed': {
+      const { seat, due, byRed } = event;
+      return { seq, at, type: 'crashed', seat, ...(due !== undefined && { due }), ...(byRed && { byRed }) };
+    }
     case 'recovered':
       return { seq, at, type: event.type, seat: event.seat };
     case 'stepped':

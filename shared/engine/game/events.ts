@@ -145,16 +145,13 @@ interface ByMessenger {
 export type WorldEvent<C = Cue> =
   /** `byHand`: the reader of a side line delivered it. */
   | (Delivered & ByMessenger & { readonly byHand?: true })
-  /** `byRed`: it was one of the red army's limited catches in a campaign. */
-  | (Captured & ByMessenger & { readonly byRed?: true })
-  | Departed
-  | Diverted
+  /** `byRed`: a person who commands the red army has paid for it out of a limited allowance. */
+  | (((Captured & ByMessenger) | Departed | Diverted | Crashed) & { readonly byRed?: true })
   | Paused
   | Resumed
   | Dawned
   | Ended
   | Seated
-  | Crashed
   | Recovered
   | Stepped
   | Cued<C>

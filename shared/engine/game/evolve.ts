@@ -1,5 +1,6 @@
 /** The fold of a game's log. */
 import { sha256, type Sha256 } from './chance.ts';
+import { RED_MOVES, redMoveIn } from './commands.ts';
 import { letterSentBy, type GameEvent } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { letterOf, type Letter } from './message-log.ts';
@@ -78,6 +79,7 @@ export function evolve(protocol: Protocol, state: GameState, event: GameEvent): 
     const moved = lettersMoved(event, (id) => letterOf(state.referee.messages, id));
     for (const happened of moved) followScript(state, happened);
   }
+  if ('byRed' in event) state.catches += RED_MOVES[redMoveIn(event) ?? 'capture'];
   switch (event.type) {
     case 'departed':
     case 'diverted': {
@@ -104,7 +106,6 @@ export function evolve(protocol: Protocol, state: GameState, event: GameEvent): 
     case 'delivered':
     case 'captured':
       removeMessenger(state, messengerKey(event));
-      if ('byRed' in event) state.catches += 1;
       break;
     default:
   }

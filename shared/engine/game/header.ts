@@ -49,6 +49,14 @@ export interface NightRules {
   readonly catches?: number;
 }
 
+/** What everyone knows about a friend who commands the red army in a battle. */
+export interface RedLimits {
+  /** The red army's allowance. `RED_MOVES` has the cost of each command. */
+  readonly moves: number;
+  /** The game time at which the game ends, unless every army has an order sooner. */
+  readonly ends: number;
+}
+
 /** The header of a game that is played here, and not only judged. */
 export interface GameHeader extends Header {
   /** At least 128 random bits as text; the fates of all messengers follow from it. No player ever sees it. */
@@ -65,6 +73,7 @@ export interface GameHeader extends Header {
   readonly campaign?: NightRules;
   /** A battle ends once there is nothing left to decide. */
   readonly battle?: true;
+  readonly redLimits?: RedLimits;
   /** The scene of the story that a battle follows. */
   readonly story?: string;
   /** Set if this game was forked from another one. */
@@ -72,7 +81,7 @@ export interface GameHeader extends Header {
 }
 
 /** The header as one player gets it: with the rules and its own secrets, but without the seed and the network. */
-export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'story'> {
+export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'story' | 'redLimits'> {
   readonly format: Header['format'];
   readonly id: string;
   readonly level: HelpLevel;
@@ -84,7 +93,7 @@ export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'stor
 
 /** What every player may see of a header, with the protocol's `own` fields for this player. */
 export function playerHeaderWith<Own extends object>(header: GameHeader, own: Own): PlayerHeader & Own {
-  const { format, id, armies, level, mission, campaign, battle, story } = header;
+  const { format, id, armies, level, mission, campaign, battle, story, redLimits } = header;
   return {
     format,
     ...protocolField(header),
@@ -96,5 +105,6 @@ export function playerHeaderWith<Own extends object>(header: GameHeader, own: Ow
     ...(campaign && { campaign }),
     ...(battle && { battle }),
     ...(story !== undefined && { story }),
+    ...(redLimits && { redLimits }),
   };
 }

@@ -47,13 +47,16 @@ interface Walker {
   readonly copy: number;
 }
 
+/** `byRed`: it has come out of the red army's allowance. */
+type ByRed = At & { readonly byRed?: true };
+
 export type RedEvent =
   | PublicEvent
-  | (At & Walker & { readonly type: 'departed'; readonly from: Seat; readonly to: Seat })
-  | (At & Walker & { readonly type: 'delivered' | 'captured'; readonly byRed?: true })
+  | (ByRed & Walker & { readonly type: 'departed'; readonly from: Seat; readonly to: Seat })
+  | (ByRed & Walker & { readonly type: 'delivered' | 'captured' })
   /** The messenger stops or goes on. Its fate and how long it waits stay hidden. */
-  | (At & Walker & { readonly type: 'diverted'; readonly held: boolean })
-  | (At & { readonly type: 'crashed' | 'recovered'; readonly seat: Seat });
+  | (ByRed & Walker & { readonly type: 'diverted'; readonly held: boolean })
+  | (ByRed & { readonly type: 'crashed' | 'recovered'; readonly seat: Seat });
 
 export type ViewEvent = PlayerEvent | RedEvent | GameEvent;
 
@@ -64,8 +67,10 @@ export function redact(event: GameEvent, viewer: Viewer, find: Find): ViewEvent 
       return event;
     case 'spectator':
       return publicPart(event);
-    case 'red':
-      return publicPart(event) ?? redPart(event, find);
+    case 'red': {
+      const seen = redPart(event, find);
+      return seen !== null && 'byRed' in event ? { ...seen, byRed: true } : (seen ?? publicPart(event));
+    }
     case 'player':
       return publicPart(event) ?? playerPart(event, viewer.seat, find);
   }
@@ -110,7 +115,7 @@ function playerPart(event: GameEvent, seat: Seat, find: Find): PlayerEvent | nul
   }
 }
 
-function redPart(event: GameEvent, find: Find): RedEvent | null {
+function redPart(event: GameEvent, find: Find): Exclude<RedEvent, PublicEvent> | null {
   switch (event.type) {
     case 'departed':
     case 'diverted':
@@ -129,5 +134,5 @@ function redPart(event: GameEvent, find: Find): RedEvent | null {
   if (letter === null || copy === 0) return null;
   if (event.type === 'departed') return { at, type: 'departed', letter: id, copy, from: letter.from, to: letter.to };
   if (event.type === 'diverted') return { at, type: 'diverted', letter: id, copy, held: event.due === null };
-  return { at, type: event.type, letter: id, copy, ...('byRed' in event && { byRed: true }) };
+  return { at, type: event.type, letter: id, copy };
 }

@@ -39,7 +39,7 @@ export interface GameState {
   readonly script: readonly ScriptProgress[];
   /** The game time at which each raided seat recovers by itself. */
   readonly recoveries: Map<Seat, number>;
-  /** How many of its catches the red army has used in a campaign. */
+  /** How much of its allowance the red army has used: its catches in a campaign, or its moves against friends. */
   catches: number;
   /** Null in a game without a scene. */
   readonly scene: SceneState | null;

@@ -6,7 +6,8 @@ import { neededSeat } from './campaign-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
 import type { Experience } from './hosting.ts';
 import { placeAfter, ringOf } from './rotation.ts';
-import { programSeats, seatOf, type RoomState } from './state.ts';
+import type { RoomSettings } from './settings.ts';
+import { programSeats, seatOf, sightOf, type RoomState } from './state.ts';
 
 /** Those of these seats that have a part in the room's next game. */
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
@@ -65,7 +66,14 @@ export function experienceOf(room: RoomState): Experience {
   );
   const rolesOf = (member: Member): number => new Set([...(seatsFought?.get(member) ?? [])].map(isProposer)).size;
   const veterans = people.flatMap(({ seat, member }) => (settings.cunning && rolesOf(member) === 2 ? [seat] : []));
+  const hasObeyed = ({ member }: { readonly member: Member }): boolean =>
+    sets.turns['obeyed']?.includes(member) === true;
+  // A general's standing order could end the battle before their officer has ever given one.
+  const awaitsOfficer = (seat: Seat): boolean =>
+    people.some((one) => one.seat === proposerOf(armyOf(seat)) && !hasObeyed(one));
+  const obeying = people.flatMap((one) => (hasObeyed(one) && !awaitsOfficer(one.seat) ? [one.seat] : []));
   return {
+    obeying: settingsInEffect(room).standingOrders ? obeying : [],
     isVaried: veterans.length > 0 && 2 * veterans.length >= people.length,
     uncoached: settings.level === 'coached' && !settings.keepLevel ? veterans : [],
     // A class's single games keep no score.
@@ -80,4 +88,15 @@ export function experienceOf(room: RoomState): Experience {
 export function isLossless(room: RoomState): boolean {
   const isSeated = (member: Member): boolean => seatOf(room, member) !== null || room.partners.has(member);
   return programSeats(room).length > 0 || room.older?.some(isSeated) === true;
+}
+
+/** The settings that change a battle in ways which the clients of wire 10 don't expect. */
+export const NEWER_SETTINGS = ['drawn', 'versus', 'predictions', 'standingOrders'] as const;
+
+/** The settings of the next game. While a program or an older client takes part, the newer ones have no effect. */
+export function settingsInEffect(room: RoomState): RoomSettings {
+  const { settings, older = [], setsOnly = [] } = room;
+  const hasOlder = programSeats(room).length > 0 || [...older, ...setsOnly].some((one) => sightOf(room, one) !== null);
+  const isKept = ([name]: readonly [string, unknown]): boolean => !NEWER_SETTINGS.some((newer) => newer === name);
+  return hasOlder ? (Object.fromEntries(Object.entries(settings).filter(isKept)) as RoomSettings) : settings;
 }

@@ -1,5 +1,7 @@
 /** With the setting `sets`, a room's battles come in fours. The red army has another trick in each, and there is one score. */
 
+import type { Dice } from '../game/dice.ts';
+
 export const TRICKS = ['delay', 'copy', 'capture', 'raid'] as const;
 export type Trick = (typeof TRICKS)[number];
 
@@ -10,8 +12,21 @@ export type Winner = 'blue' | 'red' | null;
 export interface BattleResult<Player = string> {
   readonly trick: Trick;
   readonly winner: Winner;
-  /** Who had each of the parts that go round. The protocol names them. */
+  /** Who had each of the parts that go round, or met each of the moments that teach. The protocol names them. */
   readonly parts: Readonly<Record<string, readonly Player[]>>;
+  /** Left out in a room's first set, and without the setting `drawn`. */
+  readonly set?: DrawnSet;
+}
+
+/** A set after the first. Players learn its `order` only one battle ahead. */
+export interface DrawnSet {
+  readonly number: number;
+  readonly order: readonly Trick[];
+}
+
+/** A finished game against a friend, which belongs to no set. */
+export interface VersusResult {
+  readonly winner: Winner;
 }
 
 export type Score = Readonly<Record<'blue' | 'red', number>>;
@@ -19,7 +34,7 @@ export type Score = Readonly<Record<'blue' | 'red', number>>;
 export interface Sets {
   /** The finished battles of the latest set. `alone`: one person played, so the result says whether they erred. */
   readonly battles: readonly (BattleResult & { readonly session: string; readonly alone?: true })[];
-  /** The score that a class's projector may show. It covers every set, less the battles that were played alone. */
+  /** The room's score. It covers every set and every game against a friend, less the battles that were played alone. */
   readonly total: Score;
   /** For each part, the members who have had it in any set, the latest last. */
   readonly turns: BattleResult['parts'];
@@ -30,6 +45,15 @@ export const NO_SETS: Sets = { battles: [], total: { blue: 0, red: 0 }, turns: {
 /** The battles that come before the next one in its set. */
 export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
 
+/** The set to which the next battle belongs, if that follows another. A new one doesn't begin as the last began or ended. */
+export function drawSet(sets: Sets, dice: Dice): DrawnSet | undefined {
+  const { battles } = sets;
+  if (battles.length < TRICKS.length) return battles[0]?.set;
+  const first = dice.pick(TRICKS.filter((one) => one !== battles[0]?.trick && one !== battles.at(-1)?.trick));
+  const order = [first, ...dice.shuffled(TRICKS.filter((one) => one !== first))];
+  return { number: (battles[0]?.set?.number ?? 1) + 1, order };
+}
+
 export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: (member: string) => boolean): Sets {
   const turns = Object.entries(battle.parts).map(([part, members]) => {
     const others = (sets.turns[part] ?? []).filter((one) => isHere(one) && !members.includes(one));
@@ -39,12 +63,25 @@ export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: 
   return { battles: [...setSoFar(sets), battle], total, turns: { ...sets.turns, ...Object.fromEntries(turns) } };
 }
 
+/** The command of the red army goes round like any other part. */
+export function withVersusResult(sets: Sets, result: VersusResult, commander: string | null): Sets {
+  const red = [
+    ...(sets.turns['red'] ?? []).filter((one) => one !== commander),
+    ...(commander === null ? [] : [commander]),
+  ];
+  return { ...sets, total: sumOf([sets.total, scoreOf([result])]), turns: { ...sets.turns, red } };
+}
+
 /**
- * A copy can mislead only an officer, so it waits for the third battle if no person is an officer in the second. `isLossless`:
+ * A copy can mislead only an officer, so it waits for a later battle if no person is an officer in this one. `isLossless`:
  * a seat's client was promised that letters are only delayed or copied.
  */
-export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean): Trick {
+export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean, drawn?: DrawnSet): Trick {
   const before = setSoFar(sets);
+  if (drawn !== undefined) {
+    const left = drawn.order.filter((one) => before.every(({ trick }) => trick !== one));
+    return left.find((one) => one !== 'copy' || hasOfficer) ?? 'copy';
+  }
   const second = before[1]?.trick ?? (hasOfficer ? 'copy' : 'capture');
   const trick = (['delay', second, second === 'copy' ? 'capture' : 'copy', 'raid'] as const)[before.length] ?? 'delay';
   return isLossless && trick === 'capture' ? 'delay' : isLossless && trick === 'raid' ? 'copy' : trick;

@@ -33,6 +33,11 @@ export const battleSettings = (outline: Outline, sets = true): RoomSettings => (
   ...asBattle(defaultSettings(outline)),
   ...(outline.hasCunning && { cunning: true, ...(sets && { sets }) }),
 });
+/** What a page asks for among friends, or alone. */
+export const friendsSettings = (outline: Outline): RoomSettings => ({
+  ...battleSettings(outline),
+  ...(outline.hasCunning && { drawn: true, versus: true, predictions: true, standingOrders: true }),
+});
 export const storySettings = (outline: Outline, story: string): RoomSettings => ({
   ...asBattle(defaultSettings(outline)),
   story,

@@ -1,7 +1,7 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
-import type { BattleResult } from './battle-set.ts';
-import type { Aid, Member, Reply, Reaction, Score } from './events.ts';
+import type { BattleResult, VersusResult } from './battle-set.ts';
+import type { Aid, Member, Prediction, Reply, Reaction, Score } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
@@ -23,9 +23,10 @@ export type RoomCommand =
   | { readonly type: 'speed'; readonly speed: number }
   /**
    * After a mission, this rotates the seats and starts the next one. `swap`: a battle's players change roles. `notice`: a
-   * countdown comes first, if a friend may still be reading about the last game.
+   * countdown comes first, if a friend may still be reading about the last game. `red`: in a battle, this member commands the
+   * red army, or with null the server does, and everyone else changes roles.
    */
-  | { readonly type: 'start'; readonly swap?: true; readonly notice?: true }
+  | { readonly type: 'start'; readonly swap?: true; readonly notice?: true; readonly red?: Member | null }
   /** Host only: stays on the result of a mission until `start`. */
   | { readonly type: 'linger' }
   /** Opens the record of the last game to everyone in the room. */
@@ -34,6 +35,8 @@ export type RoomCommand =
   | { readonly type: 'ready'; readonly on: boolean; readonly again?: true }
   /** Only after dawn, because during a night it would be a side channel. */
   | { readonly type: 'react'; readonly with: Reaction }
+  /** From a general, once in a battle. */
+  | ({ readonly type: 'predict' } & Prediction)
   | Aid
   /** In an attempt: an answer to a question of the lesson. */
   | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);
@@ -53,7 +56,7 @@ export type InternalRoomCommand =
   /** Pauses the game for a question. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
-  | { readonly type: 'close'; readonly result?: BattleResult }
+  | { readonly type: 'close'; readonly result?: BattleResult; readonly versus?: VersusResult }
   | { readonly type: 'score'; readonly session: string; readonly score: Score }
   /** Closes the records of the nights and battles to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }

@@ -1,13 +1,14 @@
 /** Turns a command into events of the room's log, or into a refusal. */
-import type { Seat } from '../game/seats.ts';
-import { seatForBattle, seatsForNewcomer } from './battle-seating.ts';
+import { isAcceptor, type Seat } from '../game/seats.ts';
+import { seatForBattle, seatsForNewcomer, settingsInEffect } from './battle-seating.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
-import type { Aid, Member, RoomEvent } from './events.ts';
+import type { Aid, Member, Prediction, RoomEvent } from './events.ts';
 import { mayRepeat } from './finished-nights.ts';
 import { grow, rotate, shrink } from './seating.ts';
 import { tableOf, type RoomSettings } from './settings.ts';
 import { awaitsHost, heldBy, isCovered, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
+import { changeSides } from './versus.ts';
 import type { Outline } from '../game/outline.ts';
 
 export type RoomDecision =
@@ -51,6 +52,8 @@ export function decideRoom(
       return noteAid(room, command, by, seq);
     case 'reply':
       return reply(room, command, by, seq);
+    case 'predict':
+      return predict(room, command, by);
     case 'ready':
     case 'react':
       return afterDawn(room, command, by);
@@ -107,6 +110,7 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
       if (room.frozen !== null) return refuse('frozen');
       if (room.settings.campaign && room.class === null)
         return done(...seatForNight(outline, room), { type: 'begun', session, ...(room.again && { again: true }) });
+      if (command.red !== undefined) return startWithRed(outline, room, command.red, session);
       if (room.settings.battle && room.class === null)
         return done(...seatForBattle(outline, room, command.swap === true), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
@@ -114,6 +118,15 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
       return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });
     }
   }
+}
+
+function startWithRed(outline: Outline, room: RoomState, red: Member | null, session: string): RoomDecision {
+  const { battle, story } = room.settings;
+  if (room.class !== null) return refuse('class-seats');
+  if (!battle || story !== undefined || outline.noRedSeat) return refuse('unknown-seat');
+  const isProgram = [...room.chairs.values()].some(({ member, program }) => program && member === red);
+  if (red !== null && (!room.members.has(red) || isProgram)) return refuse('unknown-member');
+  return done(...changeSides(outline, room, red), { type: 'begun', session });
 }
 
 /** A campaign that has settings to choose goes on, if the new ones name the night that has just been played. */
@@ -157,6 +170,15 @@ function afterDawn(
   // Whoever is ready means to play the next battle themselves.
   const seat = room.keepsBots && isCovered(room, member) ? seatOf(room, member) : null;
   return done({ type: 'readied', member, on }, ...(seat ? [{ type: 'manned', seat, bot: false } as const] : []));
+}
+
+function predict(room: RoomState, { value, stands }: Prediction, member: Member): RoomDecision {
+  const { battle, story, predictions } = settingsInEffect(room);
+  const seat = seatOf(room, member);
+  const isAsked =
+    battle && predictions && story === undefined && room.phase === 'playing' && seat !== null && isAcceptor(seat);
+  const hasAnswered = room.predictions?.some((one) => one.member === member || one.seat === seat);
+  return isAsked && !hasAnswered ? done({ type: 'predicted', member, value, stands }) : refuse('no-question');
 }
 
 /** Only the first answer counts, because the player may have learned more since then. */

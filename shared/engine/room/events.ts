@@ -1,7 +1,7 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
-import type { BattleResult } from './battle-set.ts';
+import type { BattleResult, VersusResult } from './battle-set.ts';
 import type { RoomSettings } from './settings.ts';
 import type { Progress, Stars } from '../game/verdict.ts';
 
@@ -40,6 +40,12 @@ export interface Hunch {
   readonly right: boolean;
 }
 
+/** A general's secret guess in a battle: whether this time is the one that will be chosen. It changes nothing in the game. */
+export interface Prediction {
+  readonly value: string;
+  readonly stands: boolean;
+}
+
 export interface Score {
   readonly stars: Stars;
   /** In milliseconds of game time. */
@@ -62,8 +68,8 @@ export type RoomEvent =
   | { readonly type: 'in-series'; readonly number: number; readonly newSet?: true; readonly keepsBots?: true }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** In a room that plays sets: the members whose clients are too old to know them. */
-  | { readonly type: 'older-clients'; readonly members: readonly Member[] }
+  /** In a room that plays sets: the `members` whose clients are too old to know them, and those who know nothing newer. */
+  | { readonly type: 'older-clients'; readonly members: readonly Member[]; readonly setsOnly?: readonly Member[] }
   /** The member is the host from now on. */
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
@@ -93,7 +99,12 @@ export type RoomEvent =
   | (Reply & { readonly type: 'replied' })
   /** `seq` is the game's last event at that time. */
   | (Hunch & { readonly type: 'guessed'; readonly seq: number })
-  | { readonly type: 'over'; readonly result?: BattleResult }
+  | (Prediction & { readonly type: 'predicted'; readonly member: Member })
+  | {
+      readonly type: 'over';
+      readonly result?: BattleResult;
+      readonly versus?: VersusResult;
+    }
   /** A night of a campaign has been judged. */
   | { readonly type: 'scored'; readonly session: string; readonly score: Score }
   | { readonly type: 'readied'; readonly member: Member; readonly on: boolean; readonly again?: true }

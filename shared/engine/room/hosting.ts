@@ -7,7 +7,7 @@ import type { Header, NightRules } from '../game/header.ts';
 import type { ErasedTypes, Narrowed } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
-import type { BattleResult, Sets } from './battle-set.ts';
+import type { BattleResult, Sets, VersusResult } from './battle-set.ts';
 import type { Member } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
@@ -52,6 +52,8 @@ export interface Experience {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached: readonly Seat[];
+  /** With the setting `standingOrders`: the seats whose players have obeyed an announcement before. */
+  readonly obeying: readonly Seat[];
   /** Who plays each seat by hand, and what they have played so far. Null unless the room plays sets. */
   readonly sets: (Sets & { readonly members: ReadonlyMap<Seat, Member> }) | null;
 }
@@ -84,6 +86,8 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly setLossless?: (on: boolean) => void;
   /** How a finished game counts. Null unless it is a battle of a set. */
   readonly result?: () => BattleResult<Seat> | null;
+  /** The same for a game against a friend. */
+  readonly versusResult?: () => VersusResult | null;
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
   /** Returns the same objects until a part changes, so that its player needs no update. */

@@ -31,6 +31,14 @@ const CUNNING_SETTINGS = {
   cunning: { is: [true], plot: true },
   /** Its battles come in sets of four. See battle-set.ts. */
   sets: { is: [true], plot: true },
+  /** After the first set, the order of the tricks, the hours and the ending are drawn. */
+  drawn: { is: [true], plot: true },
+  /** A person who commands the red army has a few moves, and a deadline to play for. See versus.ts. */
+  versus: { is: [true], plot: true },
+  /** Each general may predict, in secret, whether a time will stand. */
+  predictions: { is: [true], plot: true },
+  /** A player who has once obeyed an announcement does so from then on without a move. */
+  standingOrders: { is: [true], plot: true },
   /** The host has chosen the level, so the coach stays however many battles people have played. */
   keepLevel: { is: [true], plot: true },
 } as const satisfies SettingTable;

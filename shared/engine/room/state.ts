@@ -1,8 +1,8 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
-import { NO_SETS, withResult, type BattleResult, type Sets } from './battle-set.ts';
+import { NO_SETS, withResult, withVersusResult, type Sets, type VersusResult } from './battle-set.ts';
 import { bestRun, type BestRun } from './best-run.ts';
-import type { Aided, Member, Reply, RoomEvent, Hunch, Reaction, Score } from './events.ts';
+import type { Aided, Member, Reply, RoomEvent, Hunch, Prediction, Reaction, Score } from './events.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
 import { protocolIn } from '../game/protocol-id.ts';
@@ -61,6 +61,10 @@ export interface RoomState {
   readonly partners: ReadonlyMap<Member, Seat>;
   /** Who commands the red army. */
   readonly red: Member | null;
+  /** With `versus`: the seat that they gave up for that. */
+  readonly redsSeat?: Seat | undefined;
+  /** How the last game against a friend ended. */
+  readonly versus?: VersusResult;
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
@@ -93,6 +97,8 @@ export interface RoomState {
   readonly sets?: Sets;
   /** The members whose clients don't know sets. */
   readonly older?: readonly Member[];
+  /** The members whose clients know sets, but none of `NEWER_SETTINGS`. Noted only while the room has one of those. */
+  readonly setsOnly?: readonly Member[];
   /** It outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
@@ -105,6 +111,8 @@ export interface RoomState {
   readonly seatsFought?: SeatsByMember;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
+  /** Those of the current or last battle. Absent until somebody makes one. */
+  readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
   /** Who is ready for the next battle or night. */
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
@@ -247,8 +255,11 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const partners = new Map(stood.partners).set(event.member, event.seat);
       return { ...stood, partners, held: heldNow(room, event.member, event.seat) };
     }
-    case 'commanded':
-      return { ...withoutSeat(room, event.member), red: event.member, held: heldNow(room, event.member, 'red') };
+    case 'commanded': {
+      const { member } = event;
+      const left = room.settings.versus && { redsSeat: seatOf(room, member) ?? undefined };
+      return { ...withoutSeat(room, member), ...left, red: member, held: heldNow(room, member, 'red') };
+    }
     case 'stood':
       return { ...withoutSeat(room, event.member), held: heldAfter(room, event.member) };
     case 'manned': {
@@ -280,7 +291,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':
-      return { ...room, older: event.members };
+      return { ...room, older: event.members, ...(event.setsOnly && { setsOnly: event.setsOnly }) };
     case 'resized': {
       const settings = { ...room.settings, armies: event.armies };
       return { ...room, settings, chairs: chairsFor(protocols, settings, room.chairs) };
@@ -305,6 +316,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         aids: [],
         held: new Map(held),
         hunches: [],
+        ...(room.predictions && { predictions: [] }),
         ready: [],
         reactions: new Map(),
       };
@@ -315,6 +327,13 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const { question, answer, seq } = event;
       return { ...room, replies: [...room.replies, { question, answer, seq }] };
     }
+    case 'predicted': {
+      const { member, value, stands } = event;
+      return {
+        ...room,
+        predictions: [...(room.predictions ?? []), { member, seat: seatOf(room, member), value, stands }],
+      };
+    }
     case 'guessed':
       return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
     case 'over': {
@@ -322,7 +341,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       const isCampaign = protocolIn(protocols, room.settings).outline.campaignOf !== undefined;
       const played = isCampaign
         ? { ...room, seatsHeld: withPresentSeats(room, room.seatsHeld) }
-        : withBattle(room, event.result);
+        : withBattle(room, event);
       return { ...played, phase: 'over', intermission, nights: withTonight(room), formerHosts: undefined };
     }
     case 'scored': {
@@ -369,7 +388,7 @@ function withPresentSeats({ members, chairs, keepsBots }: RoomState, before: Sea
   return seats;
 }
 
-function withBattle(room: RoomState, result: BattleResult | undefined): RoomState {
+function withBattle(room: RoomState, { result, versus }: Extract<RoomEvent, { type: 'over' }>): RoomState {
   const { settings, session, members, chairs, battles = [], sets = NO_SETS } = room;
   if (!settings.battle || session === null || (room.class !== null && room.series === undefined)) return room;
   const isCunning = settings.cunning && settings.story === undefined;
@@ -379,6 +398,7 @@ function withBattle(room: RoomState, result: BattleResult | undefined): RoomStat
     ...room,
     ...(isCunning && { seatsFought: withPresentSeats(room, room.seatsFought) }),
     ...(battle && { sets: withResult(sets, battle, (one) => members.has(one)) }),
+    ...(versus && { versus, sets: withVersusResult(sets, versus, room.red) }),
     battles: [...battles, { session, witnesses: [...members.keys()] }].slice(-GAMES_KEPT),
   };
 }

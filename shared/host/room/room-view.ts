@@ -2,7 +2,7 @@
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { isLossless } from '../../engine/room/battle-seating.ts';
+import { isLossless, settingsInEffect } from '../../engine/room/battle-seating.ts';
 import { nextTrick, NO_SETS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
@@ -10,6 +10,7 @@ import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/roo
 import type { Member } from '../../engine/room/events.ts';
 import type { PartView } from '../../engine/room/hosting.ts';
 import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
+import { nextCommander } from '../../engine/room/versus.ts';
 import type {
   CampaignView,
   LessonView,
@@ -17,6 +18,7 @@ import type {
   RoomView,
   SeatView,
   SetView,
+  VersusView,
   WatcherView,
 } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
@@ -144,6 +146,9 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
             ...(state.sets && { score: state.sets.total }),
           },
     set: played && 'trick' in played.header ? setOf(state, played.header.trick as Trick) : null,
+    ...(phase === 'over' && played?.header.battle && missions.sinceDawn !== null && { sinceDawn: missions.sinceDawn }),
+    ...(settings.versus && state.class === null && { versus: versusOf(room) }),
+    ...(settingsInEffect(state).predictions && { predictions: predictionsFor(state, member) }),
     nextGame: awaitsHost(state) ? { nextIn: missions.nextIn, ready: state.ready } : null,
     story,
     fork: game?.header.parent ?? null,
@@ -160,10 +165,26 @@ function setOf(state: RoomState, current: Trick): SetView {
   const battles = phase === 'playing' ? setSoFar(sets) : sets.battles;
   const hasGeneral = [...chairs].some(([seat, { member, program }]) => isAcceptor(seat) && member !== null && !program);
   const goesOn = phase !== 'playing' && setSoFar(sets).length > 0;
+  const drawn = settingsInEffect(state).drawn && sets.battles[0]?.set;
   return {
     trick: current,
     battles: battles.map(({ session, trick, winner, alone }) => ({ session, trick, winner, ...(alone && { alone }) })),
-    next: goesOn ? nextTrick(sets, hasGeneral, isLossless(state)) : null,
+    next: goesOn ? nextTrick(sets, hasGeneral, isLossless(state), drawn) : null,
+  };
+}
+
+/** Until dawn, a member is shown only their own. */
+function predictionsFor({ phase, predictions = [] }: RoomState, viewer: Member): NonNullable<RoomView['predictions']> {
+  return predictions.filter(({ member }) => phase === 'over' || member === viewer);
+}
+
+function versusOf({ state, game, presence }: ViewedRoom): VersusView {
+  const isOver = state.phase === 'over' && game?.header.redLimits !== undefined;
+  const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
+  return {
+    score: (state.sets ?? NO_SETS).total,
+    ...(isOver && { winner: state.versus?.winner ?? null }),
+    next: mayStart ? nextCommander(state, (member) => presence.tabsOf(member) > 0) : null,
   };
 }
 

@@ -6,7 +6,7 @@ import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { Seen, WireCommand } from '../../wire/schemas.ts';
-import { SETS_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
+import { TOGETHER_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import type { Standstill } from '../base/clock.ts';
 import type { HeldStream } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
@@ -90,7 +90,9 @@ export class Room implements Running {
       viewFor: (viewer) => this.viewFor(viewer),
       entered: ({ member, version = WIRE_VERSION }) => {
         pending.versions.set(member, version);
-        if (version < SETS_SINCE) pending.noteOlder([...new Set(pending.state.older).add(member)]);
+        // Until the next game, a member stays listed with the oldest client that they have used.
+        const isListed = pending.state.older?.includes(member) === true;
+        if (version < TOGETHER_SINCE && !isListed) pending.noteOlder((one) => (one === member ? version : undefined));
         this.wake();
       },
       arrived: (member) => this.missions.noteActivity(member, 'entry'),
@@ -174,13 +176,10 @@ export class Room implements Running {
 
   /** A member who has upgraded counts as such from the next game on, so entering again and again can't grow the log. */
   #begin(session: string): void {
-    const { state, versions } = this.#pending;
-    const isOlder = (member: Member): boolean => {
-      const last = versions.get(member);
-      if (last === undefined) return state.older?.includes(member) === true;
-      return Math.min(last, ...this.presence.versionsOf(member)) < SETS_SINCE;
-    };
-    this.#pending.noteOlder([...state.members.keys()].filter(isOlder));
+    this.#pending.noteOlder((member) => {
+      const last = this.#pending.versions.get(member);
+      return last === undefined ? undefined : Math.min(last, ...this.presence.versionsOf(member));
+    });
     this.#pending.begin(session);
   }
 
@@ -190,8 +189,12 @@ export class Room implements Running {
     return decideRoom(protocol.outline, state, command, member, session, game?.seq, this.presence.hasGone(state.host));
   }
 
+  /** A prediction sends nobody a view. Even an unchanged one would tell the officers that a general has just accepted. */
   protected changesViews(before: RoomState, after: RoomState): boolean {
-    return before !== after;
+    const fields = Object.keys(after) as (keyof RoomState)[];
+    return before.predictions === after.predictions
+      ? before !== after
+      : fields.some((field) => field !== 'predictions' && before[field] !== after[field]);
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */

@@ -7,7 +7,7 @@ import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { experienceOf, isLossless } from '../../engine/room/battle-seating.ts';
+import { experienceOf, isLossless, NEWER_SETTINGS, settingsInEffect } from '../../engine/room/battle-seating.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { redIn } from '../../engine/room/finished-nights.ts';
@@ -17,7 +17,8 @@ import type { Member, RoomEvent } from '../../engine/room/events.ts';
 import type { NightTable } from '../../engine/room/hosting.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
-import { SLOW_FOR_RED_SINCE } from '../../wire/wire.ts';
+import { versusRules } from '../../engine/room/versus.ts';
+import { SETS_SINCE, SLOW_FOR_RED_SINCE, TOGETHER_SINCE } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
@@ -141,11 +142,24 @@ export class UncommittedRoom {
     this.fillBots();
   }
 
-  /** The log has these, so that a restart doesn't forget a client that is slow to come back. */
-  noteOlder(members: readonly Member[]): void {
-    const { settings, older = [] } = this.state;
-    if (!settings.sets || members.join() === older.join()) return;
-    this.add([{ type: 'older-clients', members }], null);
+  /**
+   * Notes whose clients are older, in the log, so that a restart doesn't forget one that is slow to come back. `versionOf` gives
+   * undefined for a member about whom nothing new is known.
+   */
+  noteOlder(versionOf: (member: Member) => number | undefined): void {
+    const { settings, members: all, older = [], setsOnly: before = [] } = this.state;
+    const listed = (was: readonly Member[], isOlder: (version: number) => boolean): readonly Member[] =>
+      [...all.keys()].filter((member) => {
+        const version = versionOf(member);
+        return version === undefined ? was.includes(member) : isOlder(version);
+      });
+    const hasNewer = NEWER_SETTINGS.some((name) => settings[name]);
+    if (!settings.sets && !hasNewer) return;
+    const members = listed(older, (version) => version < SETS_SINCE);
+    const setsOnly = hasNewer ? listed(before, (version) => version >= SETS_SINCE && version < TOGETHER_SINCE) : before;
+    const isSame = (one: readonly Member[], other: readonly Member[]) => one.join() === other.join();
+    if (isSame(members, older) && isSame(setsOnly, before)) return;
+    this.add([{ type: 'older-clients', members, ...(!isSame(setsOnly, before) && { setsOnly }) }], null);
     this.#game?.hosted.setLossless?.(isLossless(this.state));
     this.changed();
   }
@@ -156,7 +170,9 @@ export class UncommittedRoom {
     const parts = Object.entries(played?.parts ?? {}).map(
       ([part, seats]) => [part, seats.flatMap((seat) => this.state.chairs.get(seat)?.member ?? [])] as const,
     );
-    this.runInternal({ type: 'close', ...(played && { result: { ...played, parts: Object.fromEntries(parts) } }) });
+    const result = played && { ...played, parts: Object.fromEntries(parts) };
+    const versus = this.#game?.hosted.versusResult?.();
+    this.runInternal({ type: 'close', ...(result && { result }), ...(versus && { versus }) });
   }
 
   /** Records seat changes in the game's log too. */
@@ -239,9 +255,12 @@ const peopleIn = (chairs: RoomState['chairs']): readonly Seat[] =>
 function singleHeader(room: UncommittedRoom, session: string, seed: string): GameHeader {
   const { protocol, state, clients, versions } = room;
   const { outline, hosting } = protocol;
-  const { settings: chosen, chairs, red } = state;
+  const { chairs, red } = state;
+  const chosen = settingsInEffect(state);
+  const isVersus = chosen.battle && chosen.versus && red !== null && state.class === null;
   const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_FOR_RED_SINCE;
-  const settings = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
+  const slowed = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
+  const settings = isVersus ? { ...chosen, ...versusRules(chosen, peopleIn(chairs)) } : slowed;
   const table = {
     settings,
     people: peopleIn(chairs),

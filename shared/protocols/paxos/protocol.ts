@@ -13,7 +13,7 @@ import type { PlayerCommand } from './play/commands.ts';
 import type { Act, GameEvent } from './play/events.ts';
 import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
 import { noteNumbers } from './play/known-numbers.ts';
-import { completesAnnouncement, completesOrders, endOfBattle, noteProgress } from './play/mission.ts';
+import { completesAnnouncement, completesOrders, endOfBattle, noteProgress, standingOrder } from './play/mission.ts';
 import { isProtocolEvent, RECORD } from './play/record.ts';
 import { redactionContext, reveal, type PlayerEvent } from './play/redact.ts';
 import { progress } from './play/scene/conditions.ts';
@@ -62,7 +62,7 @@ export const definition = {
   decide: decideMove,
   endsWith: completesOrders,
   bringsDawn: completesAnnouncement,
-  nextHappening: endOfBattle,
+  nextHappening: (state) => standingOrder(state) ?? endOfBattle(state),
   playerHeader,
   revealer(referee) {
     const around = redactionContext(referee);

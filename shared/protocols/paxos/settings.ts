@@ -25,3 +25,6 @@ export interface RuleSettings extends Pick<OwnSettings, 'acceptRule' | 'tent' | 
   /** Number of armies, and so of acceptors; MIN_ARMIES … MAX_ARMIES. */
   readonly armies: number;
 }
+
+/** Whether the host has left the officers' times alone, so that the cunning red army may deal them. */
+export const areUsual = (wishes: readonly string[]): boolean => wishes.join() === SETTINGS.wishes.default.join();

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { InProcessServer } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
+import { NEWER_SETTINGS } from '../../../shared/engine/room/battle-seating.ts';
+import { friendsSettings, storySettings } from '../../../shared/engine/room/battle.ts';
 import { tableOf } from '../../../shared/engine/room/settings.ts';
 import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -20,13 +21,14 @@ const ADDED = {
   8: 'battle story',
   9: 'cunning keepLevel',
   10: 'sets',
+  11: NEWER_SETTINGS.join(' '),
 };
 const knownTo = (version) =>
   Object.entries(ADDED).flatMap(([since, names]) => (since <= version ? names.split(' ') : []));
 
 /** The rooms that a page opens. Between them, they have every setting that is newer than some released program. */
 const ROOMS = {
-  'a set of battles': { ...battleSettings(paxos), keepLevel: true },
+  'a set of battles': { ...friendsSettings(paxos), keepLevel: true },
   'a scene of the story': storySettings(paxos, 'crossing'),
 };
 

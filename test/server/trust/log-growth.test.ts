@@ -67,8 +67,8 @@ function typesOf(schema: unknown): readonly string[] {
 const UNEXERCISED = [
   // Each has an effect only once or a few times for a question, a puzzle, a game or a class.
   ...['choose', 'reply', 'hunch', 'linger', 'release', 'pick', 'try', 'end-rehearsal'],
-  // They need an absent host, a sheet that was handed in, and the film of a game.
-  ...['take-over', 'drop-sheets', 'show-shot'],
+  // They need a battle, an absent host, a sheet that was handed in, and the film of a game.
+  ...['predict', 'take-over', 'drop-sheets', 'show-shot'],
 ];
 
 async function expectBounded(all: Readonly<Record<string, Again>>, schema: unknown, allowed: number): Promise<void> {
@@ -191,6 +191,7 @@ test('every command for a room', async () => {
       await host.act({ type: 'end' });
     },
     'take-over': (i) => (i % 2 === 0 ? guest : host).arrange({ type: 'take-over' }),
+    predict: () => guest.arrange({ type: 'predict', value: '06:00', stands: true }),
     linger: () => host.arrange({ type: 'linger' }),
     stopped: async (i) => {
       if (i === 0) {

@@ -68,7 +68,7 @@ function eventFields({ record }: Protocol, value: Copy): ReadonlyMap<string, Fie
   const notebook = object({ ...vote, state: oneOf('working', 'prepared', 'committed', 'aborted') });
   const carried = { letter: id, copy: number, byHand: flag };
   const until = object({ ...route, type: oneOf('sent', 'delivered', 'answered') });
-  const messenger = { ...carried, due: number, fate: oneOf('arrive', 'capture'), until };
+  const messenger = { ...carried, due: number, fate: oneOf('arrive', 'capture'), until, byRed: flag };
   const move = { by: seat, fort: number };
   return new Map(
     Object.entries<Fields>({
@@ -81,7 +81,7 @@ function eventFields({ record }: Protocol, value: Copy): ReadonlyMap<string, Fie
       diverted: messenger,
       delivered: carried,
       captured: { ...carried, byRed: flag },
-      crashed: { seat, due: number },
+      crashed: { seat, due: number, byRed: flag },
       recovered: { seat },
       // The telling needs to know when a seat changed hands, but not to whom.
       seated: { seat, player: renamer((count) => `p${count}`), bot: flag, program: flag },
@@ -117,6 +117,7 @@ function headerFields({ format, protocol, armies }: Header, value: Copy): Fields
     ready: list(flag),
     valley: object({ ...network, script: () => [] }),
     battle: flag,
+    redLimits: object({ moves: number, ends: number }),
     mission: number,
     campaign: object({ ends: number, catches: number }),
     program: seat,

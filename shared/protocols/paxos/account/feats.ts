@@ -5,7 +5,7 @@ import type { Account } from './account.ts';
 import { wishOf, type Game } from './ballots.ts';
 
 /**
- * The most creditable first. The first six are the moments that teach the rules.
+ * The most creditable first.
  *
  *  weighed   followed the higher of two reports     refused   refused a late proposal
  *  reported  reported an acceptance                 adopted   gave up their own time for a reported one
@@ -22,6 +22,13 @@ export const FEATS = [
   'promised',
   'asked',
 ] as const;
+
+/** The feats that teach the rules. */
+export const MOMENTS = {
+  officer: ['weighed', 'adopted', 'won'],
+  general: ['refused', 'reported', 'replaced'],
+} as const satisfies Record<string, readonly Feat['type'][]>;
+export type Moment = (typeof MOMENTS)[keyof typeof MOMENTS][number];
 
 export interface Feat extends Move {
   readonly type: (typeof FEATS)[number];

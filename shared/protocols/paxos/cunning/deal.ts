@@ -1,10 +1,11 @@
 /** The cunning red army's secrets, which are dealt before a battle and kept in its header. */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import { nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
+import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
 import type { BattleTable } from '../../../engine/room/hosting.ts';
+import { MOMENTS, type Moment } from '../account/feats.ts';
 import type { Ambush, GameHeader } from '../play/header.ts';
-import { SETTINGS, type OwnSettings } from '../settings.ts';
+import { areUsual, SETTINGS, type OwnSettings } from '../settings.ts';
 
 /** How an opening differs from the first one. */
 export interface Twists {
@@ -53,7 +54,7 @@ export function dealAmbush(table: BattleTable, dice: Dice): Dealt | null {
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
   const { wishes, ...ambush } = sets === null ? singlePlot(table, dice) : plotInSet(table, sets, dice);
   // With other times, nobody can win by remembering the last verdict. Times that the host has set stay.
-  const isUsual = (settings as typeof settings & OwnSettings).wishes.every((wish, i) => wish === USUAL_WISHES[i]);
+  const isUsual = areUsual((settings as typeof settings & OwnSettings).wishes);
   return { valley: { ...valley, ownCampAtOnce: false }, ...(isUsual && wishes && { wishes }), ambush };
 }
 
@@ -85,12 +86,20 @@ function singlePlot(table: BattleTable, dice: Dice): Plot {
   };
 }
 
+/** Up to this set, a moment that someone lacks comes before a comeback. One idle player must not rule comebacks out for ever. */
+const LAST_TEACHING_SET = 3;
+
 /** Two parts go round: the hero, whose own time wins, and the few, who have to replace the time that they accepted. */
 function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, dice: Dice): Plot {
   const { settings, people, isLossless } = table;
   const { members, turns } = sets;
   const before = setSoFar(sets);
-  const trick = nextTrick(sets, [...members.keys()].some(isProposer), isLossless);
+  const set = settings.drawn && drawSet(sets, dice);
+  const trick = nextTrick(sets, [...members.keys()].some(isProposer), isLossless, set);
+  const isTeaching = set !== undefined && set.number <= LAST_TEACHING_SET;
+  /** In a later set: whether a person sits here who has yet to meet this moment. */
+  const lacks = (seat: Seat, moment: Moment): boolean =>
+    isTeaching && members.has(seat) && turns[moment]?.includes(members.get(seat) ?? '') !== true;
 
   /** The people in these seats, beginning with the one who has gone longest without the part. */
   function queueFor<S extends Seat>(part: string, seats: readonly S[], earliest: number): readonly S[] {
@@ -108,22 +117,35 @@ function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, d
   const rival = officers.find((seat) => people.includes(seat)) ?? 'P1';
   const bots = officers.filter((seat) => !people.includes(seat));
   const [hero = 'P2'] = [
+    ...officers.toReversed().filter((seat) => lacks(seat, 'won')),
     ...queueFor('hero', officers.toReversed(), 2),
     ...bots.filter((bot) => bot > rival),
     ...bots.toReversed(),
   ];
-  const generals = queueFor('few', dice.shuffled(acceptorsOf(settings.armies)), 1);
+  const shuffled = dice.shuffled(acceptorsOf(settings.armies));
+  // The few never get to refuse the late proposal, so whoever lacks only that comes last.
+  const need = (seat: Seat): number => (lacks(seat, 'replaced') ? 1 : lacks(seat, 'refused') ? -1 : 0);
+  const generals = [...new Set([...shuffled.filter((seat) => need(seat) > 0), ...queueFor('few', shuffled, 1)])].filter(
+    (seat) => need(seat) >= 0,
+  );
   const fewCount = Math.min(settings.armies - quorumOf(settings.armies), Math.ceil(generals.length / 2));
 
-  // The right time is the earliest in two battles and the latest in the others, so no rule about the hour works.
+  // In the first set, the right time is the earliest in two battles and the latest in the others.
   const times = (sets.battles.length === 0 ? USUAL_WISHES : dice.shuffled(USUAL_WISHES))
     .slice(0, settings.armies)
     .sort();
-  const [winning = '', ...losing] = before.length % 3 === 0 ? times : times.toReversed();
+  const [winning = '', ...losing] = set ? dice.shuffled(times) : before.length % 3 === 0 ? times : times.toReversed();
+  // A comeback has fewer of the moments that teach.
+  const isNeeded = people.some((seat) =>
+    MOMENTS[isProposer(seat) ? 'officer' : 'general'].some((one) => lacks(seat, one)),
+  );
+  const comeback = set !== undefined && !isNeeded && dice.below(2) === 0;
   return {
     opening: OPENING_OF[trick],
     ...divide(table, generals.slice(0, fewCount), dice),
     ...{ officers, trick, hero },
+    ...(set && { set }),
+    ...(comeback && { comeback }),
     wishes: losing.toSpliced(officers.indexOf(hero), 0, winning),
   };
 }

@@ -2,7 +2,7 @@
 import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { Field, Plan } from './field.ts';
-import type { Round } from './rounds.ts';
+import { contradictsProposal, type Round } from './rounds.ts';
 
 /** Null unless two times can win. That is never so after correct play. */
 export function exploit(field: Field): Plan | null {
@@ -104,10 +104,7 @@ export function finish(field: Field): Plan {
     cue: needsBot ? field.botFor(activeOfficers) : undefined,
     holds(letter) {
       if (isRequest(letter)) return disturbs(field, leader, letter);
-      // A report of another time that arrives after the proposal would look as if it had been ignored.
-      const proposed = survey.roundOf(letter)?.value ?? null;
-      if (letter.kind === 'promise' && proposed !== null && (letter.accepted?.value ?? proposed) !== proposed)
-        return true;
+      if (letter.kind === 'promise' && contradictsProposal(survey.roundOf(letter), letter)) return true;
       if (!survey.completesProof(letter)) return false;
       if (field.stanceOf(armyOf(letter.to)) !== undefined) return true;
       // In a set, a person who accepted the losing time gets to replace it first.

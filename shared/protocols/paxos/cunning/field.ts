@@ -136,10 +136,11 @@ export class Field {
     );
   }
 
-  /** The generals whom the winner's proposal is to reach. A raid leaves it one short of a quorum. */
+  /** The generals whom the winner's proposal is to reach. A raid or a comeback leaves it one short of a quorum. */
   get voters(): readonly Acceptor[] {
-    const { trick, few, many } = this.state.header.ambush;
-    return trick === 'capture' ? [...few, ...many.slice(few.length)] : trick === 'raid' ? many.slice(1) : many;
+    const { trick, few, many, comeback } = this.state.header.ambush;
+    if (trick === 'raid' || comeback) return many.slice(1);
+    return trick === 'capture' ? [...few, ...many.slice(few.length)] : many;
   }
 
   /** The first round that is chosen, or has all the votes that the plot allows it. */

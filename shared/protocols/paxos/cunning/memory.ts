@@ -3,7 +3,7 @@
  * All times in this folder are milliseconds of game time.
  */
 import { letterOf } from '../../../engine/game/message-log.ts';
-import type { Seat } from '../../../engine/game/seats.ts';
+import { armyOf, isProposer, type Seat } from '../../../engine/game/seats.ts';
 import { messengerKey } from '../../../engine/game/state.ts';
 import type { Letter, PrepareLetter } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -130,7 +130,7 @@ export function remember(state: CunningState, event: GameEvent): void {
       return noteMove(memory, event, event.by, arrivedAt.get(event.re));
     case 'claimed':
     case 'ordered':
-      return noteMove(memory, event, event.by);
+      return 'standing' in event ? undefined : noteMove(memory, event, event.by);
     default:
   }
 }
@@ -182,4 +182,13 @@ const SLOWEST = 2.5;
 export function slownessOf({ thinking }: Memory): number {
   const median = thinking.toSorted((a, b) => a - b)[Math.floor(thinking.length / 2)] ?? 0;
   return Math.min(SLOWEST, Math.max(1, median / USUAL_THINKING));
+}
+
+/** It lets bots learn the time when people are idle. If that is all of them, their network may be down. */
+export function isDeserted(state: GameState): boolean {
+  if (!isCunning(state)) return false;
+  const people = [...state.memory.people];
+  if (!people.some(isProposer) || people.some((seat) => state.referee.orders.has(armyOf(seat)))) return false;
+  const learntAt = state.referee.officers.flatMap(({ knowledge }) => [...knowledge.known.values()]);
+  return learntAt.length > 0 && state.memory.lastPersonMove < Math.min(...learntAt);
 }

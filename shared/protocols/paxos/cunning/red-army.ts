@@ -12,7 +12,7 @@ import { isRequest, type Letter, type Request } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
 import { exploit, finish } from './endgame.ts';
 import { Field, type Plan } from './field.ts';
-import { isCunning, isSwamped, newMemory, remember, type CunningState } from './memory.ts';
+import { isCunning, isDeserted, isSwamped, newMemory, remember, type CunningState } from './memory.ts';
 import { Survey } from './rounds.ts';
 import { trap } from './trap.ts';
 import { strike, withCopy } from './tricks.ts';
@@ -37,7 +37,13 @@ export function withCunning(protocol: Protocol): Protocol {
     },
     dispatch: (state, letter, drawn, acts, at) =>
       protocol.dispatch(state, letter, isCunning(state) ? withCopy(state, letter as Letter, drawn) : drawn, acts, at),
-    nextHappening: (state) => (isCunning(state) ? moveIn(state) : null) ?? protocol.nextHappening(state),
+    nextHappening(state) {
+      const own = protocol.nextHappening(state);
+      if (!isCunning(state)) return own;
+      const move = moveIn(state);
+      // A standing order doesn't show that anyone is there, so it must not end a battle that everyone has left.
+      return own === null || isDeserted(state) || (move !== null && move.at <= own.at) ? move : own;
+    },
   };
 }
 

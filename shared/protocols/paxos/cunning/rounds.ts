@@ -24,6 +24,10 @@ export interface Round {
   readonly promises: Map<Acceptor, PromiseLetter>;
 }
 
+/** A report of another time that arrives after the round's proposal would look as if it had been ignored. */
+export const contradictsProposal = (round: Round | undefined, { accepted }: PromiseLetter): boolean =>
+  accepted !== null && (round?.value ?? accepted.value) !== accepted.value;
+
 export class Survey {
   /** Lowest number first. */
   readonly rounds: Round[] = [];

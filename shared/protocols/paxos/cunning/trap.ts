@@ -7,13 +7,15 @@
  *  the winner         the next round, by another officer, that can get the many's. In a set, that officer is the hero
  *  the follower       the later round whose turn it is to weigh the reports
  *
+ * In a comeback, the winner falls one vote short and nobody hears of it in time, so the decoy's time is chosen.
+ *
  * People may use any numbers and give up a round at any time, so the rounds are cast afresh from each state.
  */
 import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
 import type { AcceptLetter, Letter, PrepareLetter, PromiseLetter } from '../letters.ts';
 import { OPENINGS, type Twists } from './deal.ts';
 import type { Field, Plan } from './field.ts';
-import type { Round } from './rounds.ts';
+import { contradictsProposal, type Round } from './rounds.ts';
 
 interface Parts {
   readonly decoy: Round | undefined;
@@ -171,7 +173,8 @@ const isRaidAhead = ({ state, won }: Field): boolean => state.header.ambush.tric
 
 /** A raided officer's proposal is one vote short. This general is kept free to cast it, should a follower propose another time. */
 function isInReserve({ state }: Field, general: Acceptor): boolean {
-  return state.header.ambush.trick === 'raid' && general === state.header.ambush.many[0];
+  const { trick, many, comeback } = state.header.ambush;
+  return trick === 'raid' && !comeback && general === many[0];
 }
 
 /** Lower prepares arrive first, and a higher one waits until the general has cast its vote. */
@@ -215,6 +218,7 @@ function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: 
   const round = survey.roundOf(letter);
   if (round === undefined) return false;
   if (round === winner) return letter.accepted !== null || (decoy?.value === null && !field.isPerson(decoy.officer));
+  if (state.header.ambush.comeback && contradictsProposal(round, letter)) return true;
   if (round === follower && winner !== undefined) return holdsReport(field, round, winner, letter);
   const isStale = round === decoy && twistsOf(field).stalePromise && letter.from === state.header.ambush.many[0];
   return isStale === true && (follower?.officer !== letter.to || firstPromiseAt(field, follower) === Infinity);
@@ -229,7 +233,7 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
   const { survey, state, slowness } = field;
   const { few, many } = state.header.ambush;
   const isRight = reportsWinner(letter, winner);
-  if (isMisled(field, follower, winner)) return isRight;
+  if (state.header.ambush.comeback || isMisled(field, follower, winner)) return isRight;
   // If one report is to save the battle, it should be a person's. But one that completes a proof is held itself.
   const isPersonsReport = (one: PromiseLetter): boolean =>
     field.isPerson(one.from) &&

@@ -1,7 +1,7 @@
 /** The headers of a game of Paxos. */
 import * as Engine from '../../../engine/game/header.ts';
 import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import type { Trick } from '../../../engine/room/battle-set.ts';
+import type { DrawnSet, Trick } from '../../../engine/room/battle-set.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Stage } from './stage.ts';
@@ -17,6 +17,11 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly rival?: Proposer;
   /** In a battle against the cunning red army. */
   readonly ambush?: Ambush;
+  /** With either of these settings, the room needs to know who has met which moment. */
+  readonly drawn?: true;
+  readonly standingOrders?: true;
+  /** The seats that order the attack without a move, once they have been told a single time. */
+  readonly obeying?: readonly Seat[];
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached?: readonly Seat[];
   /** How long a bot thinks, shortest and longest. The oldest headers don't say. */
@@ -33,6 +38,9 @@ export interface Ambush {
   /** In a set: the battle's trick, and the officer whose own time is to win. */
   readonly trick?: Trick;
   readonly hero?: Proposer;
+  readonly set?: DrawnSet;
+  /** The hero's proposal stays one vote short and its report is held, so the first time is adopted and chosen after all. */
+  readonly comeback?: true;
 }
 
 export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {

@@ -2,6 +2,7 @@
 import type * as Engine from '../../../engine/game/events.ts';
 import type { Happening } from '../../../engine/game/protocol.ts';
 import { isRequest } from '../letters.ts';
+import { knowledgeOf } from '../referee.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import { armiesOf, armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
@@ -23,6 +24,20 @@ export function endOfBattle({ decidedAt, referee }: GameState): Happening<{ read
   return decidedAt === undefined || referee.messages.ended
     ? null
     : { at: decidedAt + LAST_LOOK, events: [{ type: 'ended' }] };
+}
+
+/** The order of a seat in `obeying` that has just been told the time. One who has heard of two times must choose for themselves. */
+export function standingOrder({ header, referee, at }: GameState): Happening<UnstampedEvent> | null {
+  if (referee.messages.ended || !Array.isArray(header.obeying)) return null;
+  for (const by of header.obeying as readonly Seat[]) {
+    const { told, known } = knowledgeOf(referee, by);
+    const [value, other] = new Set([...told.keys(), ...known.keys()]);
+    const isDue =
+      told.size > 0 && other === undefined && !referee.orders.has(armyOf(by)) && !referee.messages.down.has(by);
+    if (isDue && value !== undefined)
+      return { at, events: [{ type: 'ordered', army: armyOf(by), by, value, standing: true }] };
+  }
+  return null;
 }
 
 /** Whether these arrivals complete the announcement of a chosen time. Copies that are still under way don't count. */

@@ -42,6 +42,7 @@ function patienceInMission(view: PlayerView): number {
 /** An officer who is outbid by a bot can retry at once. People back off for longer after each round, which ends a duel. */
 export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): number {
   const start = lastProgressAt(view) - view.lastSentAt;
+  if (view.header.redLimits) return start + patienceWithFriend(view, hasRivalPerson);
   if (view.header.cunning) return start + patienceWithCunning(view);
   if (!isRefused(view)) return start + Math.max(SILENCE, waitForSlowGenerals(view));
   const turns = armyOf(view.seat) + view.proposer.prepared.size - 1;
@@ -60,6 +61,14 @@ function lastProgressAt(view: PlayerView): number {
         all.findIndex(({ letter }) => letter.from === from && letter.kind === kind) === i,
     );
   return Math.max(view.asked.at, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
+}
+
+/** Against a friend there is a deadline. A reply takes about 15 seconds, and the rest of a rival's round about twice that. */
+const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
+
+function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {
+  if (!isRefused(view)) return FRIEND.silence;
+  return hasRivalPerson ? FRIEND.rival + FRIEND.stagger * (armyOf(view.seat) - 1) : 0;
 }
 
 /** How long to wait for the other replies after one refusal, and after none. */

@@ -41,7 +41,7 @@ export type PlayerEvent =
   | (At & { readonly type: 'answered'; readonly re: string; readonly notebook: Notebook; readonly reply: Reply | null })
   | (At & { readonly type: 'wrote'; readonly notebook: Notebook; readonly world?: true })
   | (At & { readonly type: 'claimed' } & Pick<Claimed, 'n' | 'value' | 'evidence'>)
-  | (At & { readonly type: 'ordered'; readonly by: Seat; readonly value: string | null })
+  | (At & { readonly type: 'ordered'; readonly by: Seat; readonly value: string | null; readonly standing?: true })
   /** In a shared tent the officer sees its own general vote. */
   | (At & { readonly type: 'voted'; readonly vote: Pair });
 
@@ -70,8 +70,10 @@ export function reveal(event: GameEvent, seat: Seat, around: RedactionContext): 
       return by === seat ? { at, type: 'claimed', n, value, evidence } : null;
     }
     case 'ordered': {
-      const { army, by, value } = event;
-      return army === armyOf(seat) && !event.standing ? { at, type: 'ordered', by, value } : null;
+      const { army, by, value, standing } = event;
+      // On the march, an army obeys an announcement without its players' being told.
+      const isSeen = army === armyOf(seat) && (!standing || 'battle' in around.settings);
+      return isSeen ? { at, type: 'ordered', by, value, ...(standing && { standing }) } : null;
     }
     default:
       return null;

@@ -3,17 +3,23 @@ import { nextArrival } from '../../../engine/game/delivery.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
 import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import type { BattleResult } from '../../../engine/room/battle-set.ts';
+import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
 import type { BattleTable, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
-import { isCunning } from '../cunning/memory.ts';
+import { gameOf } from '../account/ballots.ts';
+import { featsIn, MOMENTS } from '../account/feats.ts';
+import { isCunning, isDeserted } from '../cunning/memory.ts';
 import { cueAt } from '../cunning/red-army.ts';
+import { judgeRecord } from '../judge/judge.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
+import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { isMoveDue } from '../play/mission.ts';
 import { isRefused } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
+import { knowledgeOf } from '../referee.ts';
+import { sessionIndexOf } from '../replay/session-index.ts';
 import { IGNORED_MS } from './bot-policy.ts';
 
 /**
@@ -45,15 +51,51 @@ export function dealRivalry(
   return { rival, valley: { ...valley, ownCampAtOnce: false, script } };
 }
 
-/** The armies win if a majority attacks at the one chosen time, and none at another. A stopped battle uses up nobody's turn. */
-export function resultOf({ header: { ambush }, referee, decidedAt }: GameState): BattleResult<Seat> | null {
-  if (ambush?.trick === undefined) return null;
-  const { trick, hero, few } = ambush;
-  if (decidedAt === undefined) return { trick, winner: null, parts: {} };
+/** The armies win if a majority attacks at the one chosen time, and none at another. */
+function haveArmiesWon({ referee }: GameState): boolean {
   const attacks = [...referee.orders.values()].filter(({ value }) => value !== null);
   const isOneTime = [...referee.chosen, ...attacks].every(({ value }) => value === referee.chosen[0]?.value);
-  const winner = isOneTime && attacks.length >= referee.quorum ? 'blue' : 'red';
-  return { trick, winner, parts: { hero: hero ? [hero] : [], few } };
+  return isOneTime && attacks.length >= referee.quorum;
+}
+
+/** A game that is stopped before its deadline counts for neither side. */
+export function versusResultOf(state: GameState): VersusResult | null {
+  const { header, decidedAt, at } = state;
+  if (header.redLimits === undefined) return null;
+  const isStopped = decidedAt === undefined && at < header.redLimits.ends;
+  return { winner: isStopped ? null : haveArmiesWon(state) ? 'blue' : 'red' };
+}
+
+/** A stopped battle uses up nobody's turn. */
+export function resultOf(state: GameState, events: readonly GameEvent[]): BattleResult<Seat> | null {
+  const { header, decidedAt } = state;
+  if (header.ambush?.trick === undefined) return null;
+  const { trick, hero, few, set } = header.ambush;
+  const battle = { trick, ...(set && { set }) };
+  if (decidedAt === undefined) return { ...battle, winner: null, parts: {} };
+  const winner = haveArmiesWon(state) ? 'blue' : 'red';
+  return { ...battle, winner, parts: { hero: hero ? [hero] : [], few, ...momentsIn(state, events) } };
+}
+
+/** A usual battle has a few hundred events. A much longer one is left to the judge's own thread, and counts no moments. */
+export const MOST_EVENTS = 1000;
+
+export const notesMoments = ({ drawn, standingOrders }: GameHeader): boolean => drawn ?? standingOrders ?? false;
+
+/** The seats that met each of the moments that teach, and those that rightly `obeyed` an announcement. */
+function momentsIn({ header, referee }: GameState, events: readonly GameEvent[]): Record<string, readonly Seat[]> {
+  if (!notesMoments(header) || events.length >= MOST_EVENTS) return {};
+  const record = { header, events };
+  const verdict = judgeRecord(record);
+  const feats = featsIn(gameOf(sessionIndexOf(record), verdict));
+  const obeyed = events.flatMap((event) => {
+    if (event.type !== 'ordered' || event.value === null || verdict.violations.some(({ seq }) => seq === event.seq))
+      return [];
+    return knowledgeOf(referee, event.by).told.has(event.value) ? [event.by] : [];
+  });
+  const seatsWith = (moment: string) => [...new Set(feats.flatMap(({ type, seat }) => (type === moment ? seat : [])))];
+  const moments = [...MOMENTS.officer, ...MOMENTS.general].map((moment) => [moment, seatsWith(moment)] as const);
+  return { ...Object.fromEntries(moments), obeyed: [...new Set(obeyed)] };
 }
 
 /** A bot leaves the army's order to a person in its camp, until the game has stood still for this long. */
@@ -82,15 +124,6 @@ export function battlePolicy(
       return hasPerson && (now - state.at < ORDER_MS || isDeserted(state)) ? null : move;
     },
   };
-}
-
-/** The cunning red army lets bots learn the time when people are idle. If that is all of them, their network may be down. */
-function isDeserted(state: GameState): boolean {
-  if (!isCunning(state)) return false;
-  const people = [...state.memory.people];
-  if (!people.some(isProposer) || people.some((seat) => state.referee.orders.has(armyOf(seat)))) return false;
-  const learntAt = state.referee.officers.flatMap(({ knowledge }) => [...knowledge.known.values()]);
-  return learntAt.length > 0 && state.memory.lastPersonMove < Math.min(...learntAt);
 }
 
 function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<PlayerView>, now: number): boolean {

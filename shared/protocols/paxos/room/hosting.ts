@@ -10,7 +10,7 @@ import { isMoveDue } from '../play/mission.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { StoryId } from '../outline.ts';
-import { battlePolicy, dealRivalry, resultOf } from './battle.ts';
+import { battlePolicy, dealRivalry, MOST_EVENTS, notesMoments, resultOf, versusResultOf } from './battle.ts';
 import { botPolicy } from './bot-policy.ts';
 import { dealStory } from './story.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
@@ -45,21 +45,28 @@ type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: G
 export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealBattle(table, dice) {
-    const { settings, uncoached } = table;
+    const { settings, uncoached, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
-    return { ...(dealAmbush(table, dice) ?? dealRivalry(table, dice)), ...(uncoached.length > 0 && { uncoached }) };
+    const plot =
+      'redLimits' in settings ? { valley: settings.valley } : (dealAmbush(table, dice) ?? dealRivalry(table, dice));
+    return { ...plot, ...(uncoached.length > 0 && { uncoached }), ...(obeying.length > 0 && { obeying }) };
   },
   forGame(state) {
     const { stage = {} } = state.header;
     const parts: PartViews = new Map(
       Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
+    const events: GameEvent[] = [];
     return {
       newBot: (view, table) => (state.header.battle ? battlePolicy(state, view, table) : botPolicy(view, table)),
       isMoveDue: (one) => isMoveDue(state, one),
       parts: () => parts,
       setLossless: (on) => void (state.isLossless = on),
-      result: () => resultOf(state),
+      ...(notesMoments(state.header) && {
+        follow: (event) => void (events.length < MOST_EVENTS && events.push(event)),
+      }),
+      result: () => resultOf(state, events),
+      versusResult: () => versusResultOf(state),
     };
   },
 };

@@ -94,7 +94,7 @@ const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = {
   8: 17,
   9: 19,
   10: 20,
-  11: 20,
+  11: 24,
 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {

@@ -1,0 +1,72 @@
+/** A simulated friend who commands the red army. It sees only where messengers go, and needs a moment for each move. */
+import type { Dice } from '../../shared/engine/game/dice.ts';
+import { RED_MOVES, redMoveIn, type RedMove } from '../../shared/engine/game/commands.ts';
+import type { RedEvent } from '../../shared/engine/game/redact.ts';
+import { armyOf, isProposer, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
+import type { Clock } from '../../shared/host/base/clock.ts';
+import type { WireCommand } from '../../shared/wire/schemas.ts';
+import { Lookout, REACTION_MS, type Friend } from './friend.ts';
+
+/**
+ * Each tactic but `random` waits for a reply that would complete a majority, and strikes at that:
+ *
+ *  captures  captures it               holds   holds it
+ *  raids     raids its officer         news    the same for acceptances only, and keeps enough moves to capture an announcement
+ *  random    makes any move on about every fourth messenger
+ */
+export const TACTICS = ['captures', 'holds', 'raids', 'news', 'random'] as const;
+export type Tactic = (typeof TACTICS)[number];
+
+type Departure = Extract<RedEvent, { type: 'departed' }>;
+
+/** The time between two of its taps, in milliseconds. */
+const TAP_MS = 800;
+/** The captures that keep an announcement from both other armies. */
+const TO_SILENCE = 4;
+
+export class Commander {
+  readonly #tactic: Tactic;
+  readonly #clock: Clock;
+  readonly #dice: Dice;
+  readonly #lookout: Lookout;
+  readonly #armies: number;
+  readonly #raidedAt = new Map<Seat, number>();
+  /** When each officer last sent a letter to another officer, which can only be an announcement. */
+  #announcedAt = -1;
+  #spent = 0;
+  #freeAt = 0;
+
+  constructor(tactic: Tactic, armies: number, { clock, dice }: { readonly clock: Clock; readonly dice: Dice }) {
+    [this.#tactic, this.#armies, this.#clock, this.#dice] = [tactic, armies, clock, dice];
+    this.#lookout = new Lookout(armies);
+  }
+
+  see(event: RedEvent, friend: Friend): void {
+    if (event.type !== 'departed' || redMoveIn(event) !== null) return;
+    const left = (friend.view?.game?.header.redLimits?.moves ?? 0) - this.#spent;
+    const type = this.#moveFor(event, left);
+    if (type === null || RED_MOVES[type] > left) return;
+    const { letter, copy, to, at } = event;
+    const seat = this.#tactic === 'random' ? this.#dice.pick(seatsOf(this.#armies)) : to;
+    const command: WireCommand = type === 'raid' ? { type, seat } : { type, letter, copy };
+    if (type === 'raid') this.#raidedAt.set(seat, at);
+    this.#spent += RED_MOVES[type];
+    this.#freeAt = Math.max(this.#freeAt + TAP_MS, this.#clock.now() + REACTION_MS);
+    this.#clock.after(this.#freeAt - this.#clock.now(), () => friend.act(command));
+  }
+
+  #moveFor(departure: Departure, left: number): RedMove | null {
+    const tactic = this.#tactic;
+    const { from, to, at } = departure;
+    if (tactic === 'random')
+      return this.#dice.below(4) === 0 ? this.#dice.pick(Object.keys(RED_MOVES) as RedMove[]) : null;
+    if (isProposer(from) && isProposer(to)) this.#announcedAt = at;
+    const completes = this.#lookout.completesMajority(departure);
+    if (tactic === 'news' && at === this.#announcedAt) return armyOf(from) === armyOf(to) ? null : 'capture';
+    // Replies that walk into a raided camp are lost anyway.
+    if (!completes || at - (this.#raidedAt.get(to) ?? -Infinity) < 2 * REACTION_MS + 5000) return null;
+    if (tactic === 'news')
+      return this.#lookout.proposing.has(to) && left - RED_MOVES.raid >= TO_SILENCE ? 'raid' : null;
+    return ({ captures: 'capture', holds: 'hold', raids: 'raid' } as const)[tactic];
+  }
+}
