@@ -8,6 +8,7 @@ import { howToInstall, installWithApt, isInstalled } from './programs.ts';
 
 const VISUAL_TESTS = [
   'battle',
+  'endings',
   'looks',
   'tables-look',
   'class-look',

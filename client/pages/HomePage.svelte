@@ -25,7 +25,7 @@
   import OpenClass from '../class/dashboard/OpenClass.svelte';
   import Story from './home/Story.svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import { battleSettings } from '../../shared/engine/room/battle.ts';
+  import { friendsSettings } from '../../shared/engine/room/battle.ts';
   import { campaignSettings } from '../../shared/engine/room/campaign.ts';
   import type { RoomSettings } from '../../shared/engine/room/settings.ts';
   import { plainCode } from '../../shared/engine/room/typed-text.ts';
@@ -52,7 +52,7 @@
     const { outline } = protocolIn(offered, {});
     return isRoad
       ? campaignSettings(campaignOutline(offered, outline), undefined, 1, { road })
-      : battleSettings(outline);
+      : friendsSettings(outline);
   }
 
   let name = $state(recallName());

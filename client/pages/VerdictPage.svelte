@@ -10,6 +10,7 @@
   import { lessonPlayed, seatsMoveOn } from '../game/model/room-view.ts';
   import { isAlone } from '../platform/net/alone-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
+  import Dialog from '../ui/parts/Dialog.svelte';
   import Fold from '../ui/parts/Fold.svelte';
   import { hideRuleIds } from '../ui/parts/RuleMark.svelte';
   import ChargeList from '../replay/viewer/ChargeList.svelte';
@@ -58,13 +59,17 @@
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isAlone(view.code));
 
+  const isBattle = $derived(view.game?.header.battle === true);
   /** The header of the battle that friends have just played, until they choose a campaign. */
   const battle = $derived(
     view.game?.header.battle && view.class === null && view.campaign === null ? view.game.header : null,
   );
 
   /** Everyone may replay a battle among friends or in a series, so its details are there. */
-  const isBrief = $derived(view.game?.header.battle === true && (view.class === null || view.series !== null));
+  const isBrief = $derived(isBattle && (view.class === null || view.series !== null));
+
+  const changeWords = $derived(view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats());
+  let isChanging = $state(false);
 
   /** The set that this battle has ended, and the last battle whose reader has gone on to that. */
   const endedSet = $derived(view.set?.battles.length === TRICKS.length && view.campaign === null ? view.set : null);
@@ -136,13 +141,36 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
+{#snippet change()}
+  <div class="stack-3">
+    {#if lesson !== null && view.you.host}{@render next()}{/if}
+    {#if battle !== null && view.you.host}<div class="line-1"><OtherGames {model} played={battle} /></div>{/if}
+    {#if view.class === null && view.you.host}<div class="readable"><GameChoice {model} {view} /></div>{/if}
+    {#if seatsMoveOn(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
+    {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
+    <WatcherList {model} {view} />
+    {#if view.you.host && battle !== null}<HostDesk {model} {view} main={false} />{/if}
+    {#if view.you.host}<SettingsForm {model} />
+    {:else if view.class === null && (view.mission ?? battle) !== null}<p>
+        <LeaveButton {model} code={view.code} />
+      </p>{/if}
+  </div>
+{/snippet}
+
+<!-- A battle's dawn fills the screen, so these stay on it. -->
+{#snippet onward()}
+  {@render next()}
+  {#if isBattle && isOver}
+    <div class="others">
+      <ReplayButton {model} {view} plain />
+      <button class="button plain" aria-haspopup="dialog" onclick={() => (isChanging = true)}>{changeWords}</button>
+    </div>
+  {/if}
+{/snippet}
+
 {#snippet details(story: Story | null)}
   <div class="stack-2">
-    <div class="line-1 screen-only">
-      {#if view.game?.header.battle}<ReplayButton {model} {view} plain />{/if}
-      {#if battle !== null && view.you.host}<OtherGames {model} played={battle} />{/if}
-      <RecordButtons {model} {view} />
-    </div>
+    <div class="screen-only"><RecordButtons {model} {view} /></div>
     {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
       <!-- A player's own replay has no verdict. -->
@@ -152,23 +180,8 @@
         </Fold>
       {/if}
     {/if}
-    {#if lesson === null || !solo}
-      <div class="screen-only">
-        <Fold heading={view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats()}>
-          <div class="stack-3">
-            {#if lesson !== null && view.you.host}{@render next()}{/if}
-            {#if view.class === null && view.you.host}<div class="readable"><GameChoice {model} {view} /></div>{/if}
-            {#if seatsMoveOn(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
-            {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
-            <WatcherList {model} {view} />
-            {#if view.you.host && battle !== null}<HostDesk {model} {view} main={false} />{/if}
-            {#if view.you.host}<SettingsForm {model} />
-            {:else if view.class === null && (view.mission ?? battle) !== null}<p>
-                <LeaveButton {model} code={view.code} />
-              </p>{/if}
-          </div>
-        </Fold>
-      </div>
+    {#if !isBattle && (lesson === null || !solo)}
+      <div class="screen-only"><Fold heading={changeWords} children={change} /></div>
     {/if}
   </div>
 {/snippet}
@@ -180,12 +193,12 @@
     <!-- A campaign's panel has the score, which would give the result away. -->
     {#if !view.you.host && view.campaign === null}{@render next()}{/if}
   {:else if endedSet !== null && showsSet && protocol.dawn}
-    <protocol.dawn.Set {model} {view} set={endedSet} children={next} />
+    <protocol.dawn.Set {model} {view} set={endedSet} children={onward} />
     {@render details(null)}
   {:else}
     {@const played = view.game}
     {#key judged}
-      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} {next}>
+      <RoomDawn {model} {view} {played} {verdict} {game} {onresult} next={onward}>
         {#snippet children(story: Story)}
           {#if isOver}{@render details(story)}{/if}
         {/snippet}
@@ -193,8 +206,18 @@
     {/key}
   {/if}
 </div>
+{#if isChanging}<Dialog title={changeWords} roomy onclose={() => (isChanging = false)} children={change} />{/if}
 
 <style>
+  .others {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-evenly;
+    margin-top: calc(-1 * var(--s-2));
+  }
+  .others :global(.button) {
+    padding-inline: var(--s-1);
+  }
   .page-body {
     --page-padding: var(--s-4);
     padding: var(--page-padding);

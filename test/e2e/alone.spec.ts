@@ -1,7 +1,7 @@
 /** One person and five bots, on a phone, to a verdict: once with fingers only, once with the keyboard only. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { dawnOn, watchDawn } from './table/dawn.ts';
+import { dawnOn } from './table/dawn.ts';
 import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { useScript } from './table/table.ts';
@@ -52,7 +52,7 @@ test.describe('by touch', () => {
     await ask(officer, 1);
     await propose(officer, 1, '06:00');
     await announce(officer, 1, '06:00');
-    await watchDawn(page);
+    await expect(dawnOn(page)).toHaveAttribute('data-scene', 'charge');
     await expect(page.getByRole('heading', { name: 'Consensus reached: 06:00', exact: true })).toBeVisible();
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(beyond).toBeLessThanOrEqual(0);
@@ -85,7 +85,6 @@ test.describe('by keyboard', () => {
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');
-    await keys.press(/^Skip$/);
     await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     await expect(dawnOn(page).getByRole('row', { name: /^#2/ }).getByRole('cell').first()).toContainText('accepted');
     await expect(dawnOn(page).locator('.broke')).toHaveCount(0);

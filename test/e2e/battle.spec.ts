@@ -2,7 +2,7 @@
 import type { Browser } from '@playwright/test';
 import { lettersIn, storyLetters } from '../support/story-letters.ts';
 import { expect, test } from './fixtures.ts';
-import { dawnOn, skipDawn, watchDawn } from './table/dawn.ts';
+import { dawnOn, skipDawn, explainDawn } from './table/dawn.ts';
 import { accept, preparePromise, promise, refuse } from './table/general.ts';
 import { inSight, NOT_PROSE, watchProse, wordsIn } from './table/in-sight.ts';
 import { lookAround } from './table/look.ts';
@@ -62,7 +62,7 @@ test('two people go from the home page to a verdict, and the guest replays it fr
   });
 
   await test.step('the seats have said little, and dawn rests on one screen', async () => {
-    expect((await watchDawn(ann.page)).join(' ')).toMatch(
+    expect((await explainDawn(ann.page)).join(' ')).toMatch(
       /held back proposal #1.*accepted #2\s06:00.*carried 06:00 from #2 to #4/,
     );
     await skipDawn(bo.page);

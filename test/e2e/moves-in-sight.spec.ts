@@ -1,9 +1,7 @@
 /** Every offered move is inside a small phone's screen, in every seat. seats/play.ts plays the games in the page. */
-import path from 'node:path';
-import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { build } from 'vite';
 import { seedsFrom } from '../support/seeds.ts';
 import { expect, test } from './fixtures.ts';
+import { openBarePage } from './table/bare-page.ts';
 
 /** The seeds take these numbers of armies in turn, so the first two have the usual game and the largest. */
 const [UP_TO_FIVE, UP_TO_NINE] = [
@@ -22,17 +20,7 @@ const SEATS = [
 test.use({ viewport: { width: 360, height: 640 } });
 
 test('every offered move is in sight, and no stamp moves', async ({ page }, info) => {
-  const outDir = info.outputPath('seats');
-  await build({
-    configFile: false,
-    root: path.join(import.meta.dirname, 'seats'),
-    logLevel: 'error',
-    plugins: [svelte({ configFile: false })],
-    build: { outDir, minify: false, rolldownOptions: { output: { codeSplitting: false } } },
-  });
-  await page.route('**/*', (route) => route.fulfill({ path: outDir + new URL(route.request().url()).pathname }));
-  await page.goto('/index.html');
-  await page.waitForFunction(() => 'playSeat' in globalThis);
+  await openBarePage(page, info, 'seats', 'playSeat');
   const run = (name: string, input: object) =>
     expect.soft(page.evaluate(`${name}(${JSON.stringify(input)})`), JSON.stringify(input)).resolves;
 

@@ -5,6 +5,7 @@
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import Battlefield from '../../ui/board/Battlefield.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
   import { castHere } from '../../ui/parts/cast.ts';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
@@ -90,7 +91,8 @@
 </script>
 
 <FilmFrame steps={story.beats.length + Number(secret === null)} {step} {tone} {onend}>
-  {#if board}{@render board(seq, battle, scene === 'charge')}{:else}
+  {#if board && battle}<div class="field"><Battlefield {battle} charging={scene === 'charge'} /></div>
+  {:else if board}{@render board(seq, null)}{:else}
     <GameBoard
       {setting}
       standing={standingOf}
@@ -113,6 +115,10 @@
 </FilmFrame>
 
 <style>
+  .field {
+    --t-charge: calc(2.5 * var(--t-mark));
+    height: 100%;
+  }
   .faces {
     display: flex;
     justify-content: center;

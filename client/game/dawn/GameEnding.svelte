@@ -3,7 +3,7 @@
   import type { Battle } from '../../ui/board/battle.ts';
 
   /** A protocol's own picture of the game after an event. */
-  export type OwnBoard = Snippet<[seq: number, battle: Battle | null, charging: boolean]>;
+  export type OwnBoard = Snippet<[seq: number, battle: Battle | null]>;
 </script>
 
 <script lang="ts">
@@ -67,7 +67,7 @@
   <div class="stack-4">
     {@render children?.()}
     <div class="screen screen-only">
-      {#if board}{@render board(last, story.battle, false)}
+      {#if board}{@render board(last, story.battle)}
       {:else}<GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />{/if}
     </div>
     <!-- Everyone else has just seen them in the film. -->

@@ -28,7 +28,7 @@
   import { asRed, type Story } from '../../replay/viewer/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
 
-  /** How every game in a room ends: a film, or a battle's beats, and only then the result. A different game creates a new component. */
+  /** How every game in a room ends: a film, or a battle's reveal, and only then the result. A different game creates a new component. */
   interface Props {
     model: RoomModel;
     view: RoomView;
@@ -51,16 +51,19 @@
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
-  const place = $derived(placeIn(view, model.play?.seat ?? null));
+  /** Taking the red army's seat for the next game doesn't change whose this one was. */
+  const atDawn = untrack(() => view);
+  const asPlayed = $derived({ ...view, red: atDawn.red, you: atDawn.you });
+  const place = $derived(placeIn(asPlayed, model.play?.seat ?? null));
   const part = replayOf(protocol);
   const account = $derived(game?.account ?? part.account(verdict, null));
   const seat = $derived(place === 'red' ? null : place);
-  const winner = $derived(view.set?.battles.find((one) => one.session === session)?.winner);
+  const winner = $derived(view.versus?.winner ?? view.set?.battles.find((one) => one.session === session)?.winner);
   const reader = $derived({
     cast,
     people: peopleIn(view),
     seat,
-    red: place === 'red' ? m.valley_you() : commanderOf(view),
+    red: place === 'red' ? m.valley_you() : commanderOf(asPlayed),
     plain: cast.isPlain?.(header) === true,
     isScene: header.story !== undefined,
     isBattle: header.battle === true && header.story === undefined,
@@ -70,7 +73,7 @@
     place === 'red' && lesson === null ? asRed(told) : { ...told, headline: scored(told.headline) },
   );
 
-  /** In a set, the headline is red exactly if the red army has scored. */
+  /** Where a score is kept, the headline is red exactly if the red army has scored. */
   function scored(headline: Headline): Headline {
     if (winner !== 'red') return headline;
     return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
@@ -80,17 +83,20 @@
   const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
   const isBattle = untrack(() => header.battle === true && !reader.plain && dawn !== undefined);
 
-  /** A campaign says when its dawn began. Any other dawn is for the pages that saw the game end. */
+  /** A campaign says when its dawn began. Any other film is for the pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
-  const isFresh = untrack(() => since < LONGEST_FILM && !watched.has(session));
-  let filming = $state(isFresh && !isBattle && !prefersReducedMotion.current);
-  /** Whoever lingers over the beats still gets to see the result before the next game. */
+  let filming = $state(
+    untrack(() => since < LONGEST_FILM && !watched.has(session)) && !isBattle && !prefersReducedMotion.current,
+  );
+  const dawnAt = untrack(() => (watched.has(session) || prefersReducedMotion.current ? null : model.dawnAt));
+  /** Whoever has paused the reveal still gets to see the result before the next game. */
   const RESULT_MS = 15_000;
   const clock = new Ticking(() => performance.now());
   const isHurried = $derived(clock.now > (model.nextAt ?? Infinity) - RESULT_MS);
   let judgement = $state<string | null>(null);
   $effect(() => {
-    const words = road ? story.headline.words : judgement;
+    // A screen reader doesn't wait for a battle's reveal.
+    const words = road || (isBattle && game) ? story.headline.words : judgement;
     if (!filming && words !== null) onresult(words);
   });
 
@@ -120,8 +126,8 @@
   }
 </script>
 
-{#snippet board(until: number, battle: Battle | null, charging: boolean)}
-  {#if dawn && finished}<dawn.Board {...finished} {until} {battle} {charging} />{/if}
+{#snippet board(until: number, battle: Battle | null)}
+  {#if dawn && finished}<dawn.Board {...finished} {until} {battle} />{/if}
 {/snippet}
 
 {#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}
@@ -167,7 +173,8 @@
         <dawn.Battle
           {...finished}
           {story}
-          isFresh={isFresh && judgement === null && !isHurried}
+          startedAt={judgement === null && !isHurried ? dawnAt : null}
+          predictions={view.predictions ?? []}
           isRed={place === 'red'}
           {retry}
           {onrest}

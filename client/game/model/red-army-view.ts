@@ -2,6 +2,7 @@
  * The red army's view of the valley, folded from its own log: walking and captured messengers. The red army never sees
  * the content of their letters.
  */
+import { RED_MOVES, redMoveIn } from '../../../shared/engine/game/commands.ts';
 import type { RedEvent } from '../../../shared/engine/game/redact.ts';
 import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -31,8 +32,8 @@ export interface News {
 export interface RedView {
   readonly walkers: Map<string, Walker>;
   captured: number;
-  /** How many of those the red army caught itself. The valley loses the others. */
-  caught: number;
+  /** How much of its allowance the red army has used. What the valley does by itself costs nothing. */
+  spent: number;
   arrived: number;
   /** The game time at which each messenger was first captured, held or slowed. */
   readonly stops: Map<string, number>;
@@ -42,10 +43,12 @@ export interface RedView {
 }
 
 export function newRedView(): RedView {
-  return { walkers: new Map(), captured: 0, caught: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
+  return { walkers: new Map(), captured: 0, spent: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
 }
 
 export function followRedView(state: RedView, event: RedEvent): void {
+  const move = redMoveIn(event);
+  if (move !== null) state.spent += RED_MOVES[move];
   switch (event.type) {
     case 'departed': {
       const { letter, copy, from, to, at } = event;
@@ -56,7 +59,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
     case 'diverted': {
       const before = state.walkers.get(`${event.letter} ${event.copy}`);
       if (before === undefined) return;
-      const { held, at } = event;
+      const [held, { at }] = [event.held || move === 'hold', event];
       // A held messenger is released. A walking messenger that is not held now is only slowed.
       const slowed = !held && !before.held;
       const walker = { ...before, since: at, gone: progressOf(before, at), held, slowed };
@@ -70,7 +73,6 @@ export function followRedView(state: RedView, event: RedEvent): void {
       const walker = state.walkers.get(`${event.letter} ${event.copy}`);
       if (event.type === 'captured') state.captured += 1;
       else state.arrived += 1;
-      if (event.type === 'captured' && event.byRed === true) state.caught += 1;
       if (walker === undefined) return;
       if (event.type === 'captured') noteStop(state, walker, event.at);
       state.walkers.delete(walker.key);

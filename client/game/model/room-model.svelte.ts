@@ -44,6 +44,9 @@ const TIMELESS: ReadonlySet<RoomCommand['type']> = new Set(['sit', 'leave', 'rem
 /** Stands for the session in a queued command, before the room's first game. */
 const NO_GAME = '';
 
+/** A page that hears of a battle's end later than this, in milliseconds, has missed the start of its dawn. */
+const LATE_MS = 3000;
+
 /** Between the two views, no game has begun or ended, and the member has not been given a seat in a running one. */
 export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
   if (a?.game?.session !== b?.game?.session || a?.phase !== b?.phase) return false;
@@ -72,6 +75,8 @@ export class RoomModel {
   ownSession = $state.raw<string | null>(null);
   /** The seats as they were while the last game was on, if this page saw it. They can change once it is over. */
   seated = $state.raw<RoomView['seats']>([]);
+  /** When the last battle ended, on the clock of `performance.now()`. Null if this page learnt of that late. */
+  dawnAt: number | null = null;
   /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
   replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
   /** The debrief of this room. */
@@ -309,7 +314,11 @@ export class RoomModel {
   #show(room: RoomView): boolean {
     if (room.phase === 'playing') this.seated = room.seats;
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
-    if (!isSameStage(room, this.view)) [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];
+    if (!isSameStage(room, this.view)) {
+      const { sinceDawn = Infinity } = room;
+      this.dawnAt = sinceDawn < LATE_MS ? performance.now() - sinceDawn : null;
+      [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];
+    }
     this.view = room;
     this.#load(room);
     this.#seenAt = performance.now();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { flushSync, tick, type Snippet } from 'svelte';
-  import { RAID_MS } from '../../../shared/engine/game/commands.ts';
+  import { RAID_MS, RED_MOVE_MS, RED_MOVES } from '../../../shared/engine/game/commands.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import Board from '../../ui/board/Board.svelte';
@@ -27,12 +27,14 @@
     pinned?: Snippet<[Seat]> | undefined;
     /** The red army's goal and clock. With them, the board is all that is on screen. */
     goal?: Snippet | undefined;
-    /** With it, one tap catches a messenger, and there are no stamps and no raids. */
+    /** With it, one tap on a messenger is a move, and there are no stamps. */
     oncatch?: ((messenger: Walking) => void) | undefined;
+    /** With `oncatch`, camps can be raided only through this. */
+    onraid?: ((seat: Seat) => void) | undefined;
     /** The stamps and the raids start folded away, for an instructor who has only come to look. */
     folds?: boolean;
   }
-  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch, folds = false }: Props = $props();
+  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch, onraid, folds = false }: Props = $props();
 
   const DELAY_MS = 10_000;
 
@@ -104,15 +106,27 @@
   <Board {...sides} down={[...raided.keys()]}>
     {#snippet camp(seat)}
       {@render pinned?.(seat)}
-      <!-- In a lesson, only the scene raids. -->
-      {#if commands && view.lesson === null}
-        {@const since = raided.get(seat)}
-        {@const who = cast.label(seat)}
-        {@const seconds = Math.max(0, Math.ceil((RAID_MS - Math.max(0, now - (since ?? now))) / 1000))}
+      {@const since = raided.get(seat)}
+      {@const who = cast.label(seat)}
+      {@const length = onraid ? RED_MOVE_MS.raid : RAID_MS}
+      {@const seconds = Math.max(0, Math.ceil((length - Math.max(0, now - (since ?? now))) / 1000))}
+      {#if onraid}
         <button
           class="raid bare-button small"
           class:raging={since !== undefined}
-          title={m.raid_words({ seconds: RAID_MS / 1000 })}
+          title={m.raid_words({ seconds: length / 1000 })}
+          aria-label={m.raid_start_on({ who })}
+          aria-disabled={since !== undefined}
+          onclick={() => since === undefined && onraid(seat)}
+        >
+          {since === undefined ? m.raid_cost({ count: RED_MOVES.raid }) : m.room_seconds({ seconds })}
+        </button>
+        <!-- In a lesson, only the scene raids. -->
+      {:else if commands && view.lesson === null}
+        <button
+          class="raid bare-button small"
+          class:raging={since !== undefined}
+          title={m.raid_words({ seconds: length / 1000 })}
           aria-label={since === undefined ? m.raid_start_on({ who }) : m.raid_end_on({ who })}
           onclick={() => void model.rule({ type: since === undefined ? 'raid' : 'recover', seat })}
         >

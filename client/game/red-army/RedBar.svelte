@@ -29,22 +29,26 @@
   const cast = castHere();
   const protocols = offeredProtocols();
 
-  const usualGoal = $derived(
-    view.battle && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal(),
-  );
+  const limits = $derived(view.game?.header.redLimits);
+  const usualGoal = $derived.by(() => {
+    if (limits !== undefined) return m.red_goal_versus();
+    return view.battle && protocolIn(protocols, view).outline.hasCunning ? m.red_goal_battle() : cast.redGoal();
+  });
 
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
   const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
   const spent = $derived(delay === null ? 0 : stopped(delay));
   /** The clock counts down to the goal, or else to dawn. If neither lies ahead, it counts up. */
-  const deadline = $derived(delay !== null && (now < delay || model.ends === null) ? delay : model.ends);
+  const deadline = $derived(
+    delay !== null && (now < delay || model.ends === null) ? delay : (model.ends ?? limits?.ends ?? null),
+  );
   const shown = $derived(deadline === null ? now : Math.max(0, Math.ceil((deadline - now) / 1000) * 1000));
   const running = $derived(view.game?.running === true);
 
   function clockWords(): string {
     if (!running) return m.red_clock_paused();
     if (deadline === null) return m.red_clock_played();
-    return deadline === delay ? m.red_clock_left() : m.red_clock_dawn();
+    return deadline === delay || limits ? m.red_clock_left() : m.red_clock_dawn();
   }
 
   /** Only a host may end a game. A student doing homework calls dawn instead. */

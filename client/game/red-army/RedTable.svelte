@@ -1,6 +1,10 @@
 <script lang="ts">
+  import { RED_MOVE_MS, RED_MOVES, type RedMove } from '../../../shared/engine/game/commands.ts';
+  import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import type { WireCommand } from '../../../shared/wire/schemas.ts';
   import Note from '../../ui/board/Note.svelte';
+  import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
@@ -14,7 +18,7 @@
   import { wayWords } from '../../ui/words/named-cast.ts';
   import { castHere } from '../../ui/parts/cast.ts';
 
-  /** The screen of whoever commands the red army. In a campaign it has a few catches, and no other command. */
+  /** The screen of whoever commands the red army. In a campaign it has a few catches, and against friends a few moves. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends' | 'lesson'>; view: RoomView } =
     $props();
 
@@ -31,8 +35,13 @@
 
   const stopped = (before: number): number => (model.red === null ? 0 : stopsBefore(model.red.march, before));
 
-  /** A campaign's messengers are quicker, and would seem to vanish halfway. In milliseconds of game time. */
-  const walk = $derived(view.campaign === null ? undefined : 5000);
+  const header = $derived(view.game?.header);
+  const limits = $derived(header?.redLimits);
+  const budget = $derived(header?.campaign?.catches ?? limits?.moves);
+  const left = $derived((budget ?? 0) - (model.red?.march.spent ?? 0));
+
+  /** In these games messengers are quicker, and would seem to vanish halfway. In milliseconds of game time. */
+  const walk = $derived(view.campaign === null && limits === undefined ? undefined : 5000);
   const messengers = $derived(
     seen.walkers.map((walker) => ({
       ...walker,
@@ -47,27 +56,36 @@
     return slowed ? m.red_slowed() : m.red_walks({ seconds });
   }
 
-  const header = $derived(view.game?.header);
-  const budget = $derived(header?.campaign?.catches);
-  const left = $derived((budget ?? 0) - (model.red?.march.caught ?? 0));
-
   /** For how long the result of a tap replaces the tip, in milliseconds of game time. */
   const RESULT_MS = 4000;
   let result = $state.raw<{ readonly words: () => string; readonly at: number } | null>(null);
-  let isCatching = false;
+  /** What a tap on a messenger does. */
+  let weapon = $state<Exclude<RedMove, 'raid'>>('capture');
+  /** The targets of the moves that await an answer. A double tap must not spend a second move on one. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- Nothing is drawn from it.
+  const aimedAt = new Set<string>();
 
-  async function capture(messenger: Walking): Promise<void> {
-    // A double tap must not spend a second catch.
-    if (isCatching || left <= 0) return;
-    isCatching = true;
-    const refused = await model.act({ type: 'capture', letter: messenger.letter, copy: messenger.copy });
-    isCatching = false;
-    const words = (): string => (refused ? refusalWords(refused) : SAYS.captured({ way: wayWords(messenger, cast) }));
+  async function strike(target: string, command: WireCommand & { type: RedMove }, done: () => string): Promise<void> {
+    if (aimedAt.has(target) || left <= 0) return;
+    aimedAt.add(target);
+    const refused = RED_MOVES[command.type] > left ? m.red_too_dear : await model.act(command);
+    aimedAt.delete(target);
+    const words = typeof refused === 'function' ? refused : refused ? () => refusalWords(refused) : done;
     result = { words, at: clock.now };
   }
 
+  function stop(messenger: Walking): void {
+    const { key, letter, copy } = messenger;
+    const say = { capture: SAYS.captured, hold: SAYS.held, copy: m.red_says_copied }[weapon];
+    void strike(key, { type: weapon, letter, copy }, () => say({ way: wayWords(messenger, cast) }));
+  }
+
+  const raid = (seat: Seat): void =>
+    void strike(seat, { type: 'raid', seat }, () => m.red_says_raided({ who: cast.label(seat) }));
+
   const advice = $derived.by(() => {
     if (result !== null && clock.now - result.at < RESULT_MS) return result.words();
+    if (limits !== undefined) return left > 0 ? m.red_versus_tip({ weapon }) : m.red_versus_spent();
     return left > 0 ? cast.redTip(view.armies) : m.red_night_spent();
   });
 
@@ -81,6 +99,13 @@
   const newsWords = ({ what, walker }: News): string => SAYS[what]({ way: wayWords(walker, cast) });
 </script>
 
+{#snippet allowance(words: string)}
+  <div class="row-2">
+    <p class="bold" role="status">{words}</p>
+    {#each { length: budget ?? 0 }, i (i)}<i class:spent={i >= left}></i>{/each}
+  </div>
+{/snippet}
+
 {#if view.campaign === null}<h1 class="hidden">{m.red_heading()}</h1>{/if}
 <p class="hidden" role="status">{seen.news === null ? '' : newsWords(seen.news)}</p>
 <LiveBoard
@@ -89,11 +114,14 @@
   {messengers}
   raided={seen.raided}
   now={clock.now}
-  oncatch={budget === undefined ? undefined : (messenger: Walking) => void capture(messenger)}
+  oncatch={budget === undefined ? undefined : stop}
+  onraid={limits && raid}
 >
   {#snippet empty()}
     {#if budget === undefined || header === undefined}
       <Note>{seen.captured + seen.arrived === 0 ? m.red_words() : m.red_waiting()}</Note>
+    {:else if limits !== undefined}
+      <Note>{seen.captured + seen.arrived === 0 ? m.red_versus_words() : m.red_night_empty()}</Note>
     {:else if clock.now < BRIEFING_MS}
       <Briefing {header}>{m.red_night_job()}</Briefing>
     {:else}
@@ -105,13 +133,20 @@
       <RedBar {model} {view} goal={aim} now={clock.now} {stopped}>
         <p class="small muted">{m.red_count(seen)}</p>
       </RedBar>
+    {:else if limits !== undefined}
+      <RedBar {model} {view} goal={null} now={clock.now} {stopped} />
+      {@render allowance(m.red_moves({ left, budget }))}
+      <div class="line-1" role="group" aria-label={m.red_weapon()}>
+        {#each [['capture', m.watch_capture()], ['hold', m.watch_hold()], ['copy', m.watch_copy_it()]] as const as [move, title] (move)}
+          {@const detail = move === 'hold' ? m.room_seconds({ seconds: RED_MOVE_MS.hold / 1000 }) : ''}
+          <Stamp {title} {detail} pressed={weapon === move} onpress={() => (weapon = move)} />
+        {/each}
+      </div>
+      <p class="advice small muted">{advice}</p>
     {:else}
       <section class="stack-1" aria-label={m.red_night_bar()}>
         <p class="heading-3-tight">{cast.redGoal()}</p>
-        <div class="row-2">
-          <p class="bold" role="status">{m.red_budget({ left, budget })}</p>
-          {#each { length: budget }, i (i)}<i class:spent={i >= left}></i>{/each}
-        </div>
+        {@render allowance(m.red_budget({ left, budget }))}
         <p class="advice small muted">{advice}</p>
       </section>
     {/if}

@@ -29,45 +29,67 @@
 
   const endsSet = $derived(view.set?.next === null);
   const isRed = $derived(view.you.role === 'red');
-  const label = $derived.by(() => {
+  /** A finished set leads to games against a friend, in which the command passes round. */
+  const commander = $derived.by(() => {
+    const isDue = nextScene === undefined && (endsSet || view.red !== null);
+    return isDue ? peopleIn(view).find(({ member }) => member === view.versus?.next) : undefined;
+  });
+  const redWords = $derived.by(() => {
+    if (commander === undefined) return isRed ? m.set_red_again() : m.set_play_red();
+    return commander.member === view.you.member
+      ? m.versus_next_you()
+      : m.versus_next({ name: commander.name ?? m.room_nameless() });
+  });
+  const togetherWords = $derived.by(() => {
     if (nextScene !== undefined) return m.after_scene({ title: sceneTitle(nextScene) });
     if (view.set?.next) return m.set_next({ battle: battleTitle(view.set.next) });
     if (endsSet) return m.set_another();
-    return isRed ? m.set_red_again() : played.story === undefined ? m.after_battle() : m.after_story_battle();
+    if (commander !== undefined) return m.versus_leave();
+    return isRed ? m.set_rejoin() : played.story === undefined ? m.after_battle() : m.after_story_battle();
   });
 
-  /** Players keep their roles from one set to the next, and so meet each trick from the other side. */
-  function start(): void {
-    if (nextIn !== null) return;
-    if (nextScene === undefined) startGame(model, () => editor.chooseBattle(outline), { swap: !endsSet });
-    else startGame(model, () => editor.chooseScene(nextScene, outline));
+  function playTogether(): void {
+    if (nextScene !== undefined) return startGame(model, () => editor.chooseScene(nextScene, outline));
+    // Where every set has the same order, players keep their roles for the next, and so meet each trick from the other side.
+    const seating = endsSet && !view.settings?.drawn ? {} : ({ swap: true } as const);
+    const endsCommand = isRed || (view.red !== null && commander !== undefined);
+    startGame(model, () => editor.chooseBattle(outline), endsCommand ? { red: null } : seating);
   }
 
-  function changeSides(): void {
-    if (nextIn !== null) return;
-    startGame(model, () => {
-      editor.chooseBattle(outline);
-      void model.arrange(isRed ? { type: 'sit', seat: 'needed' } : { type: 'command' });
-    });
+  function playAgainstRed(): void {
+    const setUp = (): void => editor.chooseBattle(outline, outline.hasCunning ? { versus: true } : {});
+    startGame(model, setUp, { red: commander?.member ?? view.you.member });
   }
+
+  /** The main one first. */
+  const choices = $derived.by(() => {
+    const together = { words: togetherWords, start: playTogether };
+    const against = { words: redWords, start: playAgainstRed };
+    if (commander !== undefined || isRed) return [against, together];
+    return endsSet && view.red === null ? [together, against] : [together];
+  });
 </script>
 
 <div class="stack-1">
   {#if view.you.host}
-    <button class="button primary main-button" aria-disabled={nextIn !== null} onclick={start}>
-      <Icon name={nextScene === undefined ? 'duel' : 'forward'} />{label}
-    </button>
-    {#if isRed || (endsSet && view.red === null)}
-      <button class="button" aria-disabled={nextIn !== null} onclick={changeSides}>
-        {isRed ? m.set_rejoin() : m.set_play_red()}
+    {#each choices as { words, start }, i (i)}
+      <button
+        class={['button', i === 0 ? 'primary main-button' : 'plain']}
+        aria-disabled={nextIn !== null}
+        onclick={() => nextIn === null && start()}
+      >
+        {#if i === 0}<Icon name={nextScene === undefined ? 'duel' : 'forward'} />{/if}{words}
       </button>
-    {/if}
+    {/each}
   {:else}<ReadyButton {model} isReady={ready.includes(view.you.member)} />{/if}
-  <div class="status line-1-2">
-    {#if view.set?.next}<SetScore set={view.set} />{/if}
+  <div class="status small">
+    {#if view.set?.next}<SetScore set={view.set} />
+    {:else if view.versus?.winner !== undefined}<b>{m.versus_score(view.versus.score)}</b>{/if}
     {#if !view.you.host}
       <p class="muted one-line" data-cuts>
-        {view.hostGone ? m.lobby_waiting_host() : m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}
+        {#if view.hostGone}{m.lobby_waiting_host()}
+        {:else if commander !== undefined}{redWords}
+        {:else}{m.after_host_starts({ name: hostName(view) ?? m.room_nameless() })}{/if}
       </p>
     {:else if guests.length > 0}
       <p class="muted one-line" role="status" data-cuts>
@@ -79,6 +101,11 @@
 
 <style>
   .status {
+    display: flex;
     justify-content: center;
+    gap: var(--s-3);
+  }
+  b {
+    flex: none;
   }
 </style>

@@ -82,15 +82,15 @@ interface Finished<I, V, A> {
 export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
   /** Shows the game as it stood after this event. */
   until?: number;
-  /** Null until the armies set out. */
+  /** Null until the armies have fought. */
   battle: Battle | null;
-  charging: boolean;
 }
 
 export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {
   story: Story;
-  /** The reader has just seen the game end, and has time for its beats. Otherwise dawn goes to its result. */
-  isFresh: boolean;
+  /** When the reveal began for everyone, on the clock of `performance.now()`. With null, dawn goes straight to its result. */
+  startedAt: number | null;
+  predictions: NonNullable<RoomView['predictions']>;
   /** The reader commanded the red army. */
   isRed: boolean;
   /** The address at which the reader can try their mistakes again. */

@@ -50,7 +50,7 @@
     far: readonly Seat[];
     /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
     pins?: ((from: Seat) => readonly Pin[]) | undefined;
-    table?: Snippet<[room: number]> | undefined;
+    table?: Snippet<[room: number, slack: number]> | undefined;
     /** Drawn in the valley. */
     scenery?: Snippet | undefined;
     /** The desk's own line. A hint replaces it, and a mishap or a lesson's story comes before it. */

@@ -15,11 +15,12 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import Term from '../../ui/parts/Term.svelte';
   import { courseItemIn } from '../model/room-view.ts';
+  import Countdown from './Countdown.svelte';
   import FoldedNotices from './FoldedNotices.svelte';
   import NightClock from './NightClock.svelte';
   import SetScore from './SetScore.svelte';
 
-  /** Shows the seat, what it has been dealt in secret, and a campaign's clock or the place in the course. */
+  /** Shows the seat, what it has been dealt in secret, and a clock or the place in the course. */
   let { model }: { model: Pick<RoomModel, 'view' | 'play' | 'now' | 'ends'> } = $props();
 
   const { play, view } = $derived(model);
@@ -29,6 +30,8 @@
   const campaign = $derived(view?.campaign ?? null);
   const item = $derived(view === null ? null : courseItemIn(view));
   const lastOrders = $derived(view?.game?.header.campaign?.ends);
+  const limits = $derived(view?.game?.header.redLimits);
+  const hasClock = $derived(campaign !== null || limits !== undefined);
 </script>
 
 {#if play === null}
@@ -37,17 +40,23 @@
 {:else}
   <div class="who row-2" class:fills={item === null}>
     <Badge seat={play.seat} />
-    <div class:tight={campaign !== null}>
+    <div class:tight={hasClock}>
       <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
       <!-- The clock takes the secret's place. -->
-      {#if campaign !== null && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
+      {#if hasClock && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
       {:else}<Term of={cast.term(play.seat)} below />{/if}
     </div>
-    <FoldedNotices secret={campaign === null ? '' : secret} />
+    <FoldedNotices secret={hasClock ? secret : ''} />
   </div>
 {/if}
 {#if campaign !== null}
   <NightClock {model} {campaign} {lastOrders} />
+{:else if limits !== undefined}
+  <p class="foe small">
+    <b class="one-line fault-text" data-cuts>{m.versus_against({ name: view?.red?.name ?? m.desk_red() })}</b>
+    {m.versus_moves({ count: limits.moves })}
+  </p>
+  <Countdown now={model.now} until={limits.ends} label={m.versus_deadline()} />
 {:else}
   <div class="aside">
     {#if item !== null}<CoursePlace {item} />{/if}
@@ -85,6 +94,13 @@
     .tight h1 {
       font-size: var(--text-3);
     }
+  }
+  .foe {
+    display: grid;
+    flex: none;
+    max-width: 6rem;
+    line-height: 1.15;
+    text-align: right;
   }
   .aside {
     flex: 1 1 0;

@@ -14,8 +14,10 @@
     offers: readonly Offer[];
     /** Only the desk's own row answers to keys. */
     hasKeys?: boolean;
+    /** The digit for the first stamp. */
+    firstKey?: number;
   }
-  let { label, step, offers, hasKeys = true }: Props = $props();
+  let { label, step, offers, hasKeys = true, firstKey = 1 }: Props = $props();
 
   /** For this long, a tap may be meant for a stamp that has gone. The style has the same time. */
   const REST_MS = 700;
@@ -33,7 +35,7 @@
   <div class={{ changed: isChanged, tight: offers.length > 2 }}>
     <Row {label} {step} bare>
       {#each offers as { key, ...stamp }, i (key)}
-        <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? `${i + 1}` : undefined} />
+        <Stamp {...stamp} move={key} aria-keyshortcuts={hasKeys ? `${i + firstKey}` : undefined} />
       {/each}
     </Row>
   </div>

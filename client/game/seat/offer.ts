@@ -8,6 +8,8 @@ export interface Offer extends Face {
   readonly label?: string | undefined;
   readonly hinted?: boolean | undefined;
   readonly disabled?: boolean;
+  /** Set for a stamp that stays down once it is pressed. */
+  readonly pressed?: boolean;
   /** `due` keeps the stamp solid in a row that lies ahead. */
   readonly class?: string;
   readonly onpress: () => void;

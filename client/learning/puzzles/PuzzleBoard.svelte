@@ -4,7 +4,7 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
-  import { roadOf } from '../../ui/board/layout.ts';
+  import { fieldOf, roadOf } from '../../ui/board/layout.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../../ui/parts/cast.ts';
@@ -137,7 +137,11 @@
       {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
     {/snippet}
     {#snippet ground(layout)}
-      {#each dawn.waves as wave (wave.hour)}<Charge battle={wave} {layout} charging={wave.charging} />{/each}
+      {#each dawn.waves as wave (wave.hour)}<Charge
+          battle={wave}
+          field={fieldOf(layout)}
+          charging={wave.charging}
+        />{/each}
       {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}<path
           d={roadOf(layout, from, to)}
         />{/each}

@@ -1,17 +1,11 @@
 /** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
-import type { Battle } from '../../ui/board/battle.ts';
+import { wavesOf, type Battle } from '../../ui/board/battle.ts';
 import type { Ending, Scene } from './scene.ts';
 
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
 const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
-
-const hoursOf = (orders: Ending['orders']): readonly string[] =>
-  orders
-    .map(({ hour = '' }) => hour)
-    .filter((hour, index, all) => all.indexOf(hour) === index)
-    .toSorted();
 
 /** Moves each army that follows its officer to that officer's camp, from where it then charges. */
 export function fromCommanders(ending: Ending, { officersOrder, near }: Scene): Ending {
@@ -35,18 +29,17 @@ export class Dawn {
     /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
     let reached = $state(0);
     const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<Ending>));
-    const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
-    const hours = $derived(hoursOf(attacks));
-    const last = $derived(current() === undefined ? 0 : 2 * hours.length + 1);
+    const waves = $derived(wavesOf({ orders }));
+    const last = $derived(current() === undefined ? 0 : 2 * waves.length + 1);
     const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
 
     this.ending = $derived(step === 0 ? undefined : current());
     this.isOver = $derived(step > 0 && step === last);
     this.waves = $derived(
-      hours.slice(0, Math.ceil(step / 2)).map((hour, index) => ({
+      waves.slice(0, Math.ceil(step / 2)).map((wave, index) => ({
         won,
-        hour,
-        orders: attacks.filter((order) => (order.hour ?? '') === hour),
+        hour: wave[0]?.hour ?? '',
+        orders: wave,
         charging: step === 2 * index + 1,
       })),
     );

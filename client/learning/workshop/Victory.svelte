@@ -4,6 +4,7 @@
   import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Charge from '../../ui/board/Charge.svelte';
+  import { fieldOf } from '../../ui/board/layout.ts';
   import Board from '../../ui/board/Board.svelte';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { Dawn } from '../puzzles/dawn.svelte.ts';
@@ -41,7 +42,11 @@
   <div class="picture" role="img" aria-label={m.victory_picture()}>
     <Board far={['A1', 'A3']} near={['A2']} sky={dawn.sky}>
       {#snippet ground(layout)}
-        {#each dawn.waves as wave (wave.hour)}<Charge battle={wave} {layout} charging={wave.charging} />{/each}
+        {#each dawn.waves as wave (wave.hour)}<Charge
+            battle={wave}
+            field={fieldOf(layout)}
+            charging={wave.charging}
+          />{/each}
       {/snippet}
     </Board>
   </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { armyOf, proposersOf } from '../../../shared/engine/game/seats.ts';
+  import { areUsual, SETTINGS } from '../../../shared/protocols/paxos/settings.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { timeIn } from './words/typed-time.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
@@ -14,13 +15,19 @@
   /** The index of the officer whose typed time is invalid. */
   let wrong = $state<number | null>(null);
 
+  const mayDeal = $derived(draft.settings.cunning === true && draft.settings.armies >= 3 && draft.settings.armies <= 5);
+  const isDealt = $derived(mayDeal && areUsual(draft.settings.wishes));
+
   function write(i: number, typed: string): void {
     const time = timeIn(typed);
-    wrong = time === null ? i : null;
+    const isCleared = mayDeal && typed.trim() === '';
+    wrong = time === null && !isCleared ? i : null;
+    if (isCleared) draft.change({ wishes: SETTINGS.wishes.default });
     if (time === null) return;
     const wishes = [...draft.settings.wishes];
     wishes[i] = time;
-    draft.change({ wishes });
+    // A host who types the usual time has set it too. Without its last entry, the list no longer counts as untouched.
+    draft.change({ wishes: mayDeal && areUsual(wishes) ? wishes.slice(0, -1) : wishes });
   }
 </script>
 
@@ -33,7 +40,8 @@
         <input
           aria-label={m.lobby_wish_of({ who: seatLabel(officer) })}
           inputmode="numeric"
-          value={draft.settings.wishes[i] ?? ''}
+          value={isDealt ? '' : (draft.settings.wishes[i] ?? '')}
+          placeholder={isDealt ? m.lobby_wish_dealt() : undefined}
           aria-invalid={wrong === i}
           aria-describedby={wrong === i ? `${uid}-wrong` : null}
           onchange={(event) => write(i, event.currentTarget.value)}
@@ -54,6 +62,10 @@
     background: var(--sunk);
     font: 600 var(--text-4) / 1 var(--font-hand);
     text-align: center;
+  }
+  ::placeholder {
+    color: var(--ink-3);
+    font: var(--text-2) var(--font-body);
   }
   [aria-invalid='true'] {
     border-bottom-color: var(--violation);

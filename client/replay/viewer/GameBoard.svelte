@@ -7,7 +7,7 @@
   import type { Battle, Order } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
-  import { sidesOf } from '../../ui/board/layout.ts';
+  import { fieldOf, sidesOf } from '../../ui/board/layout.ts';
   import { castHere, ownSeatHere } from '../../ui/parts/cast.ts';
   import { keyOf, type RoadLetter } from './letters-on-roads.ts';
   import LetterSlip from './LetterSlip.svelte';
@@ -45,8 +45,8 @@
     hand,
   }: Props = $props();
 
-  /** In pixels: a letter's height, and how much of the valley's floor the table leaves free anyway. */
-  const [SLIP, FLOOR] = [40, 60];
+  /** In pixels: a letter's height, and that of the valley's floor during a charge. */
+  const [SLIP, FLOOR] = [40, 76];
 
   const cast = castHere();
   const ownSeat = ownSeatHere();
@@ -95,10 +95,10 @@
   }
 </script>
 
-{#snippet above(room: number)}
+{#snippet above(room: number, slack: number)}
   <!-- Rows fold to leave room for a letter or for the charge, and cover what is free before they scroll. -->
   {@const kept = battle === null ? Math.max(SLIP, depth) : FLOOR}
-  {@render table?.(room + FLOOR - kept, kept - depth + SLIP / 2)}
+  {@render table?.(room + SLIP / 2 - kept, kept - SLIP / 2 + slack - depth)}
 {/snippet}
 
 <div
@@ -123,7 +123,7 @@
       <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} brief={!!table && sides.near.includes(seat)} />
     {/snippet}
     {#snippet ground(layout)}
-      {#if charge !== null}<Charge battle={charge} {layout} {charging} />{/if}
+      {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} {charging} />{/if}
     {/snippet}
     <div class="lanes">
       {#each lanes as lane, i (i)}
@@ -162,11 +162,6 @@
   }
   .tabled :global(.notes) {
     padding-bottom: 0;
-  }
-  /* The scenery would show between the rows. */
-  .tabled :global(.table) {
-    background: var(--valley);
-    box-shadow: 0 0 0.25rem 0.125rem var(--valley);
   }
   /* The valley needs the room more than it needs a steady height. */
   .tabled :global(.camps:first-child .note:empty),

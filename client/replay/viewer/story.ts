@@ -119,6 +119,8 @@ export const countMistakes = (charges: readonly Charge[]): number =>
 /** The red army's commander wins whenever the armies don't. */
 export function asRed(story: Story): Story {
   const { headline, cause, upset, catches } = story;
+  // A game that was stopped has no winner.
+  if (headline.won === null) return story;
   const theirs = m.dawn_sentence({ words: headline.words });
   const own = catches.length === 0 ? [] : [catchWords(catches)];
   if (story.won) {

@@ -4,7 +4,7 @@
   import { castHere } from '../parts/cast.ts';
   import Camps, { CROWDED, NARROW } from './Camps.svelte';
   import Landscape from './Landscape.svelte';
-  import { floorOf, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
+  import { pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -22,6 +22,8 @@
     letter?: Snippet<[F]>;
     /** What is pinned under a seat's name. Without it, a board with a table names only the far camps. */
     camp?: Snippet<[Seat]>;
+    /** The near camps aren't named, although the far ones have something pinned. */
+    farOnly?: boolean;
     /** What lies in the valley just outside a seat's camp. */
     gate?: Snippet<[Seat]>;
     /** In the fog: what waits at the near end of a far seat's road. */
@@ -37,8 +39,8 @@
     grand?: boolean;
     /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
     height?: number;
-    /** Hangs in the valley, with a column under each far camp. It is given the height that it may take. */
-    table?: Snippet<[room: number]> | undefined;
+    /** Hangs in the valley, with a column under each far camp. It is given the height that it should keep to, and how much more it may take. */
+    table?: Snippet<[room: number, slack: number]> | undefined;
     /** The viewer's seat, if it is among the camps. */
     you?: Seat | null;
     /** Notes that lie over the valley. */
@@ -52,6 +54,7 @@
     letters = [],
     letter,
     camp,
+    farOnly = fog,
     gate,
     queue,
     ground,
@@ -73,6 +76,7 @@
 
   let [width, tableHeight] = $state([0, 0]);
   const gutter = $derived(table && (grand ? 104 : 68));
+  const ridge = $derived(ridgeOf({ height: height || 240, grand, gutter }));
   // Callers rebuild equal lists of seats. A new layout would redraw the scenery, and Svelte repeats a computation that gave
   // the same result whenever any of its sources is written, as a clock is on every tick.
   const sides = $derived(JSON.stringify({ far, near }));
@@ -80,18 +84,16 @@
     ...(JSON.parse(sides) as Layout),
     grand,
     gutter,
+    foot: table && ridge + tableHeight,
     width: width || 390,
     height: height || 240,
   });
   /** The width that each camp has to itself. */
   const room = $derived((layout.width - (gutter ?? 0)) / Math.max(far.length, near.length));
-  const ridge = $derived(ridgeOf(layout));
-  /** Armies need the valley's floor for their charge. In the fog, the table may cover it. */
-  const tableRoom = $derived(
-    height === 0 ? Infinity : height - (fog ? 1.7 * ridge : 2 * ridge + 0.5 * floorOf(layout).depth),
-  );
-  /** Letters stop at the foot of the table. */
-  const reach = $derived(table ? Math.max(0.05, 1 - (tableHeight + 28) / (layout.height - 2 * ridge)) : 1);
+  /** The table hangs between the far hills and the near flags. The scenery has whatever it leaves. */
+  const tableRoom = $derived(height === 0 ? Infinity : height - 2.6 * ridge);
+  /** Letters stop at the foot of the table. If that leaves them no road, they aren't drawn. */
+  const reach = $derived(table ? 1 - (tableHeight + (grand ? 48 : 24)) / (layout.height - 2 * ridge) : 1);
   const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;
 </script>
 
@@ -126,7 +128,7 @@
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
     <Landscape {layout} {redAt} fallen={sky === 'sunrise'}>
-      <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2="0">
+      <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2={layout.foot ?? 0}>
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
       <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
@@ -136,7 +138,7 @@
       </g>
       {@render ground?.(layout)}
     </Landscape>
-    {#each letters as flight (flight.key)}
+    {#each reach < 0 ? [] : letters as flight (flight.key)}
       {@const { x, y } = pointOn(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
       {@const start = pointOn(layout, flight.from, flight.to, 0)}
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
@@ -152,7 +154,7 @@
     {/each}
     <div class="over" class:queued={queue}>
       {#if table}
-        <div class="table" bind:clientHeight={tableHeight}>{@render table(tableRoom)}</div>
+        <div class="table" bind:clientHeight={tableHeight}>{@render table(tableRoom, 1.5 * ridge)}</div>
       {:else}{@render gates(far)}{/if}
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
@@ -161,7 +163,7 @@
         </div>{/if}
     </div>
   </div>
-  {#if !fog && (camp || !table) && near.length > 0}{@render camps(near)}{/if}
+  {#if !farOnly && (camp || !table) && near.length > 0}{@render camps(near)}{/if}
 </div>
 
 <style>
@@ -247,9 +249,9 @@
   .tabled.sunrise .valley {
     background: linear-gradient(to top, #e9bd86, #8d7f93 5.5rem, #3b4c78 8rem, var(--valley));
   }
-  .sunrise .table {
-    background: rgb(31 44 73 / 0.85);
-    box-shadow: 0 0 0.5rem 0.25rem rgb(31 44 73 / 0.85);
+  .tabled.sunrise .table {
+    background: rgb(31 44 73 / 0.92);
+    box-shadow: 0 0 0.375rem 0.125rem rgb(31 44 73 / 0.92);
   }
   .tabled.overcast .valley {
     background: linear-gradient(to top, #5a3340, var(--valley-deep) 9rem);

@@ -17,7 +17,7 @@
     /** A seat's letters, newest first. The newest is under the name, and the others hang in the fog below it. */
     pins?: ((from: Seat) => readonly Pin[]) | undefined;
     /** Takes the place of the pins. */
-    table?: Snippet<[room: number]> | undefined;
+    table?: Snippet<[room: number, slack: number]> | undefined;
     walkers?: readonly Walker[];
     queue?: Snippet<[Seat]> | undefined;
     /** Seats that the viewer is told have fallen. */

@@ -39,8 +39,9 @@
   const width = $derived(layout.width);
   const height = $derived(layout.height);
   const farCamps = $derived(layout.far.length);
-  const nearCamps = $derived(layout.near.length);
   const ridge = $derived(ridgeOf(layout));
+  /** A table that needs all of the valley takes the near hills' place. */
+  const nearCamps = $derived((layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : layout.near.length);
   const gutter = $derived(layout.gutter ?? 0);
   const floor = $derived(floorOf(layout));
   const isLabelled = $derived(layout.grand === true && height >= 280 && gutter === 0);
@@ -80,21 +81,26 @@
 <svg {width} {height} aria-hidden="true">
   <!-- The hachures fade into the paper on which the camps are written. -->
   <linearGradient id={uid} x2="0" y2="1"><stop offset="0.1" /><stop offset="1" stop-opacity="0" /></linearGradient>
-  <path class="bank" d={river} />
-  <path class="river" d={river} />
-  {#each WOODS as [x, y], i (x)}
-    {@const size = Math.min(1, 1.6 * scale)}
-    <path
-      class="wood"
-      transform="scale({size})"
-      d={wood({ x: (x * width) / size, y: down(y) / size }, layout.grand ? 19 : 5, i)}
-    />
-  {/each}
-  {#if isLabelled}<text x={0.86 * width} y={height - ridge - 4}>{m.map_valley()}</text>{/if}
-  {@render children()}
-  {#if ridge > 20}
-    <g transform="translate({width * redAt} {floor.y}) scale({1.6 * scale})">
-      <RedCamp x={0} y={0} label={isLabelled ? m.map_red_army() : ''} {fallen} />
+  <clipPath id="{uid}-floor"><rect y={layout.foot ?? 0} {width} {height} /></clipPath>
+  {#if floor.zoom > 0}
+    <g class="floor" clip-path="url(#{uid}-floor)">
+      <path class="bank" d={river} />
+      <path class="river" d={river} />
+      {#each WOODS as [x, y], i (x)}
+        {@const size = Math.min(1, 1.6 * scale) * floor.zoom}
+        <path
+          class="wood"
+          transform="scale({size})"
+          d={wood({ x: (x * width) / size, y: down(y) / size }, layout.grand ? 19 : 5, i)}
+        />
+      {/each}
+      {#if isLabelled}<text x={0.86 * width} y={height - ridge - 4}>{m.map_valley()}</text>{/if}
+      {@render children()}
+      {#if ridge > 20}
+        <g transform="translate({width * redAt} {floor.y}) scale({1.6 * scale * floor.zoom})">
+          <RedCamp x={0} y={0} label={isLabelled ? m.map_red_army() : ''} {fallen} />
+        </g>
+      {/if}
     </g>
   {/if}
   <g transform="scale({scale})">{@render hills(farCamps, 7, gutter)}</g>
@@ -102,7 +108,7 @@
     <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21, 0)}</g>
   {/if}
   {#if ridge > 20}
-    {#each [...layout.far, ...layout.near] as seat (seat)}
+    {#each [...layout.far, ...layout.near.slice(0, nearCamps)] as seat (seat)}
       {@const { x, y } = gateOf(layout, seat)}
       {@const [foot, size] = y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9]}
       <g transform="translate({x + 18 * scale} {foot}) scale({size * scale})">

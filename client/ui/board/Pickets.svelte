@@ -5,8 +5,9 @@
   let { layout, redAt }: { layout: Layout; redAt: number } = $props();
 
   const { width } = $derived(layout);
-  const scale = $derived(ridgeOf(layout) / 48);
-  const y = $derived(floorOf(layout).y + 16 * scale);
+  const floor = $derived(floorOf(layout));
+  const scale = $derived((floor.zoom * ridgeOf(layout)) / 48);
+  const y = $derived(floor.y + 16 * scale);
   const towers = $derived([0.06, 0.22, 0.38, 0.78, 0.94].filter((at) => Math.abs(at - redAt) > 0.15));
 </script>
 

@@ -16,3 +16,10 @@ export interface Battle {
   readonly won: boolean;
   readonly orders: readonly Order[];
 }
+
+/** The attacks, with those of one hour together, the earliest first. */
+export function wavesOf({ orders }: Pick<Battle, 'orders'>): readonly (readonly Order[])[] {
+  const attacks = orders.filter(({ fate }) => fate !== 'stays');
+  const hours = [...new Set(attacks.map(({ hour = '' }) => hour))].sort();
+  return hours.map((one) => attacks.filter(({ hour = '' }) => hour === one));
+}

@@ -21,14 +21,41 @@ export interface Layout {
   readonly grand?: boolean;
   /** Set if a table hangs in the valley. Its rows' names take this much room to the left of the far camps. */
   readonly gutter?: number | undefined;
+  /** Where that table ends. */
+  readonly foot?: number | undefined;
 }
 
-/** The middle and the depth of the valley's floor, where the river and the red camp are. It lies below a table. */
-export function floorOf(layout: Layout): { readonly y: number; readonly depth: number } {
-  const { height, grand, gutter } = layout;
-  if (gutter === undefined) return { y: height / 2, depth: height };
-  const depth = grand === true ? Math.max(160, height / 2) : 120;
-  return { y: height - ridgeOf(layout) - 0.42 * depth, depth };
+/** Where the river and the red camp are. Below a table, the scenery shrinks by `zoom`, which is 0 once it has no room. */
+export function floorOf(layout: Layout): { readonly y: number; readonly depth: number; readonly zoom: number } {
+  const { height, grand, gutter, foot = 0 } = layout;
+  if (gutter === undefined) return { y: height / 2, depth: height, zoom: 1 };
+  const ridge = ridgeOf(layout);
+  const depth = Math.min(grand === true ? Math.max(160, height / 2) : 120, (height - ridge - foot) / 0.92);
+  const zoom = Math.min(1, depth / (2.7 * ridge));
+  return { y: height - ridge - 0.42 * depth, depth, zoom: zoom < 0.6 ? 0 : zoom };
+}
+
+/** The ground over which the armies charge. */
+export interface Field {
+  readonly red: Point;
+  readonly gateOf: (seat: Seat) => Point;
+  /** How far from the red camp's middle an attack ends, and how far the sun's rays reach. */
+  readonly palisade: number;
+  readonly horizon: number;
+  /** The soldiers' scale. Where it is 0, there is room only for the arrows. */
+  readonly size: number;
+}
+
+export function fieldOf(layout: Layout): Field {
+  const { width, height } = layout;
+  const { y, depth, zoom } = floorOf(layout);
+  return {
+    red: { x: width / 2, y },
+    gateOf: (seat) => gateOf(layout, seat),
+    palisade: Math.min(46, depth / 7),
+    horizon: Math.min(depth, Math.max(width / 2, y)),
+    size: height < 140 ? 0 : zoom * Math.min(1, Math.max(0.7, depth / 260), height / 260),
+  };
 }
 
 /** The two edges for someone without a seat: the generals far, and the officers near. */

@@ -249,13 +249,59 @@ describe('a battle of a set', () => {
     [600_000, false],
     [10_000, true],
   ])('in a class, %i ms before the next, has gone to its result: %s', async (nextIn, isResting) => {
-    const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn } });
+    const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn }, sinceDawn: 0 });
     await over(room, room.seats);
     expect(result() !== null).toBe(isResting);
+  });
+
+  describe('has a reveal that', () => {
+    const sceneNow = () => film().dataset.scene ?? 'rest';
+    const tick = (ms) => vi.advanceTimersByTimeAsync(ms);
+    const press = (name) => fireEvent.click(screen.getByRole('button', { name }));
+    async function reveal(sinceDawn, onresult = undefined) {
+      vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+      await over(inSet(['red'], { sinceDawn }), [], onresult);
+    }
+
+    test('plays by itself, while a screen reader already has the result', async () => {
+      const onresult = vi.fn();
+      await reveal(0, onresult);
+      expect([sceneNow(), result(), onresult.mock.lastCall]).toEqual(['fog', null, [HEADLINE]]);
+      expect(film().querySelector('.cell:not(.unknown)')).toBeNull();
+      const scenes = new Set();
+      for (let passed = 0; passed < 17_500; passed += 500) scenes.add(await tick(500).then(sceneNow));
+      expect([...scenes]).toEqual(['fog', 'row', 'link', 'charge', 'rest']);
+    });
+
+    test.each([
+      [2000, 'row'],
+      [4000, 'rest'],
+      [undefined, 'rest'],
+    ])('keeps to the server’s clock: %s ms after the end, a page is at “%s”', async (sinceDawn, scene) => {
+      await reveal(sinceDawn);
+      expect(sceneNow()).toBe(scene);
+    });
+
+    test('can be paused, resumed where it stood, and skipped', async () => {
+      await reveal(0);
+      await press('Pause');
+      await tick(60_000);
+      await press('Resume');
+      expect(await tick(500).then(sceneNow)).toBe('fog');
+      expect(await tick(1500).then(sceneNow)).toBe('row');
+      await press('Skip');
+      expect(result()).not.toBeNull();
+    });
   });
 });
 
 test('the red army reads its own result', async () => {
   await over(roomView({ seat: null, role: 'red', phase: 'over' }));
   expect(screen.getByRole('heading', { name: 'You win: their agreement broke' })).toBeTruthy();
+});
+
+test('the red army doesn’t win a battle that was stopped', async () => {
+  const room = roomView({ seat: null, role: 'red', phase: 'over', rest: { battle: true } });
+  await over({ ...room, game: { ...room.game, header: { ...room.game.header, battle: true } } });
+  expect(screen.queryByRole('heading', { name: /^The battle was stopped/ })).not.toBeNull();
 });

@@ -1,4 +1,4 @@
-/** A battle's dawn, which waits for its reader at each beat. */
+/** A battle's dawn. With reduced motion, which most tests ask for, it is at rest from the start. */
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '../fixtures.ts';
 import { callOff, verdictOn } from './lesson.ts';
@@ -6,24 +6,23 @@ import { callOff, verdictOn } from './lesson.ts';
 export const dawnOn = (page: Page): Locator => page.getByRole('region', { name: /^(Dawn|天亮了)$/ });
 
 export async function skipDawn(page: Page): Promise<void> {
+  await dawnOn(page).waitFor();
   await dawnOn(page)
     .getByRole('button', { name: /^(Skip|跳过)$/ })
-    .click();
+    .evaluateAll((buttons) => buttons.forEach((skip) => skip.click()));
   await expect(verdictOn(page)).toBeVisible();
 }
 
-/** Taps through to the charge, and returns what each beat said. */
-export async function watchDawn(page: Page): Promise<readonly string[]> {
-  const button = (name: string): Locator => dawnOn(page).getByRole('button', { name, exact: true });
+/** Steps through the explanation, and returns what each step said. */
+export async function explainDawn(page: Page): Promise<readonly string[]> {
   const line = dawnOn(page).locator('.line');
-  const beats = [await line.innerText()];
-  while (await button('Next').isVisible()) {
-    await button('Next').click();
-    await expect(line).not.toHaveText(beats.at(-1) ?? '');
+  const button = dawnOn(page).getByRole('button', { name: /^(Why\?|Next \(.*|Back to the result)$/ });
+  const beats = [];
+  await button.click();
+  for (let words = await button.innerText(); words !== 'Why?'; words = await button.innerText()) {
     beats.push(await line.innerText());
+    await button.click();
   }
-  await button('Charge!').click();
-  await expect(verdictOn(page)).toBeVisible();
   return beats;
 }
 

@@ -51,9 +51,9 @@
       {@const part = replayOf(protocol)}
       {@const account = part.account(verdict, index)}
       {@const whole = part.story(account, { cast })}
-      {#snippet board(until: number, battle: Battle | null, charging: boolean)}
+      {#snippet board(until: number, battle: Battle | null)}
         {#if dawn && origin === null}<dawn.Seat {index} seat={film.seat} {until} />
-        {:else if dawn}<dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} {charging} />{/if}
+        {:else if dawn}<dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} />{/if}
       {/snippet}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
         <DawnFilm

@@ -36,7 +36,7 @@
   /** A guest's lobby opens with how to play their place. */
   const rules = $derived.by(() => {
     if (place === null) return m.lobby_watching_hint();
-    if (place === 'red') return cast.redGoal();
+    if (place === 'red') return view.versus ? m.lobby_red_versus() : cast.redGoal();
     // A lesson teaches its own rules.
     return view.lesson === null ? cast.job?.(place) : undefined;
   });

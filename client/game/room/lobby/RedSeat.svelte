@@ -29,7 +29,9 @@
       {/if}
     </p>
     <p class="goal small" id={uid}>
-      {cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
+      {view.versus
+        ? m.lobby_red_versus()
+        : cast.redGoal()}{sentenceGap()}{#if view.campaign !== null}{m.lobby_red_rotates()}{/if}
     </p>
   </div>
   {#if red === null}

@@ -4,7 +4,7 @@
 import { campaignOutline, subjectOf, type Outline, type Outlined } from '../../../../shared/engine/game/outline.ts';
 import { protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
 import { pickSettings } from '../../../../shared/engine/game/setting-table.ts';
-import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '../../../../shared/engine/room/settings.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
@@ -77,14 +77,14 @@ export class SettingsEditor implements EditableSettings {
   }
 
   /** A battle keeps what the host has set for the last one. A script names kinds of letters, so another protocol drops it. */
-  chooseBattle(outline = this.#subject): void {
+  chooseBattle(outline = this.#subject, added: Partial<RoomSettings> = {}): void {
     const now = this.#current;
     // A fork's battle, or one that a program set up, has no cunning red army.
     if (now.battle && now.story === undefined && outline === this.#subject)
-      return this.#settle({ ...battleSettings(outline), ...now });
+      return this.#settle({ ...battleSettings(outline), ...now, ...added });
     const common = pickSettings(COMMON_SETTINGS, now, (row) => !row.plot);
     const kept = now.battle && { ...common, valley: { ...now.valley, script: [] } };
-    this.#settle({ ...battleSettings(outline), ...kept, armies: this.#armiesIn(outline) });
+    this.#settle({ ...friendsSettings(outline), ...kept, armies: this.#armiesIn(outline) });
   }
 
   chooseScene(scene: string, outline = this.#subject): void {

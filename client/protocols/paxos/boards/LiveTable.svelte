@@ -35,8 +35,8 @@
 {#if rows !== null}
   <div class="table">
     <Board far={generals} near={proposersOf(armies)} camp={pinned} grand={laptop.current}>
-      {#snippet table(room)}
-        <RoundTable table={rows} {generals} {room} slack={60} matters={({ n }: Round) => n === rows.at(-1)?.n} />
+      {#snippet table(room, slack)}
+        <RoundTable table={rows} {generals} {room} {slack} matters={({ n }: Round) => n === rows.at(-1)?.n} />
       {/snippet}
     </Board>
   </div>

@@ -2,7 +2,8 @@
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { isAcceptor, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { fold, rowKey, type Cell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { faceDown, fold, heightOf, rowKey } from '../../../../shared/protocols/paxos/table/table.ts';
+  import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
   import { castHere } from '../../../ui/parts/cast.ts';
@@ -28,6 +29,8 @@
     matters?: (row: Row) => boolean;
     /** The number whose row the desk is speaking of. */
     pointed?: number | null;
+    /** Only this many rows have been turned over. The others show their proposals, and nothing that came of them. */
+    turned?: number;
     /** Letters are arriving, so an envelope lands in each cell that changes. */
     live?: boolean;
     press?: (row: Row, cell: Cell) => Press | undefined;
@@ -43,6 +46,7 @@
     slack = 0,
     matters = () => false,
     pointed = null,
+    turned = Infinity,
     live = false,
     press,
   }: Props = $props();
@@ -57,10 +61,20 @@
   const lines = $derived(
     fold(table, isUnfolded ? Infinity : room / rowHeight, (row) => row.n === pointed || matters(row)),
   );
+  /** On a laptop the rows grow into the room that they have. Up to four, they keep their height as more are added. */
+  const cellHeight = $derived.by(() => {
+    if (!laptop.current || low || headed || room === Infinity) return undefined;
+    return `${Math.round(Math.min(96, Math.max(56, room / Math.max(4, heightOf(lines)) - 8)))}px`;
+  });
   /** Promises matter again after a choice, because they are how a later round hears of it. */
   const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
   /** If the table has to scroll, this row stays in sight. */
-  const focus = $derived(pointed ?? table.findLast((row) => matters(row) || row.verdict !== undefined)?.n);
+  const focus = $derived.by(() => {
+    const shown = table.slice(0, turned);
+    const row =
+      firstChoice < Infinity ? (shown.findLast(matters) ?? shown.find(({ n }) => n === firstChoice)) : undefined;
+    return pointed ?? (row ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
+  });
 
   const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
 
@@ -78,7 +92,7 @@
       ([entry]) => {
         observer.disconnect();
         if (entry?.rootBounds && entry.intersectionRatio < 1)
-          box?.scrollBy(0, entry.boundingClientRect.bottom - entry.rootBounds.bottom + 4);
+          box?.scrollBy(0, entry.boundingClientRect.bottom - entry.rootBounds.bottom + 2);
       },
       { root: box },
     );
@@ -91,6 +105,7 @@
 <div
   class={['rounds', { headed, mini, low, many: !mini && generals.length > 3, packed: generals.length > 5 }]}
   style:--generals={generals.length}
+  style:--cell={cellHeight}
   style:max-height={room < Infinity ? `${Math.max(room + slack, rowHeight)}px` : undefined}
   bind:this={scroller}
   role="group"
@@ -114,7 +129,7 @@
     <tbody role="rowgroup">
       {#each lines as line, i ('row' in line ? rowKey(line.row) : i)}
         {#if 'row' in line}
-          {@const { row } = line}
+          {@const row = table.indexOf(line.row) < turned ? line.row : faceDown(line.row)}
           {@const { n, value, officer, verdict, broke } = row}
           {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
@@ -126,7 +141,7 @@
                   <span class:hidden={nameOf(officer) === null}>{nameOf(officer) ?? cast.seat(officer)}</span>
                 {:else if live && you !== null && !isAcceptor(you)}{m.rounds_rival()}{/if}
               </span>
-              <b class="one-line" aria-hidden={value === null}>{value ?? '--:--'}</b>
+              {#if value !== null}<b class="one-line">{value}</b>{/if}
             </th>
             {#each row.cells as cell (cell.general)}
               <td role="cell">

@@ -1,11 +1,11 @@
 /** What the table of rounds says. Each call reads the current language, so callers redraw. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { Blow, Cell, CellState, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
+import type { Blow, Cell, CellState, Row, Table, TrickBlow } from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../ui/parts/drawings.ts';
 import { listed } from '../../../ui/words/text.ts';
-import { ballotLabel, pairSign } from '../words/letters.ts';
+import { ballotLabel, kindWords, pairSign } from '../words/letters.ts';
 
 interface CellFace {
   readonly icon: IconName | undefined;
@@ -44,7 +44,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   const { state, promise, reply, broke, shutBy, isLink, blow } = cell;
   const report = promise?.report;
   if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
-  if (blow !== undefined) return [BLOWS[blow]()];
+  if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : blowWords(blow)];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
   // The promise behind a refusal may have been a lower one than the latest.
@@ -57,7 +57,15 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   return [state === 'unknown' || showsPromise ? m.cell_had_promised() : ''];
 }
 
-const BLOWS: Readonly<Record<Blow, () => string>> = {
+export function blowWords(blow: Blow): string {
+  if (typeof blow === 'string') return BLOWS[blow]();
+  const { move, kind } = blow;
+  const letter =
+    kind === 'announce' ? m.cell_news() : kind === 'prepare' || kind === 'accept' ? kindWords(kind) : m.cell_reply();
+  return { capture: m.cell_blow_capture, hold: m.cell_blow_hold, copy: m.cell_blow_copy }[move]({ letter });
+}
+
+const BLOWS: Readonly<Record<TrickBlow, () => string>> = {
   late: m.cell_late,
   'copied-promise': m.cell_copied_promise,
   'copied-proposal': m.cell_copied_proposal,

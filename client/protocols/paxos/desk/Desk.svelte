@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
+  import type { Prediction } from '../../../../shared/engine/room/events.ts';
   import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
   import { isRequest, type Letter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
   import { dutifully } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
@@ -50,6 +51,7 @@
   import { dawnOffers, freeDraft, orderOffers, tellOffers } from './offers.ts';
   import { stepOffers, turnOf } from './officer.ts';
   import Rules from './Rules.svelte';
+  import Tray from './Tray.svelte';
   import WriteFreely from './WriteFreely.svelte';
 
   /** A seat in a game of Paxos. It holds what the player has tapped, and draws what the files beside it decide. */
@@ -99,6 +101,7 @@
   /** The army's order as of the player's last move. One from the army's other seat mustn't open a letter under a finger. */
   let lastOrder = $state(play.view.order);
   let isHinting = $state(false);
+  let guess = $state.raw<Prediction | null>(null);
   /** The request whose wait has run out. A reply that comes later doesn't take back the offer to ask again. */
   let overdue = -1;
 
@@ -174,6 +177,8 @@
     return agenda.offersOrders ? orderOffers(agenda, shown, submission) : [...asides.answers, ...dawn()];
   });
 
+  const remedies = $derived(isLive && !isGeneral ? asides.remedies(submission) : []);
+
   function onsent(command: PlayerCommand): void {
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
@@ -223,16 +228,23 @@
   }
 </script>
 
-{#snippet table(height: number)}
+{#snippet table(height: number, slack: number)}
   {@const { objection } = submission}
   {@const hinted = isHinting ? play.view.notebook.promised || play.view.proposer.highest : 0}
   {@const pointed = objection === null ? hinted || (letter?.n ?? null) : roundWarnedOf(objection)}
-  <RoundTable table={asides.table} {generals} you={seat} room={height} {matters} {pointed} live {press} />
+  <RoundTable table={asides.table} {generals} you={seat} room={height} {slack} {matters} {pointed} live {press} />
 {/snippet}
 
 {#snippet scenery()}
-  {#if header.trick !== undefined && isLive && play.view.sent.length === 0 && asides.table.length < 2}
-    <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
+  {#if isLive && play.view.sent.length === 0 && asides.table.length < 2}
+    {#if header.trick !== undefined}
+      <p class="title"><b class="heading-6">{battleTitle(header.trick)}</b> {trickWords(header.trick)}</p>
+    {:else if header.redLimits !== undefined}
+      <p class="title">
+        <b class="heading-5">{m.versus_title({ name: room?.view?.red?.name ?? m.room_nameless() })}</b>
+        {m.versus_words({ count: header.redLimits.moves })}
+      </p>
+    {/if}
   {/if}
 {/snippet}
 
@@ -273,7 +285,7 @@
   {@const told = announcementsTo(play.view).at(-1)?.letter}
   {#if told !== undefined}
     {#key told.id}<Slip from={told.from} kind={m.face_announce()} words={m.letter_announce_means(told)} />{/key}
-  {:else if isGeneral}<div class="vacant"></div>{/if}
+  {:else if isGeneral}<Tray {room} value={asides.guessable} bind:sent={guess} />{/if}
 {/snippet}
 
 {#snippet stamps()}
@@ -332,7 +344,10 @@
     {#if letter !== null && !inBattle && offers.length > 0}{@render stamps()}{/if}
   {:else if isPaxos || retry}
     {@render announcement()}
-    {@render stamps()}
+    {#if offers.length > 0 || remedies.length === 0}{@render stamps()}{/if}
+    {#if remedies.length > 0}
+      {#key ownTaps}<Stamps label={m.desk_remedies()} offers={remedies} firstKey={7} />{/key}
+    {/if}
   {:else}
     {@const tells = agenda.mayWrite && step.move?.type !== 'order'}
     {#if offers.length > 0 || !tells}{@render stamps()}{/if}
@@ -357,9 +372,5 @@
     color: var(--on-valley);
     text-shadow: 0 0 0.5rem var(--valley);
     text-align: center;
-  }
-  .vacant {
-    border: 1px dashed var(--line);
-    border-radius: var(--r-paper);
   }
 </style>

@@ -13,7 +13,7 @@ import { generalsWords } from '../words/letters.ts';
 import { isBattle, type Agenda } from './agenda.ts';
 import { openQuestion } from './general.ts';
 import { awaitedGenerals } from './letters.ts';
-import { hasMajority, stepOffers, turnOf } from './officer.ts';
+import { hasMajority, hasRemedies, remedyOffers, stepOffers, turnOf } from './officer.ts';
 import type { Sender } from './offers.ts';
 
 const ANSWERS = [
@@ -21,6 +21,12 @@ const ANSWERS = [
   ['no', m.desk_quiz_no, m.desk_quiz_not_no],
   ['unknown', m.desk_quiz_unknown, m.desk_quiz_right],
 ] as const;
+
+/** `urged`: the officer wanted to wait, and has been told that there is no need. */
+type Mood = 'waiting' | 'urged' | 'asking';
+
+/** A comment that a letter has covered sooner than this comes back after the reply. In milliseconds. */
+const READING_MS = 8000;
 
 export class Asides {
   /** Counts the taps that changed the stamps. */
@@ -30,10 +36,10 @@ export class Asides {
   #hasSupposed = $state(hasMet('supposing'));
   #hasAnswered = $state(hasMet('question'));
   /** What the last tap led to. It lapses when anything happens to the player. */
-  #last = $state.raw<{ moment: string; words: () => string; is?: 'waiting' | 'asking' } | null>(null);
+  #last = $state.raw<{ moment: string; words: () => string; is?: Mood } | null>(null);
 
-  /** The comment on a general's answer. A letter may come before it is read, so it stays until their next move. */
-  #comment = $state.raw<(() => string) | null>(null);
+  /** The comment on a general's answer, and when it was made. */
+  #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
   readonly table = $derived.by(() => seenTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
 
@@ -69,8 +75,8 @@ export class Asides {
 
   /** Takes the place of the desk's line. */
   line(hasLetter: boolean): string | undefined {
-    if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment();
     if (hasLetter) return undefined;
+    if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment.words();
     if (this.#current !== null && this.#current.is !== 'asking') return this.#current.words();
     if (this.#question !== null) return m.desk_quiz(this.#question);
     const verdicts = this.table.map(({ verdict }) => verdict);
@@ -90,7 +96,7 @@ export class Asides {
   /** A move puts an end to all supposing. */
   clear(): void {
     this.#supposed.clear();
-    this.#comment = null;
+    if (performance.now() - (this.#comment?.at ?? 0) > READING_MS) this.#comment = null;
   }
 
   supposing(row: Row, cell: Cell): Press | undefined {
@@ -103,7 +109,7 @@ export class Asides {
       hinted: this.#leadsTo.includes(row) && cell.state === 'unknown',
       onpress: () => {
         if (!this.#supposed.delete(key)) this.#supposed.add(key);
-        if (this.#last?.is === undefined) this.#last = null;
+        if (this.#last?.is === 'urged') this.#last = null;
         if (!this.#mayChoose || !this.table.some((one) => one.verdict === 'would-be' && this.isReported(one))) return;
         this.#hasSupposed = true;
         meet('supposing');
@@ -115,7 +121,7 @@ export class Asides {
   officersOffers(shown: PlayerCommand | null, sender: Sender): readonly Offer[] {
     const agenda = this.#agenda();
     const { steps, mayWait } = turnOf(agenda);
-    if (this.#isWaiting && shown === null) return [];
+    if (this.#isWaiting && shown === null) return hasRemedies(agenda.view) ? [] : [this.#waiting];
     const numbers = stepOffers(agenda, 'ask', shown, sender);
     // Beside other moves, a choice of numbers is one tap further.
     const isFolded = numbers.length > 1 && steps.length > 1;
@@ -124,10 +130,30 @@ export class Asides {
     const again = { key: 'again', title: m.desk_ask_again(), onpress: () => this.#say(m.decide_prepare, 'asking') };
     return [
       ...steps.flatMap((step) => (step === 'ask' && isFolded ? again : stepOffers(agenda, step, shown, sender))),
-      ...(mayWait
+      ...(mayWait && this.#current?.is !== 'urged'
         ? [{ key: 'wait', title: m.desk_not_yet(), onpress: agenda.retry?.wait ?? (() => this.#wait()) }]
         : []),
     ];
+  }
+
+  /** An officer's row of choices against a friend. */
+  remedies(sender: Sender): readonly Offer[] {
+    const agenda = this.#agenda();
+    if (!hasRemedies(agenda.view)) return [];
+    const wait = { key: 'wait', title: m.desk_wait(), onpress: () => this.#wait() };
+    return [this.#isWaiting ? this.#waiting : wait, ...remedyOffers(agenda, sender)];
+  }
+
+  /** No letter may ever come, so the officer can always stop waiting. */
+  get #waiting(): Offer {
+    const onpress = (): void => this.#say(null);
+    return { key: 'wait', title: m.desk_is_waiting(), detail: m.desk_stop_waiting(), pressed: true, onpress };
+  }
+
+  /** The accepted time about which a general may guess. The question of whether it is chosen comes first. */
+  get guessable(): string | null {
+    const { notebook, order, down } = this.#agenda().view;
+    return this.#question === null && order === undefined && !down ? (notebook.accepted?.value ?? null) : null;
   }
 
   /** The answers to a general's question, while it is being asked. */
@@ -140,29 +166,27 @@ export class Asides {
           onpress: () => {
             this.#hasAnswered = true;
             meet('question');
-            this.#comment = comment;
+            this.#comment = { words: comment, at: performance.now() };
             this.taps += 1;
           },
         }));
   }
 
-  /**
-   * Waiting puts the stamps away until the next letter or the time-out. After the time-out they stay, because no letter
-   * may ever come. With help, an officer who needn't wait is told so instead. With help off the stamps always stay, or a
-   * tap just after the deciding letter would hold up the whole room.
-   */
+  /** Waiting puts the stamps away until the next letter or the time-out. With help, an officer who needn't wait is told so instead. */
   #wait(): void {
-    const { view, cast, detail, isTimedOut } = this.#agenda();
-    const isEnough = detail === 'verdicts' && (hasMajority(view) || view.knowledge.known.size > 0);
-    const waiting = (): string => m.desk_waiting({ who: generalsWords(awaitedGenerals(view), cast) });
+    const { view, cast, detail } = this.#agenda();
+    const awaited = awaitedGenerals(view);
+    const mayMove = turnOf(this.#agenda()).steps.length > 0;
+    const isEnough = detail === 'verdicts' && mayMove && (hasMajority(view) || view.knowledge.known.size > 0);
     const lead = this.#leadsTo.at(-1);
-    if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]));
+    if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]), 'urged');
     else if (isEnough)
-      this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }));
-    else this.#say(waiting, isTimedOut || detail === 'inferences' ? undefined : 'waiting');
+      this.#say(() => m.desk_enough({ quorum: quorumOf(view.header.armies), armies: view.header.armies }), 'urged');
+    else if (awaited.length === 0 || view.order !== undefined) this.#say(m.lesson_wait_letters, 'waiting');
+    else this.#say(() => m.desk_waiting({ who: generalsWords(awaited, cast) }), 'waiting');
   }
 
-  #say(words: (() => string) | null, is?: 'waiting' | 'asking'): void {
+  #say(words: (() => string) | null, is?: Mood): void {
     this.#last = words && { moment: this.#moment, words, ...(is && { is }) };
     this.taps += 1;
   }

@@ -18,7 +18,7 @@ import { isBattle, stepFor, type Agenda } from './agenda.ts';
 import type { Progress } from './general.ts';
 import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
-import { hasMajority, hasOrdered, turnOf, yesTo } from './officer.ts';
+import { hasMajority, hasOrdered, hasRemedies, turnOf, yesTo } from './officer.ts';
 
 /** What the player has in front of them. */
 interface Focus {
@@ -77,16 +77,13 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
   const { header, sent, received, notebook, knowledge } = view;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
-    return header.uncoached ? m.desk_uncoached() : m.desk_job_general({ quorum: quorumOf(header.armies) });
-  // A letter that was already waiting asks its own question, so the line stays with the reply before it. The reason for
-  // replacing a time takes longer to read, and stays in any case.
-  const isNew = letter !== null && received.get(letter.id)?.after === sent.length;
-  const effect =
-    (isNew && replacedBy(view) === undefined) || (header.level === 'exam' && !header.uncoached)
-      ? ''
-      : replyWords(agenda);
-  if (effect !== '') return effect;
-  if (letter === null) return m.lesson_wait_letters();
+    return header.redLimits
+      ? m.desk_job_versus()
+      : header.uncoached
+        ? m.desk_uncoached()
+        : m.desk_job_general({ quorum: quorumOf(header.armies) });
+  if (letter === null)
+    return (header.level === 'exam' && !header.uncoached ? '' : replyWords(agenda)) || m.lesson_wait_letters();
   const who = cast.label(letter.from);
   const isUnasked =
     header.trick === 'capture' &&
@@ -119,7 +116,7 @@ function replyWords({ view, cast }: Agenda): string {
   if (n < promised) return '';
   if (reply.kind === 'accepted') {
     const value = replacedBy(view);
-    if (value !== undefined) return m.desk_replaced({ who, value });
+    if (value !== undefined) return m.desk_replaced({ value });
     const isCopied = (view.received.get(reply.re)?.arrivals ?? 0) > 1;
     return (isCopied ? m.desk_kept_copy : m.desk_kept_vote)({ value: reply.value });
   }
@@ -132,12 +129,13 @@ function officersLine(agenda: Agenda): string {
   const { header, seat, knowledge, proposer } = view;
   const { steps } = turnOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
-  if (hasOrdered(view) && steps.length === 0) return orderWords(agenda);
+  if (hasOrdered(view) && steps.length === 0) return hasRemedies(view) ? m.desk_news_unsure() : orderWords(agenda);
   // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
   if (view.mishap === 'raid' && steps.includes('ask')) return steps.length > 1 ? m.desk_raided() : m.desk_ask_first();
   const [request] = currentRequests(view);
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
+  if (request === undefined && header.redLimits) return m.desk_job_versus();
   if (request === undefined)
     return header.uncoached
       ? m.desk_uncoached()
@@ -145,7 +143,8 @@ function officersLine(agenda: Agenda): string {
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
-  if (isRefused(view)) return steps.length === 0 ? m.desk_how_back_off() : m.desk_refused(from('reject'));
+  if (isRefused(view))
+    return steps.length === 0 && !hasRemedies(view) ? m.desk_how_back_off() : m.desk_refused(from('reject'));
   const awaited = awaitedGenerals(view);
   const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
   const news = yesWords(agenda, request);

@@ -1,5 +1,12 @@
 /** Which moves an officer's desk offers, and their stamps. An offer never says whether the move is right. */
-import { acceptorsOf, isAcceptor, quorumOf, seatsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import {
+  acceptorsOf,
+  armyOf,
+  isAcceptor,
+  quorumOf,
+  seatsOf,
+  type Acceptor,
+} from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
@@ -65,7 +72,7 @@ function freeTurn(agenda: Agenda): Turn {
   const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && untold(view).length === 0;
   if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
   if (knows && (detail === 'verdicts' || hasAnnounced(view)))
-    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 };
+    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRemedies(view) };
   // After an order alone, the other armies are still waiting for a time.
   if (hasAnnounced(view) && hasOrdered(view)) return only();
   return roundTurn(agenda);
@@ -77,14 +84,42 @@ function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
   // A raid ends the round, but acceptances that were under way still count.
   if (view.mishap === 'raid' && sendersOf(view, 'accepted').length > 0) return only('announce', 'ask');
   if (request === undefined || view.mishap === 'raid') return only('ask');
-  const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
-  if (isRefused(view)) return only(...asks);
   const next = request.kind === 'prepare' ? 'propose' : 'announce';
   const hasYes = repliesSince(view).some(({ kind }) => kind === yesTo(request));
+  if (hasRemedies(view)) return hasYes && !isRefused(view) ? only(next) : only();
+  const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
+  if (isRefused(view)) return only(...asks);
   const isAwaited = silentGenerals(view).length > 0;
   // Resending helps against a lost letter, but not against one that is being held.
   const resends: readonly Step[] = isTimedOut && isAwaited && !view.header.cunning ? ['resend'] : [];
   return { steps: hasYes ? [next, ...asks] : [...resends, ...asks], mayWait: isAwaited && (hasYes || isTimedOut) };
+}
+
+/** Against a friend, waiting, resending and asking again have a row of their own, from an officer's first letter until they are told. */
+export function hasRemedies(view: PlayerView): boolean {
+  const { header, knowledge, down, ended, mishap } = view;
+  if (header.redLimits === undefined || down || ended) return false;
+  return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
+}
+
+/** An officer who has announced can only do that again. */
+export function remedyOffers(agenda: Agenda, sender: Sender): readonly Offer[] {
+  const { view } = agenda;
+  const hand = { agenda, shown: null, given: null, sender };
+  const news = view.sent.findLast((one) => one.kind === 'announce');
+  if (news === undefined) {
+    const [resend = { key: 'resend', title: m.desk_resend(), disabled: true, onpress: () => undefined }] =
+      resending(hand);
+    const again = asking(hand).map((one) => ({
+      ...one,
+      title: m.desk_ask_again(),
+      detail: m.desk_gives_up({ n: view.proposer.highest }),
+    }));
+    return [{ ...resend, key: 'resend' }, ...again];
+  }
+  const to = seatsOf(view.header.armies).filter((other) => armyOf(other) !== armyOf(view.seat));
+  const onpress = (): void => sender.submit({ type: 'announce', to, value: news.value });
+  return [{ key: 'resend', title: m.desk_resend(), detail: m.desk_resend_news(news), onpress }];
 }
 
 export const yesTo = ({ kind }: Request): Reply['kind'] => (kind === 'prepare' ? 'promise' : 'accepted');

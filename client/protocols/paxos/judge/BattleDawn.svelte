@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { prefersReducedMotion } from 'svelte/motion';
   import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
@@ -9,21 +8,33 @@
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
+  import { TICK_MS } from '../../../game/dawn/timeline.ts';
   import type { BattleDawnProps } from '../../../game/room/protocol-parts.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { isOwnMove } from '../../../replay/viewer/voice.ts';
+  import Battlefield from '../../../ui/board/Battlefield.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
+  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { sceneMoral } from '../../../ui/words/story.ts';
   import { experienceIn, meet } from '../experience.ts';
-  import { answerWords, beatsOf, questionWords, restingWords, tellingFor, type Beat } from './dawn-words.ts';
+  import {
+    answerWords,
+    beatsOf,
+    questionWords,
+    restingWords,
+    sceneWords,
+    tellingFor,
+    type Beat,
+  } from './dawn-words.ts';
   import DawnBoard from './DawnBoard.svelte';
+  import { revealOf } from './reveal.ts';
   import { storyOf } from './story.ts';
 
-  /** A battle's or a scene's dawn: a few beats to tap through, the charge, and then one sentence and what comes next. */
+  /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
   type Props = BattleDawnProps<SessionIndex, Verdict, Account>;
-  let { index, verdict, account, reader, story, isFresh, isRed, retry, onrest, children }: Props = $props();
-
-  const CHARGE_MS = 1900;
+  let { index, verdict, account, reader, story, startedAt, predictions, isRed, retry, onrest, children }: Props =
+    $props();
 
   // Another game makes another dawn.
   const seat = untrack(() => reader.seat ?? null);
@@ -31,27 +42,42 @@
   const dawn = untrack(() => dawnOf(game, account, seat));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
-  let at = $state(untrack(() => (isFresh ? 0 : Infinity)));
-  let charging = $state(false);
+  const reveal = untrack(() => revealOf(dawn.table, story.battle));
+
+  /** This page has fallen behind the others by `lag`, and stands still at `pausedAt`. Skipping stops it beyond the end. */
+  let lag = 0;
+  let pausedAt = $state<number | null>(untrack(() => (account.isStopped ? Infinity : null)));
+  const elapsed = (): number => performance.now() - (startedAt ?? -Infinity) - lag;
+  const clock = new Ticking(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), TICK_MS);
+  const scene = $derived(
+    startedAt === null ? undefined : reveal.scenes.find(({ ends }) => (pausedAt ?? clock.now) < ends),
+  );
+  const isRevealed = $derived(scene === undefined);
+
+  /** The step of the explanation that the reader has opened. */
+  let step = $state<number | null>(null);
   let isAsked = $state(false);
 
   const telling = $derived(tellingFor(account, reader));
-  const beats = $derived.by((): readonly Beat[] => {
-    const scene = index.header['story'];
-    const hasMoral = typeof scene === 'string' && account.outcome !== 'undecided';
-    return [...beatsOf(dawn, telling), ...(hasMoral ? [{ stage: 'orders', words: sceneMoral(scene) } as const] : [])];
+  const moral = $derived.by(() => {
+    const acted = index.header['story'];
+    return typeof acted === 'string' && account.outcome !== 'undecided' ? sceneMoral(acted) : '';
   });
-  const beat = $derived(beats[at]);
-  const isResting = $derived(beat === undefined && !charging);
+  const beats = $derived<readonly Beat[]>([
+    ...beatsOf(dawn, telling),
+    ...(moral ? [{ stage: 'orders', words: moral } as const] : []),
+  ]);
+  const beat = $derived(step === null ? undefined : beats[step]);
 
   /** Finding the reader's move is a search, so it waits until it is needed. */
   const part = $derived(
-    isResting
+    isRevealed
       ? untrack(() => partIn(game, account, dawn.culprits, { seat, isOwn, experience: experienceIn(index.header.id) }))
       : null,
   );
   $effect(() => {
     if (part === null) return;
+    pausedAt = Infinity;
     if (part.move !== null) meet(part.move.kind);
     untrack(onrest);
   });
@@ -65,66 +91,96 @@
   const { headline, battle } = $derived(other === null ? story : storyOf(other.account, reader));
 
   const words = $derived.by(() => {
-    if (part === null) return beat?.words ?? '';
+    if (scene?.type === 'charge' && moral !== '') return moral;
+    if (scene !== undefined) return sceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
+    if (beat !== undefined || part === null) return beat?.words ?? '';
     if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
     return whatIf ? answerWords(whatIf) : restingWords(dawn, part, story, telling);
   });
 
-  $effect(() => {
-    if (!isFresh) [at, charging] = [Infinity, false];
+  const turning = $derived.by(() => {
+    if (scene === undefined) return undefined;
+    const { told } = reveal;
+    if (scene.type === 'row') return { told, turned: scene.turned, pointed: dawn.table[scene.told]?.n ?? null };
+    return { told, turned: scene.type === 'fog' ? 0 : Infinity, pointed: null };
   });
 
-  function advance(): void {
-    at += 1;
-    charging = at === beats.length && story.battle !== null && !prefersReducedMotion.current;
+  function togglePause(): void {
+    if (pausedAt !== null) lag += elapsed() - pausedAt;
+    clock.now = elapsed();
+    pausedAt = pausedAt === null ? clock.now : null;
   }
-  $effect(() => {
-    if (!charging) return undefined;
-    const timer = setTimeout(() => (charging = false), CHARGE_MS);
-    return () => clearTimeout(timer);
-  });
+
+  /** One button opens the explanation, steps through it and closes it, so the focus stays where it is. */
+  function explain(): void {
+    isAsked = false;
+    step = step === null ? 0 : step + 1 < beats.length ? step + 1 : null;
+  }
 </script>
 
-<section class="dawn" aria-label={m.dawn_film()}>
+<section
+  class={['dawn', { paused: !isRevealed && pausedAt !== null }]}
+  aria-label={m.dawn_film()}
+  data-scene={scene?.type}
+>
   <div class="banner">
-    {#if isResting}<ResultHeader
+    {#if isRevealed}<ResultHeader
         headline={whatIf ? { ...(seat === null ? { won: null } : headline), words: questionWords(whatIf) } : headline}
       />
     {:else}
       <h1 class="heading-5">{m.dawn_opening()}</h1>
-      <button class="button plain" onclick={() => ([at, charging] = [Infinity, false])}>{m.dawn_skip()}</button>
+      <button
+        class="button plain square"
+        aria-label={pausedAt === null ? m.host_pause() : m.host_resume()}
+        onclick={togglePause}
+      >
+        <Icon name={pausedAt === null ? 'pause' : 'play'} />
+      </button>
+      <button class="button plain" onclick={() => (pausedAt = Infinity)}>{m.dawn_skip()}</button>
     {/if}
   </div>
-  <div class="board">
-    {#key other}
-      <DawnBoard
-        {...other ?? { index, verdict, account }}
-        {reader}
-        battle={beat === undefined ? battle : null}
-        {charging}
-        stage={beat?.stage ?? 'orders'}
-      />
-    {/key}
+  <div class="board" inert={!isRevealed && pausedAt === null}>
+    {#if scene?.type === 'charge' && battle !== null}
+      <Battlefield {battle} wave={scene.wave} charging={scene.charging} />
+    {:else}
+      {#key other}
+        <DawnBoard
+          {...other ?? { index, verdict, account }}
+          {reader}
+          battle={isRevealed && beat === undefined ? battle : null}
+          stage={beat?.stage ?? 'orders'}
+          predictions={other === null ? predictions : []}
+          {turning}
+        />
+      {/key}
+    {/if}
   </div>
   <div class="desk">
-    <p class="line breaks" aria-live="polite">{reader.cast.sentence(words)}</p>
+    <p class={['line breaks', { caption: !isRevealed }]} aria-live={isRevealed ? 'polite' : 'off'}>
+      {reader.cast.sentence(words)}
+    </p>
     {#if part !== null}
       {#key isAsked}<div class="settling"></div>{/key}
       <div class="asides screen-only">
-        {#if part.whatIf !== null}
+        {#if beats.length > 0}
+          <button class="button plain" onclick={explain}>
+            {step === null
+              ? m.dawn_why()
+              : step + 1 < beats.length
+                ? m.dawn_next({ step: step + 1, steps: beats.length })
+                : m.dawn_explained()}
+          </button>
+        {/if}
+        {#if part.whatIf !== null && step === null}
           <button class="button plain" onclick={() => (isAsked = !isAsked)}>
             {isAsked ? m.what_if_back() : questionWords(part.whatIf)}
           </button>
         {/if}
-        {#if part.mistake !== null && retry !== null}<a class="button plain" href={withBase(retry)}>
+        {#if part.mistake !== null && retry !== null && step === null}<a class="button plain" href={withBase(retry)}>
             {m.retry_title()}
           </a>{/if}
       </div>
       <div class="stack-1 screen-only">{@render children()}</div>
-    {:else}
-      <button class="button primary main-button" aria-disabled={charging} onclick={() => charging || advance()}>
-        {at >= beats.length - 1 && story.battle !== null ? m.dawn_charge() : m.dawn_next()}
-      </button>
     {/if}
   </div>
 </section>
@@ -133,7 +189,7 @@
   /* It fills the screen under the page's header, from edge to edge. */
   .dawn {
     display: grid;
-    grid-template: 'banner' auto 'board' minmax(19rem, 1fr) 'desk' auto / minmax(0, 1fr);
+    grid-template: 'banner' auto 'board' minmax(15rem, 1fr) 'desk' auto / minmax(0, 1fr);
     min-height: calc(100dvh - 3.5rem);
   }
   .banner {
@@ -149,34 +205,42 @@
   }
   .board {
     --cell: 2.5rem;
+    --t-charge: calc(2.5 * var(--t-mark));
     grid-area: board;
     contain: size;
+  }
+  .paused .board :global(.battlefield *) {
+    animation-play-state: paused;
   }
   .desk {
     position: relative;
     display: grid;
     grid-area: desk;
     align-content: end;
-    min-height: 9.5rem;
-    padding: 0 var(--s-3) var(--s-2);
+    padding: 0 var(--s-3);
   }
   .line {
     align-content: center;
-    min-height: 4.25rem;
-    padding-block: var(--s-1) var(--s-2);
+    min-height: 3.5rem;
+    padding-block: var(--s-1);
     font: 600 var(--text-3) / 1.25 var(--font-display);
+  }
+  .caption {
+    min-height: 7rem;
+    font-size: var(--text-4);
+    text-align: center;
   }
   .asides {
     display: flex;
     flex-wrap: wrap;
-    justify-content: space-evenly;
-    margin-top: calc(-1 * var(--s-1));
+    justify-content: space-between;
+    margin: calc(-1 * var(--s-2)) calc(-1 * var(--s-1)) 0;
   }
   .asides .button {
     padding-inline: var(--s-1);
   }
   @media (min-width: 62rem) {
-    .dawn {
+    .dawn:not([data-scene='charge']) {
       grid-template: 'board banner' auto 'board desk' minmax(0, 1fr) / minmax(0, 1fr) 24rem;
       min-height: max(32rem, 100dvh - 3.5rem);
     }
@@ -201,6 +265,17 @@
       align-content: start;
       min-height: 10rem;
       font-size: var(--text-5);
+      text-align: start;
+    }
+    /* The charge takes the whole width. */
+    [data-scene='charge'] :is(.banner, .desk) {
+      min-height: 0;
+      padding-block: var(--s-2);
+      background: none;
+    }
+    [data-scene='charge'] .line {
+      min-height: 3rem;
+      text-align: center;
     }
   }
 </style>

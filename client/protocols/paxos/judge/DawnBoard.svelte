@@ -1,26 +1,46 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { acceptorsOf, armyOf, proposerOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
+  import { acceptorsOf, armyOf, proposerOf, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
   import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-  import { withStrike } from '../../../../shared/protocols/paxos/account/strike.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { isLinked, type Round } from '../../../../shared/protocols/paxos/table/table.ts';
   import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
-  import type { DawnBoardProps } from '../../../game/room/protocol-parts.ts';
+  import type { BattleDawnProps, DawnBoardProps } from '../../../game/room/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Board from '../../../ui/board/Board.svelte';
   import Charge from '../../../ui/board/Charge.svelte';
+  import { fieldOf } from '../../../ui/board/layout.ts';
   import Badge from '../../../ui/parts/Badge.svelte';
+  import Icon from '../../../ui/parts/Icon.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
+  import { blowWords } from '../boards/table-words.ts';
   import { sourceWords, tellingFor, type Stage } from './dawn-words.ts';
   import { battleOf } from './story.ts';
 
-  /** A finished game on the board on which it was played: the whole table, and under it the armies and their charge. */
-  type Props = DawnBoardProps<SessionIndex, Verdict, Account> & { stage?: Stage };
-  let { index, verdict, account, reader, until = Infinity, battle, charging, stage = 'orders' }: Props = $props();
+  /** A finished game on the board on which it was played: the whole table, and under it what became of the armies. */
+  interface Props extends DawnBoardProps<SessionIndex, Verdict, Account> {
+    stage?: Stage;
+    predictions?: BattleDawnProps['predictions'];
+    /** While the rows are being turned over: how many have been, the number that the line speaks of, and all that it will. */
+    turning?: { readonly turned: number; readonly pointed: number | null; readonly told: readonly Round[] } | undefined;
+  }
+  let {
+    index,
+    verdict,
+    account,
+    reader,
+    until = Infinity,
+    battle,
+    stage = 'orders',
+    predictions = [],
+    turning,
+  }: Props = $props();
+
+  /** On a laptop the table leaves the armies this much of the valley, unless it would have to scroll. In pixels. */
+  const FLOOR = 130;
 
   const laptop = new MediaQuery('(min-width: 62rem)');
 
@@ -30,8 +50,12 @@
   const game = $derived(gameOf(index, verdict));
   const dawn = $derived(dawnOf(game, account, you));
   const isOver = $derived(until >= (index.seqs.at(-1) ?? 0));
+  const isTurning = $derived((turning?.turned ?? Infinity) < dawn.table.length);
   const rows = $derived.by(() => {
-    if (stage === 'strike' || stage === 'choice') return withStrike(wholeTable(game, []), dawn.strike);
+    if (stage === 'strike' || stage === 'choice') return dawn.struck;
+    // The general who links two rounds is outlined in a scene of their own.
+    if (turning !== undefined && turning.turned < Infinity)
+      return dawn.table.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: false })) }));
     return isOver ? dawn.table : wholeTable(game, account.mistakes, until);
   });
   const { orders } = $derived(battleOf(account, false));
@@ -39,46 +63,72 @@
   const charge = $derived(
     battle && { ...battle, orders: battle.orders.map((one) => ({ ...one, seat: proposerOf(armyOf(one.seat)) })) },
   );
-  const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
-  const isDecided = $derived(battle !== null && !charging);
+  const sky = $derived(battle === null ? undefined : battle.won ? 'sunrise' : 'overcast');
   const telling = $derived(tellingFor(account, reader));
-  /** Dawn's sentence may be about one of these. Otherwise they make way for the charge. */
-  const named = $derived(
-    battle === null || (battle.won && dawn.carry === null)
-      ? [dawn.strike?.n, dawn.overtaken?.n, dawn.unaware?.pair.n]
-      : [],
-  );
+  /** Dawn's sentence may be about one of these. Otherwise they make way for the armies. */
+  const named = $derived.by(() => {
+    if (turning !== undefined) return [...turning.told, ...dawn.table.filter(isLinked)].map(({ n }) => n);
+    if (dawn.sorties.length > 0)
+      return rows.flatMap(({ n, blow, cells }) => (blow || cells.some((one) => one.blow) ? n : []));
+    const isNamed = battle === null || (battle.won && dawn.carry === null);
+    return isNamed ? [dawn.strike?.n, dawn.overtaken?.n, dawn.unaware?.pair.n] : [];
+  });
+  const floor = $derived(laptop.current && battle !== null ? FLOOR : 0);
+
+  /** What a friend did to the announcements for this army, which have no place in the table. */
+  function blowTo(army: number): string {
+    const hit = dawn.sorties.findLast(
+      (one) => 'letter' in one && one.letter.kind === 'announce' && armyOf(one.letter.to) === army,
+    );
+    return hit && 'letter' in hit ? blowWords({ move: hit.move, kind: 'announce' }) : '';
+  }
 </script>
 
+{#snippet guess(seat: Seat)}
+  {@const own = predictions.find((one) => one.seat === seat)}
+  {#if own !== undefined}
+    {@const isJudged = !isTurning && account.outcome !== 'broken' && !account.isStopped}
+    {@const isRight = own.stands === (account.chosen[0]?.value === own.value)}
+    <p class={['guess small', isJudged && (isRight ? 'right' : 'wrong')]}>
+      {#if isJudged}<Icon name={isRight ? 'check' : 'close'} />{/if}
+      {(own.stands ? m.guess_said_stands : m.guess_said_falls)(own)}
+      {#if isJudged}<span class="hidden">{isRight ? m.guess_right() : m.guess_wrong()}</span>{/if}
+    </p>
+  {/if}
+{/snippet}
+
 <div class="dawn">
-  <Board far={generals} near={proposersOf(armies)} {you} {sky} grand={laptop.current}>
-    {#snippet table(room)}<RoundTable
+  <Board far={generals} near={proposersOf(armies)} {you} {sky} grand={laptop.current} camp={guess} farOnly>
+    {#snippet table(room, slack)}<RoundTable
         table={rows}
         {generals}
         {you}
-        {room}
-        slack={60}
-        pointed={stage === 'strike' ? (dawn.strike?.n ?? null) : null}
+        room={room - floor}
+        slack={floor + slack}
+        turned={turning?.turned ?? Infinity}
+        pointed={turning?.pointed ?? (stage === 'strike' ? (dawn.strike?.n ?? null) : null)}
         matters={({ n }: Round) => named.includes(n)}
       />{/snippet}
     {#snippet ground(layout)}
-      {#if charge !== null}<Charge battle={charge} {layout} {charging} />{/if}
+      {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} charging={false} />{/if}
     {/snippet}
   </Board>
-  {#if dawn.armies.some(({ value, hasErred }) => value !== null || hasErred)}
+  {#if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}
     <ul class={{ many: armies > 3, ahead: stage !== 'orders' || !isOver }} aria-label={m.dawn_armies()}>
       {#each dawn.armies as one, i (one.army)}
         {@const { fate = 'stays', words = '' } = orders[i] ?? {}}
-        {@const isAlone =
-          isDecided && fate === 'repelled' && dawn.armies.filter(({ value }) => value === one.value).length === 1}
+        {@const isLost = battle !== null && fate === 'repelled'}
+        {@const isAlone = isLost && dawn.armies.filter(({ value }) => value === one.value).length === 1}
+        {@const blow = one.hasErred ? '' : blowTo(one.army)}
         <li>
           <Badge seat={proposerOf(one.army)} /><span class="hidden">{m.seat_army(one)}</span>
           <p class="small" data-cuts>
-            <b class:fault-text={isDecided && fate === 'repelled'}>
-              {isDecided || one.value === null ? words : m.army_attacks({ value: one.value })}
+            <b class:fault-text={isLost}>
+              {battle !== null || one.value === null ? words : m.army_attacks({ value: one.value })}
             </b>
-            <span class={one.hasErred ? 'fault-text' : 'muted'}>
-              {isAlone && one.source === 'proof' && !one.hasErred ? m.army_alone() : sourceWords(one, telling)}
+            <span class={one.hasErred || blow !== '' ? 'fault-text' : 'muted'}>
+              {blow ||
+                (isAlone && one.source === 'proof' && !one.hasErred ? m.army_alone() : sourceWords(one, telling))}
             </span>
           </p>
         </li>
@@ -89,7 +139,7 @@
 
 <style>
   .dawn {
-    --t-charge: calc(2.5 * var(--t-mark));
+    --t-charge: 0s;
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100%;
@@ -109,11 +159,31 @@
     justify-content: center;
     gap: 2px;
   }
+  .guess {
+    justify-self: center;
+    padding: 1px 2px;
+    border: 1px dashed var(--line);
+    border-radius: var(--r-control);
+    text-align: center;
+  }
+  .guess :global(.icon) {
+    display: inline-block;
+    width: 0.9em;
+    height: 0.9em;
+    vertical-align: -0.1em;
+  }
+  .right {
+    border: 1px solid var(--army-3);
+    background: var(--army-3-soft);
+  }
+  .wrong {
+    color: var(--ink-2);
+  }
   p {
     min-width: 0;
     line-height: 1.15;
   }
-  p > * {
+  li p > * {
     display: block;
     overflow: hidden;
     line-height: inherit;
@@ -121,15 +191,16 @@
     white-space: nowrap;
   }
   @media (max-width: 36rem) {
-    /* The flags above them tell the armies apart. */
     li > :global(.badge) {
-      display: none;
+      width: 1.125rem;
+      height: 1.125rem;
     }
-    li {
-      align-items: start;
+    .many li {
+      flex-direction: column;
+      justify-content: start;
       text-align: center;
     }
-    .many p > * {
+    .many li p > * {
       white-space: normal;
     }
   }

@@ -23,7 +23,13 @@
 
 <div>
   <FogBoard {seat} far={generals} grand>
-    {#snippet table(room)}<RoundTable table={seenTable(view, 'letters')} {generals} you={seat} {room} />{/snippet}
+    {#snippet table(room, slack)}<RoundTable
+        table={seenTable(view, 'letters')}
+        {generals}
+        you={seat}
+        {room}
+        {slack}
+      />{/snippet}
   </FogBoard>
   {#if isAcceptor(seat)}<Notebook lines={notebookLines(view.notebook)} />{/if}
 </div>

@@ -98,7 +98,8 @@
   .set {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-3);
+    gap: var(--s-2);
+    margin-top: calc(-1 * var(--s-2));
   }
   ol {
     display: grid;
@@ -123,6 +124,7 @@
     .set {
       grid-template: 'tables head' auto 'tables rest' 1fr / minmax(0, 1fr) 21rem;
       gap: var(--s-5);
+      margin-top: 0;
     }
     .head {
       grid-area: head;

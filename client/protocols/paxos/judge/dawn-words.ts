@@ -4,13 +4,17 @@ import type { Account } from '../../../../shared/protocols/paxos/account/account
 import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { Feat } from '../../../../shared/protocols/paxos/account/feats.ts';
 import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
+import type { Sortie } from '../../../../shared/protocols/paxos/account/strike.ts';
 import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
+import { isLinked } from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Reader, Story } from '../../../replay/viewer/story.ts';
+import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
 import { messageFor, ruleWords } from '../../../ui/words/by-id.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
-import { pairSign } from '../words/letters.ts';
+import { letterLabel, pairSign } from '../words/letters.ts';
 import { mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
+import type { Scene } from './reveal.ts';
 import { armiesWords } from './story.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
@@ -27,6 +31,47 @@ export const tellingFor = (account: Account, reader: Reader): Telling =>
 
 /** A later battle of a set leaves out what the first has said already. */
 const isSequel = ({ strike }: Dawn): boolean => strike !== null && strike.blow !== 'late';
+
+/** What the line says during the reveal. `hasGuesses`: the generals' secret guesses are on the board. */
+export function sceneWords(
+  scene: Scene,
+  dawn: Dawn,
+  battle: Battle | null,
+  hasGuesses: boolean,
+  telling: Telling,
+): string {
+  if (scene.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
+  if (scene.type === 'charge') return battle === null ? '' : chargeWords(battle, scene, telling);
+  if (scene.type === 'row' && scene.told >= 0) return rowWords(dawn, scene.told, telling);
+  if (dawn.sorties.length > 0) return m.reveal_sorties({ red: telling.captor });
+  return hasGuesses ? m.reveal_guesses() : m.reveal_question();
+}
+
+function rowWords({ table, voters }: Dawn, place: number, { all }: Telling): string {
+  const { n = 0, value: proposed, verdict, provers } = table[place] ?? {};
+  const value = proposed ?? '';
+  if (verdict === undefined) return m.reveal_short({ who: all(voters[place] ?? []), n });
+  const earlier = table.slice(0, place).filter((row) => row.verdict !== undefined);
+  if (earlier.length === 0) return (provers?.length === 0 ? m.reveal_chosen_unseen : m.reveal_chosen)({ n, value });
+  return (earlier.some((row) => row.value === value) ? m.reveal_again : m.reveal_clash)({ n, value });
+}
+
+function chargeWords(
+  battle: Battle,
+  { wave, charging }: Extract<Scene, { type: 'charge' }>,
+  { account }: Telling,
+): string {
+  const orders = wavesOf(battle)[wave] ?? [];
+  const [first] = orders;
+  if (first === undefined) return m.dawn_no_charge();
+  const armies = account.armies.filter(({ army }) => orders.some(({ seat }) => armyOf(seat) === army));
+  const about = { armies: armiesWords(armies), value: first.hour ?? '', count: armies.length };
+  if (charging) return (armies.length === account.armies.length ? m.reveal_charge : m.reveal_sets_out)(about);
+  if (first.fate === 'repelled') return m.outcome_lost(about);
+  if (battle.won) return m.reveal_taken();
+  if (wavesOf(battle).length > 1) return m.reveal_parted();
+  return account.outcome === 'broken' ? m.dawn_miss_luck() : m.reveal_unchosen(about);
+}
 
 /** The replay has the rest. */
 const TOLD_MISTAKES = 3;
@@ -46,6 +91,7 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   const moves = causes.length > 0 ? [overlapWords(dawn, telling), ...causes] : [savingWords(dawn, telling)];
   const beats: readonly Beat[] = [
     { stage: 'strike', words: strikeWords(dawn, telling) },
+    ...dawn.sorties.map((one) => ({ stage: 'strike', words: sortieWords(one, telling) }) as const),
     { stage: 'choice', words: choiceWords(dawn, telling) },
     ...moves.map((words) => ({ stage: 'moves', words }) as const),
     { stage: 'orders', words: account.won && isSequel(dawn) ? '' : ordersWords(dawn, telling) },
@@ -60,11 +106,36 @@ function strikeWords({ strike }: Dawn, { who }: Telling): string {
   return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
-function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string {
+function sortieWords(sortie: Sortie, { who, captor: red }: Telling): string {
+  const { seq } = sortie;
+  if (sortie.move === 'raid') return m.sortie_raid({ red, who: who(sortie.seat, seq) });
+  const { letter, move } = sortie;
+  const say = { capture: m.dawn_captured, hold: m.sortie_hold, copy: m.sortie_copy }[move];
+  return say({ red, letter: letterLabel(letter), from: who(letter.from, seq), to: who(letter.to, seq) });
+}
+
+/** A friend's few moves can't explain more rounds than this. */
+const MOST_ROUNDS = 10;
+
+/** All of a friend's moves in one sentence. */
+function sortiesWords({ sorties, table }: Dawn, { account, who, captor: red }: Telling): string {
+  if (!account.won && table.length > MOST_ROUNDS) return m.sorties_impatient({ count: table.length });
+  const raided = new Set(sorties.flatMap((one) => (one.move === 'raid' ? who(one.seat, one.seq) : [])));
+  const deeds = (['capture', 'hold', 'copy'] as const).flatMap((move) => {
+    const count = sorties.filter((one) => one.move === move).length;
+    return count === 0
+      ? []
+      : { capture: m.sorties_capture, hold: m.sorties_hold, copy: m.sorties_copy }[move]({ count });
+  });
+  const all = listed([...deeds, ...(raided.size > 0 ? [m.sorties_raid({ who: listed([...raided]) })] : [])]);
+  return (account.won ? m.sorties_in_vain : m.sorties_won)({ red, deeds: all });
+}
+
+function choiceWords({ table, voters }: Dawn, { account, all }: Telling): string {
   const [first] = account.chosen;
   const row = table.find(({ n, value }) => n === first?.n && value === first.value);
   if (first === undefined || row === undefined) return m.chosen_none();
-  const about = { who: listed(voters.map(({ seat, seq }) => who(seat, seq))), pair: pairSign(first) };
+  const about = { who: all(voters[table.indexOf(row)] ?? []), pair: pairSign(first) };
   const clash = account.chosen.find(({ value }) => value !== first.value);
   if (clash !== undefined) return m.dawn_chosen_twice({ first: pairSign(first), second: pairSign(clash) });
   return row.provers?.length === 0 ? m.dawn_chosen_unseen(about) : m.dawn_chosen(about);
@@ -72,7 +143,7 @@ function choiceWords({ table, voters }: Dawn, { account, who }: Telling): string
 
 /** What the outlined cells of a broken agreement mean. It names nobody, because that general may have played correctly. */
 function overlapWords({ table }: Dawn, { account }: Telling): string {
-  const value = table.find(({ cells }) => cells.some(({ isLink }) => isLink))?.value;
+  const value = table.find(isLinked)?.value;
   return account.outcome === 'broken' && value ? m.dawn_overlap({ value }) : '';
 }
 
@@ -124,6 +195,8 @@ export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Tell
   }
   const [rain] = telling.blame(() => []);
   if (rain !== undefined) return rain;
+  if (dawn.sorties.length > 0 && account.mistakes.length === 0 && !account.isStopped)
+    return sortiesWords(dawn, telling);
   const value = account.chosen[0]?.value;
   if (!account.won || value === undefined || account.ending === 'most') return story.cause[0] ?? '';
   const mistake = part.mistake ?? account.mistakes[0];

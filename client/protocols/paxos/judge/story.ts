@@ -1,5 +1,5 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
-import { acceptorOf, proposerOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
+import { acceptorOf, proposerOf, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
@@ -23,6 +23,7 @@ export function storyOf(account: Account, reader: Reader): Story {
   const isStopped =
     account.isStopped ?? (reader.isBattle === true && account.armies.every(({ value }) => value === null));
   const isFought = !isStopped && (isScene ? account.armies.some(({ value }) => value !== null) : ending !== 'chosen');
+  const sequel = isScene && !isFought && !isStopped ? sequelOf(account) : null;
   const learned = [...account.known, ...account.told].find((one) => one.seat === seat);
   const wasCovered = learned !== undefined && seatingAt(account, learned)?.player === null;
   const insight = seat === null || plain || wasCovered ? null : account.insights[seat];
@@ -30,7 +31,7 @@ export function storyOf(account: Account, reader: Reader): Story {
   const isExcuse = !stars.clean && (insight?.type === 'answers' || insight?.type === 'general');
   const isLucky = attacked !== null && !stars.agreed && !account.isParted;
   const orders = sentences(ordersWords(account).map(cast.sentence));
-  const headline = plain ? plainHeadline(account) : isStopped ? stoppedHeadline(account) : headlineOf(account);
+  const headline = plain ? plainHeadline(account) : isStopped ? stoppedHeadline(account) : headlineOf(account, telling);
   const won = plain ? attacked !== null : account.won;
   const unfought = isFought ? null : m.dawn_battle_unfought();
   const miss = {
@@ -57,7 +58,7 @@ export function storyOf(account: Account, reader: Reader): Story {
         : causeWords(telling, isFought),
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleOf(account, won && !account.isParted) : null,
+    battle: isFought ? battleOf(account, won && !account.isParted) : sequel,
     credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),
     facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
@@ -82,13 +83,15 @@ function stoppedHeadline({ outcome }: Account): Story['headline'] {
 }
 
 /** Consensus alone is no success: the headline also goes by what the armies made of it. */
-function headlineOf(account: Account): Story['headline'] {
+function headlineOf(account: Account, { captor }: Telling): Story['headline'] {
   const { ending, armies, attacked, isParted, mistakes, fort } = account;
   const times = timesOf(account);
   const [value] = times;
   const hours = [...new Set(armies.flatMap((one) => one.value ?? []))].sort();
   const failure = (words: string) => ({ words, won: false, ...toneOf(account, false, isParted) });
   const flawed = (words: string) => ({ words, won: true, tone: 'flawed' }) as const;
+  if (account.isOutOfTime && attacked === null && times.length < 2 && !isParted)
+    return failure(m.dawn_head_out_of_time({ red: captor }));
   if (value === undefined) return failure(m.dawn_consensus_none());
   if (times.length > 1) return failure(outcomeWords(account));
   const words = m.dawn_consensus({ value });
@@ -237,7 +240,7 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
 }
 
 /** The sun rises only if the armies won, and not whenever the orders happen to match. */
-export function battleOf({ armies, attacked }: Account, won: boolean): Battle {
+export function battleOf({ armies, attacked }: Orders, won: boolean): Battle {
   return {
     won,
     orders: armies.map(({ army, value, by }) => ({
@@ -248,6 +251,16 @@ export function battleOf({ armies, attacked }: Account, won: boolean): Battle {
       fate: value === null ? 'stays' : value === attacked ? 'attacks' : 'repelled',
     })),
   };
+}
+
+/** A scene ends at the proof, before any order. Each army then follows its officer, and one without an officer the first to know. */
+function sequelOf({ armies, known, outcome }: Account): Battle | null {
+  const [first] = known;
+  if (first === undefined) return null;
+  const hours = armies.map(({ army }) => (known.find(({ seat }) => seat === proposerOf(army)) ?? first).value);
+  const attacked = hours.find((hour) => hours.filter((one) => one === hour).length >= quorumOf(hours.length)) ?? null;
+  const orders = armies.map((army, i) => ({ ...army, value: hours[i] ?? null }));
+  return battleOf({ armies: orders, attacked }, outcome === 'consensus');
 }
 
 /** A time that is chosen again is shown this often. */

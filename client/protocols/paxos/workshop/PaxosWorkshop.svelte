@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { battleSettings } from '../../../../shared/engine/room/battle.ts';
+  import { friendsSettings } from '../../../../shared/engine/room/battle.ts';
   import { outline } from '../../../../shared/protocols/paxos/outline.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { WorkshopProps } from '../../../protocol.ts';
@@ -14,6 +14,6 @@
 
 <Workshop {kit} task={TASKS[id as keyof typeof TASKS]} {id} {homework}>
   {#snippet lead()}
-    <PlayButton seat="P1" settings={() => battleSettings(outline)}><Icon name="play" />{m.workshop_play()}</PlayButton>
+    <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.workshop_play()}</PlayButton>
   {/snippet}
 </Workshop>

@@ -69,6 +69,8 @@ export interface Account extends AnyAccount<RuleId> {
   readonly isScene: boolean;
   /** The game is a battle or a scene that was cut short, which neither side wins. Null without the record. */
   readonly isStopped: boolean | null;
+  /** The game was against a friend, and reached its deadline. */
+  readonly isOutOfTime: boolean;
   readonly mistakes: readonly Mistake[];
   readonly alsoBlamed: readonly Mistake[];
   /** The proposals that rest on an unsafe move, each with that move. */
@@ -102,6 +104,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   return {
     ...{ outcome, ending, won, stars, chosen, blame, isParted, isScene },
     isStopped: index && isStopped(index, verdict),
+    isOutOfTime: index !== null && isOutOfTime(index),
     fort: game?.fort ?? null,
     prelude: game?.vanguard ?? 0,
     known: inOrder(knows),
@@ -128,13 +131,19 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
 
 function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): boolean {
   const has = (what: string): boolean => events.some(({ type }) => type === what);
+  const { ambush, redLimits } = header as Partial<GameHeader>;
   // Outside a set, last orders are a way of playing a battle out.
-  const isInSet = (header as Partial<GameHeader>).ambush?.trick !== undefined;
+  const isInSet = ambush?.trick !== undefined || redLimits !== undefined;
   if (header['battle'] !== true || !has('ended') || (has('dawn') && !isInSet)) return false;
   if (header['scene'] !== undefined) return outcome === 'undecided';
+  if (isOutOfTime({ header, events })) return false;
   const ordered = new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size;
   // Friends who act out the story by hand stop at the choice, and that is its result.
   return ordered < header.armies && (isInSet || ordered > 0 || outcome !== 'consensus');
+}
+
+function isOutOfTime({ header, events }: Pick<SessionIndex, 'header' | 'events'>): boolean {
+  return (events.at(-1)?.at ?? 0) >= ((header as Partial<GameHeader>).redLimits?.ends ?? Infinity);
 }
 
 /** Each one takes a replay of the game. */

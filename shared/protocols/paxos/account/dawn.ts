@@ -1,7 +1,7 @@
 /** What dawn shows of a finished game: its table, the move on which it turned, and how each army came by its time. */
 import type { GameEvent } from '../../../engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import { causesIn, type Move } from '../../../engine/replay/account.ts';
+import { causesIn, seatingAt, type Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
 import { perspectiveOf } from '../../../engine/replay/perspective.ts';
 import { valueAt } from '../../../engine/replay/value-timeline.ts';
@@ -15,7 +15,7 @@ import { votersOf, wholeTable } from '../table/whole.ts';
 import type { Account, Army } from './account.ts';
 import type { Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
-import { strikeIn, withStrike, type Strike } from './strike.ts';
+import { hitOf, sortiesIn, strikeIn, withHits, type Sortie, type Strike } from './strike.ts';
 
 /** A general's report, which took the chosen time from one round into a later one. */
 export interface Carry {
@@ -42,13 +42,16 @@ export interface Informed extends Army {
 
 export interface Dawn {
   readonly table: Table;
-  /** Who accepted the proposal that was chosen first. */
-  readonly voters: readonly Move[];
+  /** For each of its rows, who accepted the proposal. */
+  readonly voters: readonly (readonly Move[])[];
+  /** The table with only the red army's marks on it. */
+  readonly struck: Table;
   /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
   readonly culprits: readonly Mistake[];
   /** The story told its player to make them. */
   readonly isScripted: boolean;
   readonly strike: Strike | null;
+  readonly sorties: readonly Sortie[];
   readonly carry: Carry | null;
   /** A lower-numbered proposal of another time, which some generals accepted, but too few. */
   readonly overtaken: Pair | null;
@@ -57,25 +60,29 @@ export interface Dawn {
   readonly armies: readonly Informed[];
 }
 
-/** `reader` only decides between facts that explain the game equally well. */
+/** `reader` only decides which of a trick's blows is shown. */
 export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
   const { outcome, mistakes } = account;
-  const strike = strikeIn(game, reader);
+  const [strike, sorties] = [strikeIn(game, reader), sortiesIn(game)];
+  const hits = strike ? [strike] : sorties.flatMap((one) => hitOf(game, one) ?? []);
+  const marked = (table: Table): Table => withHits(table, hits, strike !== null);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
   const whole = wholeTable(game, mistakes);
   // Beside a wrong move, the red army's flag would make an innocent one look wrong.
-  const plain = culprits.length > 0 ? withGuesses(whole, culprits) : withStrike(whole, strike);
-  const carry = agreed ? carryIn(game, agreed, reader) : null;
+  const plain = culprits.length > 0 ? withGuesses(whole, culprits) : marked(whole);
+  const carry = agreed ? carryIn(game, account, agreed) : null;
   return {
     table: outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry),
-    voters: first ? votersOf(game, first) : [],
+    voters: whole.map((row) => votersOf(game, row)),
+    struck: marked(wholeTable(game, [])),
     culprits,
     // The only scene that lets this rule be broken also orders it.
     isScripted:
       account.isScene && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
     strike,
+    sorties,
     carry,
     overtaken: agreed ? overtakenIn(plain, agreed) : null,
     unaware: agreed ? unawareIn(game, agreed) : null,
@@ -112,8 +119,8 @@ function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Accoun
   return [...new Set(guesses.flatMap((guess) => mistakes.find((one) => isSameGuess(one, guess)) ?? []))];
 }
 
-/** Prefers a round whose officer gave way, then one that saved a choice, and then the reader's. */
-function carryIn(game: Game, agreed: Pair, reader: Seat | null): Carry | null {
+/** Prefers a round whose officer gave way, then one that saved a choice, then one that was chosen, and then one between people. */
+function carryIn(game: Game, account: Account, agreed: Pair): Carry | null {
   const { chosen, violations } = game.verdict;
   const isFair = (seq: number): boolean => !violations.some((one) => one.seq === seq && one.severity === 'unsafe');
   const carries = game.ballots.flatMap(({ officer, n, proposal, report, gaveUp }) => {
@@ -122,10 +129,9 @@ function carryIn(game: Game, agreed: Pair, reader: Seat | null): Carry | null {
     if (!isFair(report.sent) || !isFair(proposal.seq)) return [];
     const wasChosen = chosen.some((pair) => samePair(pair, from));
     const general = { seat: report.letter.from, seq: report.sent };
-    const weight =
-      4 * Number(gaveUp !== null) +
-      2 * Number(wasChosen) +
-      Number([officer, general.seat].some((one) => one === reader));
+    const people = [general, { seat: officer, seq: proposal.seq }].filter((one) => seatingAt(account, one)?.player);
+    const hasWon = chosen.some((pair) => pair.n === n);
+    const weight = 12 * Number(gaveUp !== null) + 6 * Number(wasChosen) + 3 * Number(hasWon) + people.length;
     return [{ weight, wasChosen, general, officer: { seat: officer, seq: proposal.seq }, from, into: n }];
   });
   const [best] = carries.toSorted((a, b) => b.weight - a.weight);

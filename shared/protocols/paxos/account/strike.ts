@@ -1,13 +1,14 @@
-/** Where the red army's trick struck in a battle of a set. */
+/** Where the red army struck: with its trick in a battle of a set, or with each move of a friend who commanded it. */
+import { redMoveIn } from '../../../engine/game/commands.ts';
 import { isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import type { Trail } from '../../../engine/replay/letter-trails.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
-import type { Blow, Table } from '../table/table.ts';
+import type { Blow, Table, TrickBlow } from '../table/table.ts';
 import type { Game } from './ballots.ts';
 
 export interface Strike {
-  readonly blow: Blow;
+  readonly blow: TrickBlow;
   /** The round that it hit, and the general whose letter or camp that was. A raid may hit the officer alone. */
   readonly n: number;
   readonly officer: Proposer;
@@ -18,7 +19,7 @@ export interface Strike {
 /** Null outside a set, and if the battle ended before the trick. Of several blows, the reader is shown one that they felt. */
 export function strikeIn(game: Game, reader: Seat | null): Strike | null {
   const { trails, index } = game;
-  const hits = (blow: Blow, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
+  const hits = (blow: TrickBlow, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
     trails.flatMap((trail) => {
       const { letter, sent: seq } = trail;
       if (letter.kind === 'announce' || letter.kind !== kind || !isHit(trail)) return [];
@@ -63,10 +64,49 @@ function raidIn({ index, ballots }: Game, reader: Seat | null): Strike | null {
   return round ? { blow: 'raid', n: round.n, officer: round.officer, general, seq } : null;
 }
 
-export function withStrike(table: Table, strike: Strike | null): Table {
+/** One move of a friend's. */
+export type Sortie = { readonly seq: number } & (
+  | { readonly move: 'raid'; readonly seat: Seat }
+  | { readonly move: 'capture' | 'hold' | 'copy'; readonly letter: Letter }
+);
+
+export function sortiesIn({ index, trails }: Game): readonly Sortie[] {
+  return index.events.flatMap((event): Sortie | [] => {
+    const [move, { seq }] = [redMoveIn(event), event];
+    if (move === null) return [];
+    if (move === 'raid') return event.type === 'crashed' ? { move, seq, seat: event.seat } : [];
+    const letter = trails.find((one) => 'letter' in event && one.letter.id === event.letter)?.letter;
+    return letter ? { move, seq, letter } : [];
+  });
+}
+
+/** A place in the table that a blow has hit. Without a general it is the whole row. */
+export type Hit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: Blow };
+
+/** A raid hits the latest round, or its officer's. Null for an announcement, and for a raid before any round. */
+export function hitOf({ ballots }: Game, sortie: Sortie): Hit | null {
+  if (sortie.move === 'raid') {
+    const { seat, seq } = sortie;
+    const general = isProposer(seat) ? null : seat;
+    const round = ballots.findLast((one) => one.seq < seq && (general !== null || one.officer === seat));
+    return round ? { blow: 'raid', n: round.n, officer: round.officer, general } : null;
+  }
+  const { move, letter } = sortie;
+  if (letter.kind === 'announce') return null;
+  const [officer, general] = isRequest(letter) ? [letter.from, letter.to] : [letter.to, letter.from];
+  return { blow: { move, kind: letter.kind }, n: letter.n, officer, general };
+}
+
+/** Of several blows to one cell, it shows the last. `isTrick`: a trick's raid on a general has hit the round's officer too. */
+export function withHits(table: Table, hits: readonly Hit[], isTrick: boolean): Table {
   return table.map((row) => {
-    if (row.n !== strike?.n || row.officer !== strike.officer) return row;
-    const { blow, general } = strike;
-    return { ...row, blow, cells: row.cells.map((cell) => (cell.general === general ? { ...cell, blow } : cell)) };
+    const own = hits.filter(({ n, officer }) => n === row.n && officer === row.officer);
+    if (own.length === 0) return row;
+    const cells = row.cells.map((cell) => {
+      const blow = own.findLast(({ general }) => general === cell.general)?.blow;
+      return blow === undefined ? cell : { ...cell, blow };
+    });
+    const blow = own.findLast(({ general }) => isTrick || general === null)?.blow;
+    return { ...row, cells, ...(blow !== undefined && { blow }) };
   });
 }

@@ -1,6 +1,6 @@
 /** The table of rounds: a row for each round, and a column for each general. */
 import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
-import type { Pair, Request } from '../letters.ts';
+import type { Letter, Pair, Request } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 
 /** A null is a part that no letter has named. */
@@ -24,8 +24,9 @@ export type CellState =
   | ('accepted' | 'promised' | 'refused' | 'passed' | 'supposed')
   | ('unknown' | 'walking' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
 
-/** What the red army's trick did. */
-export type Blow = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';
+/** What the red army's trick did, or what a friend who commanded it did to a letter. */
+export type Blow = TrickBlow | { readonly move: 'capture' | 'hold' | 'copy'; readonly kind: Letter['kind'] };
+export type TrickBlow = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';
 
 export interface Cell {
   readonly general: Acceptor;
@@ -93,6 +94,8 @@ export function roundsIn(mentions: readonly Round[]): readonly Round[] {
 export const countIn = ({ cells }: Row, ...states: readonly CellState[]): number =>
   cells.filter(({ state }) => states.includes(state)).length;
 
+export const isLinked = ({ cells }: Row): boolean => cells.some((cell) => cell.isLink);
+
 /** A row, or a run of rows that are folded into one line. */
 export type Line = { readonly row: Row } | { readonly folded: Table };
 
@@ -109,11 +112,11 @@ export function fold(table: Table, room: number, matters: (row: Row) => boolean)
   const spare = table.filter((row) => !isMarked(row) && !matters(row));
   const order = [0, 1].flatMap((some) => spare.filter((row) => Math.sign(countIn(row, 'accepted')) === some));
   const hidden = new Set<Row>();
-  const heightOf = (row: Row, i: number): number => {
-    if (hidden.has(row)) return hidden.has(table[i - 1] as Row) ? 0 : FOLD;
-    return (row.verdict ?? row.broke) === undefined && row.blow !== 'raid' ? 1 : 1 + VERDICT;
-  };
-  for (const row of order) if (table.reduce((sum, one, i) => sum + heightOf(one, i), 0) > room) hidden.add(row);
+  for (const row of order) if (heightOf(linesOf(table, hidden)) > room) hidden.add(row);
+  return linesOf(table, hidden);
+}
+
+function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly Line[] {
   const lines: ({ row: Row } | { folded: Row[] })[] = [];
   for (const row of table) {
     const last = lines.at(-1);
@@ -123,3 +126,15 @@ export function fold(table: Table, room: number, matters: (row: Row) => boolean)
   }
   return lines;
 }
+
+/** In heights of a row. */
+export function heightOf(lines: readonly Line[]): number {
+  const isTagged = ({ verdict, broke, blow }: Row): boolean => (verdict ?? broke) !== undefined || blow === 'raid';
+  return lines.reduce((sum, line) => sum + ('row' in line ? 1 + VERDICT * Number(isTagged(line.row)) : FOLD), 0);
+}
+
+/** A round of which only the proposal is known. */
+export const faceDown = ({ n, value, officer, cells }: Row): Row => ({
+  ...{ n, value, officer },
+  cells: cells.map(({ general }) => ({ general, state: 'unknown' })),
+});

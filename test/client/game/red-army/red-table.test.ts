@@ -278,6 +278,31 @@ describe('the red table', () => {
     expect(document.activeElement).toBe(button('Raid general 2'));
   });
 
+  describe('against friends', () => {
+    function openGame(): void {
+      const header = { ...gameView('g1', null).header, battle: true, redLimits: { moves: 4, ends: 145_000 } };
+      const view = roomView({ seat: null, role: 'red', game: { header } });
+      render(RedTable, { model: { red, act: rule, rule, now: () => 5000, ends: null, lesson: null }, view });
+    }
+
+    test('a tap on a messenger makes the chosen move, and a tap on a camp raids it', async () => {
+      openGame();
+      expect(screen.getByRole('timer').textContent).toContain('2:20');
+      await take(departed('L1', 'P1', 'A2'));
+      for (const name of [way, /^Hold/, way, 'Copy', way, 'Raid general 2']) await press(name).then(settled);
+      expect(ordered.map(({ type }) => type)).toEqual(['capture', 'hold', 'copy', 'raid']);
+    });
+
+    test('each move is paid for, and a raid isn’t sent with one move left', async () => {
+      openGame();
+      const raid = { at: 0, type: 'crashed', seat: 'P1', byRed: true };
+      await take(departed('L1', 'P1', 'A2'), { ...diverted('L1', false), byRed: true }, raid);
+      expect(screen.getByText('Moves left: 1 of 4')).toBeTruthy();
+      await press('Raid general 2').then(settled);
+      expect([ordered, screen.queryAllByText(/too few moves/).length]).toEqual([[], 1]);
+    });
+  });
+
   describe('in a campaign', () => {
     function openNight(refusal = null): void {
       const header = { ...gameView('g1', null).header, mission: 5, campaign: { ends: 180_000, catches: 2 } };

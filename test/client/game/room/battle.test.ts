@@ -6,7 +6,9 @@ import { settled } from '../../support/desk.ts';
 import { paxos, prepare } from '../../support/seated-game.ts';
 import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
-import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import WishFields from '../../../../client/protocols/paxos/WishFields.svelte';
+import { areUsual } from '../../../../shared/protocols/paxos/settings.ts';
 import { friendsView } from '../../support/friends.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 
@@ -23,7 +25,7 @@ test.each([
     storySettings(outline, 'stubborn-officer'),
     {},
   ],
-  ['A battle, roles swapped', storySettings(outline, 'stubborn-officer'), battleSettings(outline), { swap: true }],
+  ['A battle, roles swapped', storySettings(outline, 'stubborn-officer'), friendsSettings(outline), { swap: true }],
 ])('“%s” sets up that game and starts it', async (name, played, next, how) => {
   const view = friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings: played });
   const model = { view, pending: [], arrange: vi.fn() };
@@ -71,25 +73,49 @@ test.each([
   expect(props.model.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on });
 });
 
+const FRIENDS = friendsSettings(outline);
+const [MID_SET, SET_OVER] = [{ set: { battles: [], next: 'copy' } }, { set: { battles: [], next: null } }];
+const turnOf = (next, red: string | null = null) => ({
+  settings: FRIENDS,
+  versus: { score: { blue: 3, red: 2 }, next, ...(red && { winner: 'red' }) },
+  red: red && { member: red, name: red, here: true },
+});
+
 test.each([
-  ['Next: The echo', 'copy', 'player', [{ type: 'start', swap: true, notice: true }]],
-  ['Four more battles', null, 'player', [{ type: 'start', notice: true }]],
-  ['Play as the red army', null, 'player', [{ type: 'command' }, { type: 'start', notice: true }]],
-  [
-    'Rejoin the blue armies',
-    undefined,
-    'red',
-    [
-      { type: 'sit', seat: 'needed' },
-      { type: 'start', notice: true },
-    ],
-  ],
-])('“%s” takes one press', async (name, next, role, commands) => {
+  ['Next: The echo', { ...MID_SET, ...turnOf('Bo') }, FRIENDS, { swap: true }],
+  ['Next: Bo commands the red army', { ...SET_OVER, ...turnOf('Bo') }, FRIENDS, { red: 'Bo' }],
+  ['Next: you command the red army', turnOf('Ada', 'Eve'), FRIENDS, { red: 'Ada' }],
+  ['Back to sets of four', turnOf('Bo', 'Eve'), FRIENDS, { red: null }],
+  ['Four more battles', { ...SET_OVER, ...turnOf('Bo') }, FRIENDS, { swap: true }],
+  // A room that 0.8.0 stored plays on as it did, until its host asks for a red army.
+  ['Four more battles', SET_OVER, EXAM, {}],
+  ['Play as the red army', SET_OVER, { ...EXAM, versus: true }, { red: 'Ada' }],
+])('“%s” takes one press (%#)', async (name, shown, settings, how) => {
   const { model, view, played } = afterBattle('Ada');
-  const set = next === undefined ? undefined : { battles: [], next };
-  render(AfterBattle, { model, played, view: { ...view, set, you: { ...view.you, role } } });
+  const room = { ...view, ...shown };
+  render(AfterBattle, { model: { ...model, view: room }, played, view: room });
   await press(name);
-  expect(model.arrange.mock.calls.flat().slice(1)).toEqual(commands);
+  expect(model.arrange.mock.calls.flat()).toEqual([
+    { type: 'settle', settings },
+    { type: 'start', ...how, notice: true },
+  ]);
+});
+
+test('after a game against a friend, a guest reads the room’s score and who is next', () => {
+  const { model, view, played } = afterBattle('Cy');
+  render(AfterBattle, { model, played, view: { ...view, ...turnOf('Bo', 'Eve') } });
+  expect(document.body.textContent).toMatch(/All games: blue 3, red 2\s+Next: Bo commands the red army/);
+});
+
+test('the settings show no officer’s time while it is dealt, and keep one that the host types', async () => {
+  const draft = { settings: FRIENDS, change: vi.fn() };
+  const { rerender } = render(WishFields, { draft });
+  const field = screen.getByLabelText('Time wanted by officer 1');
+  expect([field.value, field.placeholder]).toEqual(['', 'dealt']);
+  await fireEvent.change(field, { target: { value: '06:00' } });
+  const [[{ wishes }]] = draft.change.mock.calls;
+  await rerender({ draft: { ...draft, settings: { ...FRIENDS, wishes } } });
+  expect([field.value, areUsual(wishes)]).toEqual(['06:00', false]);
 });
 
 test('the host can bring the coach back with one press', async () => {

@@ -14,7 +14,7 @@ import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import { seatsMoveOn } from '../../../../client/game/model/room-view.ts';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
 import FirstNight from '../../../../client/game/room/lobby/FirstNight.svelte';
-import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
+import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
 import { COMMON_SETTINGS, defaultSettings } from '../../../../shared/engine/room/settings.ts';
@@ -104,7 +104,7 @@ describe('the home page', () => {
     line.open();
     await settled();
     const { request, answer } = line.take('open');
-    expect(request).toMatchObject({ name: 'Ada', settings: battleSettings(paxos.outline) });
+    expect(request).toMatchObject({ name: 'Ada', settings: friendsSettings(paxos.outline) });
     answer({ ok: true, code: CODE, token: TOKEN });
     await line.flush();
     await settled();
@@ -288,7 +288,7 @@ describe('the lobby', () => {
       ['Paxos', campaignSettings(march)],
       [/The story/, storySettings(paxos.outline, 'one-after-another')],
       ['The stubborn officer', storySettings(paxos.outline, 'stubborn-officer')],
-      [/One battle/, battleSettings(paxos.outline)],
+      [/One battle/, friendsSettings(paxos.outline)],
       [/The march/, campaignSettings(march)],
     ] as const) {
       await fireEvent.click(await screen.findByLabelText(option));
@@ -347,5 +347,5 @@ test('the host is told that a program was turned away, and can switch to a battl
   expect(screen.queryByText(/A program couldn’t join/)).toBeNull();
   await room.show({ ...view, turnedAway: true });
   await press('Switch to a battle');
-  expect(await room.sent()).toEqual([{ type: 'settle', settings: battleSettings(paxos.outline) }]);
+  expect(await room.sent()).toEqual([{ type: 'settle', settings: friendsSettings(paxos.outline) }]);
 });

@@ -25,6 +25,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+const WAITING = 'Waiting… tap to stop';
 const ATTACK = 'Attack at 06:00 and tell the others';
 
 const asking = (game) => game.by('P1', prepare(1));
@@ -124,18 +125,36 @@ describe('an officer', () => {
     const game = await asking(battle('P1')).answer('A1').sit();
     expect(control('Not yet').className).toBe(control('Propose 06:00').className);
     await tap('Not yet');
-    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'generals 2 and 3' }), []]);
+    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'generals 2 and 3' }), [WAITING]]);
     game.answer('A2');
     await tap('Not yet');
+    expect([prompt(), stamps()]).toEqual([m.desk_enough({ quorum: 2, armies: 3 }), ['Propose 06:00']]);
     await pass(game, 60);
-    await tap('Not yet');
     expect([stamps(), game.moves]).toEqual([['Propose 06:00', 'Ask again with #4', 'Not yet'], []]);
   });
 
-  test('keeps the stamps after “Not yet” if help is off', async () => {
+  test('can stop waiting, also if help is off and no other letter is needed', async () => {
     await promised(battle('P1', { level: 'exam' })).sit();
     await tap('Not yet');
-    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'general 3' }), ['Propose 06:00', 'Not yet']]);
+    expect([prompt(), stamps()]).toEqual([m.desk_waiting({ who: 'general 3' }), [WAITING]]);
+    await tap(WAITING);
+    expect(stamps()).toEqual(['Propose 06:00', 'Not yet']);
+  });
+
+  test('who faces a friend can always wait, resend or ask again, and resend the announcement', async () => {
+    const game = await asking(battle('P1', { level: 'exam', redLimits: { moves: 6, ends: 145_000 } })).sit();
+    const again = 'Ask again and give up #1';
+    expect(stamps()).toEqual(['Wait', 'Resend to generals 1, 2 and 3', again]);
+    await pass(game.answer('A1'), 0);
+    expect(stamps()).toEqual(['Propose 06:00', 'Wait', 'Resend to generals 2 and 3', again]);
+    await tap('Wait');
+    expect(stamps()).toEqual([WAITING, 'Resend to generals 2 and 3', again]);
+    await tap(/^Resend/);
+    expect(game.moves).toEqual([prepare(1, ['A2', 'A3'])]);
+    await pass(game.answer('A2').by('P1', accept(1, '06:00')).answer('A1', 'A2'), 0);
+    await tap(ATTACK, /^Resend/);
+    expect(game.moves.at(-1)).toMatchObject({ type: 'announce', value: '06:00' });
+    expect(game.moves.at(-1).to.toSorted()).toEqual(['A2', 'A3', 'P2', 'P3']);
   });
 
   test('keeps the offer to ask again when a late reply arrives', async () => {
@@ -219,7 +238,9 @@ describe('a general', () => {
     await tap('I can’t know');
     expect([prompt(), stamps(), game.moves]).toEqual([m.desk_quiz_right(), [], []]);
     await pass(game.by('P3', prepare(3)), 1);
-    expect([prompt(), stamps().length]).toEqual([m.desk_quiz_right(), 3]);
+    expect([prompt(), stamps().length]).toEqual([m.desk_weigh_prepare({ who: 'Officer 3' }), 3]);
+    await tap(/^Report #1/);
+    expect(prompt()).toBe(m.desk_quiz_right());
     cleanup();
     await chosen(battle('A2')).sit();
     expect(stamps()).toEqual([]);
@@ -231,8 +252,37 @@ describe('a general', () => {
     await game.answer('A2', 'A3').by('P2', accept(2, '07:00')).wait().sit();
     await tap('Write it and accept');
     expect([prompt(), stamps()]).toEqual([expect.stringContaining('You replaced 06:00. That’s safe'), []]);
+    expect(prompt()).toContain('if everyone kept the rules');
+  });
+
+  test('reads of the letter in hand, and not of the reply before it', async () => {
+    await lateProposal(battle('A2')).by('P2', accept(2, '07:00')).wait().sit();
+    await tap('Refuse');
+    expect(prompt()).toBe(m.desk_weigh_accept({ who: 'Officer 2' }));
+  });
+
+  test('among friends may guess in the empty tray, once the question is answered and while no letter lies there', async () => {
+    const room = {
+      view: roomView({ seat: 'A2', rest: { predictions: [] } }),
+      play: null,
+      arrange: vi.fn(),
+    };
+    const game = await chosen(battle('A2')).sit({ room });
+    expect(canTap('It will')).toBe(false);
+    await tap('I can’t know');
+    await pass(game.by('P3', prepare(3)), 1);
+    expect(canTap('It will')).toBe(false);
+    await tap(/^Report #1/, 'It won’t');
+    expect(room.arrange).toHaveBeenCalledExactlyOnceWith({ type: 'predict', value: '06:00', stands: false });
     await pass(game.by('P1', prepare(4)), 1);
-    expect(prompt()).toContain('You replaced 06:00. That’s safe');
+    await tap(/^Report #1/);
+    expect([canTap('It will'), page()]).toEqual([false, expect.stringContaining('06:00 loses')]);
+  });
+
+  test('isn’t asked to guess in a room without the setting', async () => {
+    await chosen(battle('A2')).sit({ room: { view: roomView({ seat: 'A2' }), play: null } });
+    await tap('I can’t know');
+    expect(canTap('It will')).toBe(false);
   });
 
   test('isn’t told that it was safe after breaking a promise', async () => {

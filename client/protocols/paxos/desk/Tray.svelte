@@ -1,0 +1,64 @@
+<script lang="ts">
+  import type { Prediction } from '../../../../shared/engine/room/events.ts';
+  import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+
+  /** A general's empty tray. Among friends it takes their one secret guess, and the next letter simply covers it. */
+  interface Props {
+    room: Pick<RoomModel, 'view' | 'arrange'> | null;
+    /** The time that a guess would be about. Null while there is none. */
+    value: string | null;
+    /** The guess that this page has sent. The room sends no frame for it, and the tray comes and goes with each letter. */
+    sent: Prediction | null;
+  }
+  let { room, value, sent = $bindable() }: Props = $props();
+
+  const uid = $props.id();
+
+  const predictions = $derived(room?.view?.you.role === 'player' ? room.view.predictions : undefined);
+  const own = $derived(predictions?.find(({ seat }) => seat === room?.view?.you.seat) ?? sent);
+
+  function guess(prediction: Prediction): void {
+    sent = prediction;
+    void room?.arrange({ type: 'predict', ...prediction });
+  }
+</script>
+
+<div class="tray">
+  {#if own !== null}
+    <p class="small muted">{m.guess_yours()}</p>
+    <p class="bold" role="status">{(own.stands ? m.guess_stands : m.guess_falls)(own)}</p>
+  {:else if predictions !== undefined && value !== null}
+    <p id={uid}><span class="small muted">{m.guess_secret()}</span> <b>{m.guess_question({ value })}</b></p>
+    <div class="equal-columns" role="group" aria-labelledby={uid}>
+      {#each [true, false] as stands (stands)}
+        <button class="button" onclick={() => guess({ value, stands })}>
+          {stands ? m.guess_yes() : m.guess_no()}
+        </button>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .tray {
+    display: grid;
+    align-content: center;
+    gap: 2px;
+    padding: 2px var(--s-1);
+    border: 1px dashed var(--line);
+    border-radius: var(--r-paper);
+    text-align: center;
+  }
+  p,
+  p > * {
+    display: block;
+    line-height: 1.15;
+  }
+  .equal-columns {
+    gap: var(--s-1);
+  }
+  button {
+    padding-inline: 0;
+  }
+</style>

@@ -1,0 +1,53 @@
+/** The timeline of a battle's reveal. It depends on the game alone, so every page shows the same scene at the same moment. */
+import { countIn, isLinked, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
+import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
+
+/**
+ *  fog     every row lies face down
+ *  row     `turned` rows are face up, and the line speaks of the row at `told`, which is -1 before the first
+ *  link    the general who links two rounds is outlined
+ *  charge  the armies of one hour set out, or have met the red army
+ */
+export type Scene =
+  | { readonly type: 'fog' | 'link' }
+  | { readonly type: 'row'; readonly turned: number; readonly told: number }
+  | { readonly type: 'charge'; readonly wave: number; readonly charging: boolean };
+
+export interface Reveal {
+  /** Each with the time at which it ends, in milliseconds. */
+  readonly scenes: readonly (Scene & { readonly ends: number })[];
+  /** The rows that get a sentence. */
+  readonly told: Table;
+}
+
+/** In milliseconds. The rows without a sentence share `SILENT`. A longer reveal is quickened to last `LONGEST`. */
+const [FOG, ROW, SILENT, LINK, MARCH, CLASH, LAST_LOOK, LONGEST] = [1400, 2300, 900, 4000, 1900, 1600, 900, 17_000];
+/** More sentences couldn't be read in the time. */
+const MOST_TOLD = 4;
+
+export function revealOf(table: Table, battle: Battle | null): Reveal {
+  const isNews = (row: Row): boolean =>
+    row.verdict !== undefined && table.find((one) => one.verdict !== undefined && one.value === row.value) === row;
+  const weight = (row: Row): number =>
+    4 * Number(isNews(row)) + 2 * Number(isLinked(row)) + Number(row.verdict === undefined);
+  const told = table
+    .filter((row) => countIn(row, 'accepted') > 0)
+    .sort((a, b) => weight(b) - weight(a))
+    .slice(0, MOST_TOLD);
+  const rows = table.map((row, i): [Scene, number] => [
+    { type: 'row', turned: i + 1, told: table.findLastIndex((one, k) => k <= i && told.includes(one)) },
+    told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),
+  ]);
+  const waves = battle === null ? 0 : wavesOf(battle).length;
+  const charges = Array.from({ length: waves }, (_, wave): [Scene, number][] => [
+    [{ type: 'charge', wave, charging: true }, MARCH],
+    [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? LAST_LOOK : 0)],
+  ]);
+  const timed: [Scene, number][] = [[{ type: 'fog' }, FOG], ...rows];
+  if (table.some(isLinked)) timed.push([{ type: 'link' }, LINK]);
+  timed.push(...charges.flat());
+  if (battle !== null && waves === 0) timed.push([{ type: 'charge', wave: 0, charging: false }, CLASH + LAST_LOOK]);
+  const pace = Math.min(1, LONGEST / timed.reduce((sum, [, ms]) => sum + ms, 0));
+  let ends = 0;
+  return { scenes: timed.map(([scene, ms]) => ({ ...scene, ends: (ends += pace * ms) })), told };
+}

@@ -1,0 +1,105 @@
+/** Each kind of ending, scene by scene, on a phone and on a laptop. `npm run screens -- endings` saves the pictures. */
+import path from 'node:path';
+import { BattleTable, playBattle } from '../../bench/support/battle-table.ts';
+import { Commander } from '../../bench/support/commander.ts';
+import { parseScene } from '../support/scene/parse.ts';
+import { playScene } from '../support/scene/play.ts';
+import { expect, test } from './fixtures.ts';
+import { openBarePage } from './table/bare-page.ts';
+import { overflowing } from './table/overflow.ts';
+import { coveredScenery } from './table/scenery.ts';
+
+const TWO = { P1: 'Ann', A2: 'Ben' };
+const SIX = { ...TWO, P2: 'Cat', P3: 'Dev', A1: 'Eve', A3: 'Maximilian' };
+const GUESSES = [
+  { seat: 'A1', value: '06:00', stands: false },
+  { seat: 'A2', value: '06:00', stands: true },
+  { seat: 'A3', value: '07:00', stands: true },
+];
+const LOOKS = [
+  { name: 'phone', viewport: { width: 390, height: 664 }, locale: 'en' },
+  { name: 'narrow', viewport: { width: 360, height: 640 }, locale: 'zh' },
+  { name: 'laptop', viewport: { width: 1280, height: 800 }, locale: 'en' },
+];
+
+const round = (n, time, voters) => {
+  const officer = `P${((n - 1) % 3) + 1}`;
+  const asked = `${officer} prepare ${n} -> A1 A2 A3\ndeliver prepare ${n}\nA1 A2 A3 promise\ndeliver promise ${n}\n`;
+  const proposed = `${officer} accept ${n} ${time} -> ${voters}\ndeliver accept ${n}\n${voters} accept\ndeliver accepted ${n}\n`;
+  return voters === undefined ? asked : asked + proposed;
+};
+const told = (officer, time, generals) =>
+  `${officer} announce ${time} -> ${generals}\ndeliver ${officer} announce\n${generals.replaceAll(/(A\d) ?/g, `$1 orders attack ${time}\n`)}`;
+function written(moves) {
+  const text = `title t\nchecks O1\n${moves}\nverdict undecided stuck\nbattle stalemate`;
+  const { header, events } = playScene(parseScene(text, 'ending.scene')).record;
+  return { header: { ...header, battle: true }, events: events.filter(({ type }) => type !== 'ended') };
+}
+const played = (people, more = {}) => playBattle({ seed: 'endings', seats: Object.keys(people), sets: true, ...more });
+
+async function againstFriend(winner) {
+  let commander;
+  const command = (event, friend) => commander.see(event, friend);
+  const table = await BattleTable.open({
+    seed: 'endings',
+    seats: Object.keys(SIX),
+    settings: { versus: true },
+    command,
+  });
+  for (;;) {
+    commander = new Commander(winner === 'red' ? 'captures' : 'random', 3, table.world);
+    const record = await table.playVersus();
+    if (table.room.state.versus.winner === winner) return table.world.host.stop().then(() => record);
+  }
+}
+
+const TWELVE = Array.from({ length: 11 }, (_, i) => round(i + 1, '06:00', i % 2 === 0 ? 'A1' : undefined)).join('');
+const ENDINGS = {
+  'won-by-two': async () => ({ people: TWO, record: await played(TWO) }),
+  'won-by-six': async () => ({ people: SIX, record: await played(SIX), predictions: GUESSES }),
+  'five-armies': async () => ({
+    people: SIX,
+    record: await played(SIX, { settings: { armies: 5 } }),
+    predictions: GUESSES,
+  }),
+  broken: async () => ({
+    people: SIX,
+    record: await played(SIX, { mistaken: { P1: 'own-time', P2: 'own-time', P3: 'own-time' } }),
+  }),
+  alone: () => ({
+    people: TWO,
+    record: written(`${round(1, '06:00', 'A1 A2')}${told('P1', '06:00', 'A1 A3')}A2 orders attack 09:00`),
+  }),
+  guessed: () => ({ people: TWO, record: written(round(1, '06:00', 'A1') + told('P1', '06:00', 'A1 A2 A3')) }),
+  'twelve-rounds': () => ({
+    people: SIX,
+    record: written(TWELVE + round(12, '06:00', 'A1 A2') + told('P3', '06:00', 'A1 A2 A3')),
+  }),
+  'friend-beaten': async () => ({ people: SIX, red: 'Rosa', record: await againstFriend('blue') }),
+  'friend-wins': async () => ({ people: SIX, red: 'Rosa', record: await againstFriend('red') }),
+};
+
+test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+
+test('every ending fits its screen, and its table covers no scenery', async ({ page }, info) => {
+  await openBarePage(page, info, 'endings', 'showDawn');
+  for (const [ending, make] of Object.entries(ENDINGS)) {
+    const game = await make();
+    for (const { name, viewport, locale } of LOOKS) {
+      await page.setViewportSize(viewport);
+      const scenes = await page.evaluate(`showDawn(${JSON.stringify({ ...game, locale })})`);
+      const lastOfKind = scenes.filter(({ type }, i) => type === 'charge' || type !== scenes[i + 1]?.type);
+      for (const [i, { type, ends }] of [...lastOfKind, { type: 'rest', ends: 60_000 }].entries()) {
+        const place = `${ending}-${name}-${i}-${type}`;
+        await page.evaluate(`goTo(${ends - 1})`);
+        await page.locator(type === 'rest' ? 'section:not([data-scene]) .asides' : `[data-scene=${type}]`).waitFor();
+        await page.waitForTimeout(200);
+        const file = path.join(import.meta.dirname, `../../test-results/screens/ending-${place}.jpg`);
+        if (process.env['SCREENS'] === '1') await page.screenshot({ path: file, animations: 'disabled', quality: 72 });
+        expect.soft(await coveredScenery(page), place).toEqual([]);
+        expect.soft(await overflowing(page), place).toEqual([]);
+        expect.soft(await page.evaluate(() => document.documentElement.scrollHeight), place).toBe(viewport.height);
+      }
+    }
+  }
+});

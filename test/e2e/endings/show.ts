@@ -1,0 +1,46 @@
+/** Runs in the browser: the dawn of a given record, stopped at any of its scenes. */
+import '../../../client/ui/styles/fonts.css';
+import '../../../client/ui/styles/tokens.css';
+import '../../../client/ui/styles/base.css';
+import '../../../client/ui/styles/parts.css';
+import '../../../client/platform/i18n/preloaded.ts';
+import { createRawSnippet } from 'svelte';
+import { language } from '../../../client/platform/i18n/language.svelte.ts';
+import BattleDawn from '../../../client/protocols/paxos/judge/BattleDawn.svelte';
+import { revealOf } from '../../../client/protocols/paxos/judge/reveal.ts';
+import { storyOf } from '../../../client/protocols/paxos/judge/story.ts';
+import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
+import { namedCast } from '../../../client/ui/words/named-cast.ts';
+import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
+import { gameOf } from '../../../shared/protocols/paxos/account/ballots.ts';
+import { dawnOf } from '../../../shared/protocols/paxos/account/dawn.ts';
+import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
+import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
+import { castOf, cleanup, render } from '../../client/support/render.ts';
+import InCast from '../../client/support/InCast.svelte';
+
+/** As high as the buttons that a room puts under a dawn. */
+const children = createRawSnippet(() => ({ render: () => '<div style="height: 7.25rem"></div>' }));
+
+let now = 0;
+performance.now = () => now;
+
+/** Returns the reveal's scenes. */
+function showDawn({ record, people, red = null, predictions = [], locale }) {
+  cleanup();
+  now = 0;
+  language.choose(locale);
+  document.documentElement.lang = language.tag;
+  document.documentElement.dataset.theme = locale === 'en' ? 'light' : 'dark';
+  const [index, verdict, names] = [sessionIndexOf(record), judgeRecord(record), new Map(Object.entries(people))];
+  const account = accountOf(verdict, index);
+  const reader = { cast: namedCast(castOf(record.header), names), seat: 'A2', red, isBattle: true };
+  const story = storyOf(account, reader);
+  const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
+  const props = { index, verdict, account, reader, story, predictions, children, ...rest };
+  render(InCast, { named: record.header, names, Component: BattleDawn, props });
+  return revealOf(dawnOf(gameOf(index, verdict), account).table, story.battle).scenes;
+}
+
+document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+Object.assign(globalThis, { showDawn, goTo: (time) => (now = time) });
