@@ -227,12 +227,12 @@ export interface RoomView {
   readonly series: SeriesView | null;
   /** Null unless the current or last game is a battle of a set. */
   readonly set: SetView | null;
-  /** After a battle: milliseconds since it ended, when this view was sent. Left out if the server has restarted since. */
-  readonly sinceDawn?: number;
-  /** Only with the setting `versus`, outside a class. */
-  readonly versus?: VersusView;
-  /** Only while the setting `predictions` is in effect: the viewer's own, and after dawn everyone's. */
-  readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
+  /** After a battle: milliseconds since it ended, when this view was sent. Null otherwise, and after a restart. */
+  readonly sinceDawn: number | null;
+  /** Null without the setting `versus`, and in a class. */
+  readonly versus: VersusView | null;
+  /** The viewer's own, and after dawn everyone's. Null unless the setting `predictions` is in effect. */
+  readonly predictions: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[] | null;
   /** Set after a game outside a class, unless the next mission follows by itself. */
   readonly nextGame: NextGameView | null;
   /** The scene of the story that the battle follows. Null if it follows none. */

@@ -37,6 +37,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['openClass', { token: TOKEN, settings: CLASS_DEFAULTS, passphrase: 'words', password: 'words' }],
   ['attend', { code: 'ZZZZ99', name: 'Ann', token: TOKEN }],
   ['claim', { code: 'ZZZZ99', name: 'Ann', token: TOKEN, again: false }],
+  ['admitClaims', { claims: [{ claim: 1, student: 's1' }] }],
   ['answerClaim', { claim: 1, admit: true }],
   ['enterClass', { code: 'ZZZZ99', token: TOKEN }],
   ['teach', { id: ID, command: { type: 'settle', settings: CLASS_DEFAULTS } }],

@@ -188,7 +188,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'goal_*_missed': GOALS,
   'plan_fault_*': PLAN_FAULTS.filter((code) => !['no-rooms', 'no-battles', 'other-puzzle'].includes(code)),
   'trick_*': TRICKS.flatMap((trick) => [trick, `${trick}_words`]),
-  'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'Blow'),
+  'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'TrickBlow'),
   'feat_*': FEATS,
   'dawn_battle_*': ['astray', 'unknown', 'unheard', 'unused', 'most', 'unproven'],
   'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'Deed', 'type'),

@@ -315,7 +315,7 @@ export class RoomModel {
     if (room.phase === 'playing') this.seated = room.seats;
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
     if (!isSameStage(room, this.view)) {
-      const { sinceDawn = Infinity } = room;
+      const sinceDawn = room.sinceDawn ?? Infinity;
       this.dawnAt = sinceDawn < LATE_MS ? performance.now() - sinceDawn : null;
       [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];
     }

@@ -75,7 +75,7 @@
   }
   text {
     fill: var(--ink);
-    font: 700 15px var(--font-display);
+    font: 700 var(--text-2) var(--font-display);
     text-anchor: middle;
   }
   path,

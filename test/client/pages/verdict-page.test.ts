@@ -276,7 +276,7 @@ describe('a battle of a set', () => {
     test.each([
       [2000, 'row'],
       [4000, 'rest'],
-      [undefined, 'rest'],
+      [null, 'rest'],
     ])('keeps to the server’s clock: %s ms after the end, a page is at “%s”', async (sinceDawn, scene) => {
       await reveal(sinceDawn);
       expect(sceneNow()).toBe(scene);

@@ -241,7 +241,7 @@ describe.each([
     for (let battle = 0; battle < 4; battle += 1) headers.push(await stopped(table));
     expect(headers.flatMap(({ ambush, obeying }) => ambush.set ?? ambush.comeback ?? obeying ?? [])).toEqual([]);
     expect(tricksOf([{ header: headers[0] }])).toEqual(['delay']);
-    expect(table.friends[0].view.predictions).toBeUndefined();
+    expect(table.friends[0].view.predictions).toBeNull();
   });
 
   it('the red army’s commander has no allowance and no deadline', async () => {

@@ -15,7 +15,7 @@
 
   const uid = $props.id();
 
-  const predictions = $derived(room?.view?.you.role === 'player' ? room.view.predictions : undefined);
+  const predictions = $derived(room?.view?.you.role === 'player' ? room.view.predictions : null);
   const own = $derived(predictions?.find(({ seat }) => seat === room?.view?.you.seat) ?? sent);
 
   function guess(prediction: Prediction): void {
@@ -28,7 +28,7 @@
   {#if own !== null}
     <p class="small muted">{m.guess_yours()}</p>
     <p class="bold" role="status">{(own.stands ? m.guess_stands : m.guess_falls)(own)}</p>
-  {:else if predictions !== undefined && value !== null}
+  {:else if predictions !== null && value !== null}
     <p id={uid}><span class="small muted">{m.guess_secret()}</span> <b>{m.guess_question({ value })}</b></p>
     <div class="equal-columns" role="group" aria-labelledby={uid}>
       {#each [true, false] as stands (stands)}

@@ -112,6 +112,7 @@ export function remedyOffers(agenda: Agenda, sender: Sender): readonly Offer[] {
       resending(hand);
     const again = asking(hand).map((one) => ({
       ...one,
+      label: undefined,
       title: m.desk_ask_again(),
       detail: m.desk_gives_up({ n: view.proposer.highest }),
     }));

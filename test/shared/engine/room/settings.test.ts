@@ -6,6 +6,7 @@ import { playerHeader } from '../../../../shared/protocols/paxos/play/header.ts'
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
+import { NEWER_SETTINGS } from '../../../../shared/engine/room/battle-seating.ts';
 import { gameHeader, tableOf } from '../../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
@@ -29,6 +30,7 @@ const WITHOUT_CHOICE = [
   'cunning',
   'sets',
   'keepLevel',
+  ...NEWER_SETTINGS,
 ];
 
 describe.each(names)('the setting %s', (name) => {
@@ -36,7 +38,11 @@ describe.each(names)('the setting %s', (name) => {
     const section = textOf('docs/reference/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/reference/lesson-files.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
-    if (!['lesson', 'mission', 'campaign', 'battle', 'story', 'cunning', 'sets', 'keepLevel'].includes(name))
+    if (
+      !['lesson', 'mission', 'campaign', 'battle', 'story', 'cunning', 'sets', 'keepLevel', ...NEWER_SETTINGS].includes(
+        name,
+      )
+    )
       expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
