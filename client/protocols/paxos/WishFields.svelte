@@ -26,8 +26,10 @@
     if (time === null) return;
     const wishes = [...draft.settings.wishes];
     wishes[i] = time;
-    // A host who types the usual time has set it too. Without its last entry, the list no longer counts as untouched.
-    draft.change({ wishes: mayDeal && areUsual(wishes) ? wishes.slice(0, -1) : wishes });
+    // A host who types the usual time has set it too. With two unused entries swapped, the list no longer counts as untouched.
+    const usual = SETTINGS.wishes.default;
+    const swapped = [...usual.slice(0, -2), ...usual.slice(-2).toReversed()];
+    draft.change({ wishes: mayDeal && areUsual(wishes) ? swapped : wishes });
   }
 </script>
 

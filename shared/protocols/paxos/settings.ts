@@ -27,4 +27,5 @@ export interface RuleSettings extends Pick<OwnSettings, 'acceptRule' | 'tent' | 
 }
 
 /** Whether the host has left the officers' times alone, so that the cunning red army may deal them. */
-export const areUsual = (wishes: readonly string[]): boolean => wishes.join() === SETTINGS.wishes.default.join();
+export const areUsual = (wishes: readonly string[]): boolean =>
+  wishes.every((wish, i) => wish === SETTINGS.wishes.default[i]);
