@@ -6,6 +6,7 @@
  */
 import { CONCEPTS } from '../shared/protocols/paxos/questions/concepts.ts';
 import { outline } from '../shared/protocols/paxos/outline.ts';
+import { practise } from './support/practice.ts';
 import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 
 const SEEDS = Number(process.argv[2] ?? 4);
@@ -33,6 +34,7 @@ function figuresOf(students: readonly StudentResult[]) {
     students.filter(({ habit }) => habits.includes(habit)).map((one) => one.understanding + one.homework);
   const pairs = totals(['slips']).flatMap((own) => totals(outline.syllabus.core).map((other) => Number(own > other)));
   const leavers = students.filter(({ habit }) => habit === 'leaves');
+  const correct = students.filter(({ habit }) => habit === 'correct');
   const active = students.filter(({ habit }) => habit !== 'idle');
   const listed = (habits: readonly Behaviour[]): number =>
     rounded(
@@ -55,12 +57,34 @@ function figuresOf(students: readonly StudentResult[]) {
     leaversIncomplete: rounded(mean(leavers.map(({ incomplete }) => Number(incomplete))), 2),
     diagnosed: diagnosed('afterHomework'),
     diagnosedAfterHour: diagnosed('afterHour'),
+    missShown: rounded(
+      mean(planted.filter((one) => one.wasTempted).map((one) => Number(one.missed.includes(one.habit)))),
+      2,
+    ),
+    missShownIfCorrect: correct.filter(({ missed }) => missed.length > 0).length,
+    questionsIfCorrect: Math.max(...correct.map(({ questions }) => questions)),
     listedLost: listed(['guesser', 'cannot-tell', 'help-only', 'idle']),
     listedMistaken: listed(CONCEPTS),
     listedSound: listed(['correct', 'slips']),
     idleSeconds: median(active.map(({ idle }) => idle.seconds)),
     idleSecondsWithoutPredictions: median(active.map(({ idle }) => idle.withoutPredictions)),
   };
+}
+
+/** Homework on one concept, on a usual meeting's five, and on all nine. */
+function practiceFigures() {
+  return [CONCEPTS.slice(1, 2), CONCEPTS.slice(0, 5), CONCEPTS].map((concepts) => {
+    const all = (way: 'guesses' | 'learns') =>
+      Array.from({ length: 25 * SEEDS }, (_, i) => practise(way, concepts, `${way} ${i}`));
+    const [guessers, learners] = [all('guesses'), all('learns')];
+    return {
+      concepts: concepts.length,
+      guessing: rounded(mean(guessers.map(({ mark }) => mark)), 0),
+      guessingOver40: rounded(mean(guessers.map(({ mark }) => Number(mark > 40))), 2),
+      learners: Math.min(...learners.map(({ mark }) => mark)),
+      waitSeconds: rounded(median(learners.map(({ waitSeconds }) => waitSeconds)), 0),
+    };
+  });
 }
 
 if (!Number.isInteger(SEEDS) || SEEDS < 1) {
@@ -71,4 +95,6 @@ if (!Number.isInteger(SEEDS) || SEEDS < 1) {
 const classes: (readonly StudentResult[])[] = [];
 for (let seed = 1; seed <= SEEDS; seed += 1) classes.push(await teachClass(HABITS, `class ${seed}`, 50));
 console.table(classes.map(figuresOf).map(({ understanding, ...rest }) => ({ ...understanding, ...rest })));
-console.log(JSON.stringify({ seeds: SEEDS, students: HABITS.length, ...figuresOf(classes.flat()) }));
+const practice = practiceFigures();
+console.table(practice);
+console.log(JSON.stringify({ seeds: SEEDS, students: HABITS.length, ...figuresOf(classes.flat()), practice }));

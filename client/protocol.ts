@@ -72,7 +72,7 @@ interface BaseParts {
   /** For a protocol that a meeting can be about. */
   readonly lecture?: Lecture;
   /** The picture on a slide of the briefing, after `beat` moves of its story. */
-  readonly slide?: Component<{ slide: Slide; beat: number }>;
+  readonly slide?: Component<{ slide: Slide; beat: number; night?: string | undefined }>;
 }
 
 interface PageParts<V = Verdict, R = Referee, Settings = object> extends BaseParts {

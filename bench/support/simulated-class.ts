@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
-import { isTeachable } from '../../shared/class/protocol.ts';
+import { isPlayed, isTeachable, type ClassProtocols } from '../../shared/class/protocol.ts';
 import { paxos } from '../../shared/compat/paxos/index.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
@@ -15,13 +15,13 @@ import { SCHEME } from '../../shared/class/model/marks.ts';
 import { BATTLE_PLANS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';
+import { conceptOfRule, conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
-import { questionSet } from '../../shared/class/state/assignments.ts';
+import { masterySet } from '../../shared/class/state/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
 import type { ClassView, DeskView } from '../../shared/wire/class-view.ts';
-import type { MarksView } from '../../shared/wire/marks-view.ts';
+import type { EvidenceView, MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
@@ -42,8 +42,12 @@ export interface StudentResult {
   /** The mark for the meeting. */
   readonly understanding: number;
   readonly incomplete: boolean;
-  /** The mark for the homework. */
+  /** The mark that the first answers of the homework would earn as one attempt, and how many it took in all. */
   readonly homework: number;
+  readonly questions: number;
+  /** After the battles: whether their misconception concerned a move of theirs, and the concepts in which the grid shows a miss. */
+  readonly wasTempted: boolean;
+  readonly missed: readonly Concept[];
   readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
   /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
   readonly helpPlace: Readonly<Partial<Record<StepKind, number>>>;
@@ -60,6 +64,23 @@ class Stretch {
     this.#current = holds ? this.#current + 1 : 0;
     this.longest = Math.max(this.longest, this.#current);
   }
+}
+
+/** The protocols, with a note of each concept whose rules the student could have broken in a move that they made. */
+function noting(concepts: Set<Concept>): ClassProtocols {
+  return ALL_PROTOCOLS.filter(isTeachable).map((protocol) => {
+    if (!isPlayed(protocol)) return protocol;
+    const { playing } = protocol.teaching;
+    const variantsOf: typeof playing.variantsOf = (view, move) => {
+      const variants = playing.variantsOf(view, move);
+      const tested = protocol.teaching.splitting ? undefined : protocol.teaching.marking.testOf(view, move)?.concept;
+      const rules = variants.flatMap((one) => playing.warningOn(view, one) ?? []);
+      if (tested !== undefined && rules.some((rule) => conceptOfRule([protocol], rule) === tested))
+        concepts.add(tested);
+      return variants;
+    };
+    return { ...protocol, teaching: { ...protocol.teaching, playing: { ...playing, variantsOf } } };
+  });
 }
 
 async function startServer(seed: string) {
@@ -143,11 +164,13 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       pace: () => PACE,
     } as const;
     const socket = connect();
+    const temptations = new Set<Concept>();
     return {
+      temptations,
       name,
       habit,
       socket,
-      student: new SimulatedStudent(ALL_PROTOCOLS.filter(isTeachable), socket as StudentSocket, options),
+      student: new SimulatedStudent(noting(temptations), socket as StudentSocket, options),
       idle: new Stretch(),
       moveless: new Stretch(),
     };
@@ -189,7 +212,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(afterStep?: (kind: StepKind) => Promise<void>): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
-      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: SCHEME });
+      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: SCHEME, tracksRules: true });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'battles'));
       await afterStep?.(kind);
@@ -209,7 +232,15 @@ export async function teachClass(
     new Map(names.map(([who, name]) => [name, marks[who]]));
 
   const helpLists = new Map<StepKind, readonly (string | null)[]>();
+  const grid = new Map<string | null, { readonly wasTempted: boolean; readonly missed: readonly Concept[] }>();
   await followPlan(async (kind) => {
+    // The discussion has ended the last battles, and its votes are left out.
+    for (const { student: who, name } of kind === 'discuss' ? (await view()).students : []) {
+      const { evidence } = await ask('evidence', { scope: { meeting: 1 }, who });
+      const misses = evidence.filter(({ source, outcome }) => source.kind === 'move' && outcome !== 'right');
+      const wasTempted = students.some((one) => one.name === name && one.temptations.has(one.habit));
+      grid.set(name, { wasTempted, missed: misses.flatMap(({ concept }) => concept ?? []) });
+    }
     const weak = (await view()).students.flatMap(({ name, struggle }) => (struggle ? [{ name, ...struggle }] : []));
     helpLists.set(
       kind,
@@ -222,13 +253,8 @@ export async function teachClass(
     (await view()).students.map(({ student, name }) => [student, name]),
   );
 
-  await teach({
-    type: 'assign',
-    task: questionSet(conceptsOf(paxos.outline)),
-    title: null,
-    until: null,
-    scheme: SCHEME,
-  });
+  const task = masterySet(conceptsOf(paxos.outline));
+  await teach({ type: 'assign', task, title: null, until: null, scheme: SCHEME });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });
@@ -237,13 +263,26 @@ export async function teachClass(
     homework.marks,
     worksheets.map(({ person, name }) => [person, name]),
   );
+  const answers = new Map<string | null, readonly EvidenceView[]>();
+  for (const { person: who, name } of worksheets)
+    answers.set(name, (await ask('evidence', { scope: { assignment: 1 }, who })).evidence);
   await stop();
+
+  function firstMark(all: readonly EvidenceView[] = []): number {
+    const first = task.concepts.flatMap((concept) =>
+      all.filter((one) => one.concept === concept).slice(0, task.inARow),
+    );
+    const right = first.filter(({ outcome }) => outcome === 'right').length;
+    return Math.max(0, (100 * (right - (first.length - right) / 3)) / task.count);
+  }
 
   return students.map(({ name, habit, idle, moveless }) => ({
     habit,
     understanding: afterHour.get(name)?.understanding ?? 0,
     incomplete: afterHour.get(name)?.incomplete === true,
-    homework: afterHomework.get(name)?.understanding ?? 0,
+    homework: firstMark(answers.get(name)),
+    questions: answers.get(name)?.length ?? 0,
+    ...(grid.get(name) ?? { wasTempted: false, missed: [] }),
     weakest: { afterHour: afterHour.get(name)?.weakest ?? [], afterHomework: afterHomework.get(name)?.weakest ?? [] },
     helpPlace: Object.fromEntries([...helpLists].map(([kind, names]) => [kind, names.indexOf(name)])),
     idle: { seconds: idle.longest, withoutPredictions: moveless.longest },

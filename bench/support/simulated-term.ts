@@ -1,7 +1,7 @@
 /** One class of simulated students, week after week: a 50-minute meeting for each section, and a homework. */
 import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
-import { questionSet } from '../../shared/class/state/assignments.ts';
+import { masterySet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
 import { BATTLE_PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
@@ -130,7 +130,7 @@ export class SimulatedTerm {
     await this.#teach(
       isLesson
         ? { ...terms, lesson: LESSON.id, own: false }
-        : { ...terms, task: questionSet(conceptsOf(paxos.outline)) },
+        : { ...terms, task: masterySet(conceptsOf(paxos.outline)) },
     );
     if (isLesson) this.#pages = this.#names.map((name) => this.#lessonPage(name, assignment));
     else this.#attend(`homework ${assignment}`, 60);

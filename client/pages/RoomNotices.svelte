@@ -41,7 +41,7 @@
 
 <NoticeBoard {model}>
   {#if view && view.fork !== null}<ForkNotice {model} fork={view.fork} />{/if}
-  {#if playing && view?.game?.running === false}
+  {#if playing && view?.game?.running === false && model.play === null}
     <Notice icon="pause">{m.room_paused()}</Notice>
   {/if}
   <!-- A running night ends by itself, so its players aren't interrupted. -->

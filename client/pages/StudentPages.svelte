@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { StuckOn, StudentView, Warning } from '../../shared/wire/class-view.ts';
+  import type { ScreenReport, StuckOn, StudentView } from '../../shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabMemory } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -42,15 +42,18 @@
 
   /** Undefined until there is something to report. */
   let stuck = $state.raw<StuckOn | null>();
-  let warning = $state.raw<Warning>();
+  let screen = $state.raw<ScreenReport | null>();
   $effect(() => {
-    const on = stuck && { ...stuck, ...(warning && { warning }) };
-    if (on !== undefined) untrack(() => void model.request('stuck', { on }));
+    const report = { on: stuck ?? null, ...(screen && { screen }) };
+    if (stuck !== undefined || screen !== undefined) untrack(() => void model.request('stuck', report));
   });
   $effect(() => {
     const play = room?.play ?? null;
     if (room === undefined || play === null) return;
-    play.warned = (shown) => (warning = shown);
+    play.shows = (overlay) => {
+      if (overlay.warning ?? overlay.hint) screen = { session: play.header.id, ...overlay };
+      else screen &&= null;
+    };
     play.objected = stumbles(
       play.header.id,
       room.now,

@@ -8,6 +8,7 @@ import { attached, detached, setApart } from '../../shared/compat/class/names.ts
 import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../shared/compat/poll/question-results.ts';
 import { meetingForVersion, withPackedDays } from '../../shared/compat/wire/days.ts';
+import { withPackedMastery } from '../../shared/compat/wire/mastery.ts';
 import { isStuckAtOwnQuestion, workForVersion } from '../../shared/compat/wire/own-questions.ts';
 import { lessonCard } from '../../shared/host/class/assignment-views.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
@@ -82,7 +83,8 @@ export const OLDER_CLIENTS = {
     const meetings = answer.material.meetings.map((one) =>
       withPackedDays({ ...one, steps: packed(session.deps.protocols, one.steps, session.version) }, session.version),
     );
-    return { ...answer, material: { ...answer.material, meetings } };
+    const homework = answer.material.homework.map((one) => withPackedMastery(one, session.version));
+    return { ...answer, material: { ...answer.material, meetings, homework } };
   },
 
   roster: (session, request) => {

@@ -11,7 +11,7 @@ import type {
 } from './model/class.ts';
 import { refuse, type ClassDecision, type DecisionContext } from './model/decision.ts';
 import type { Student } from './model/people.ts';
-import { withNextPuzzles } from './model/plan.ts';
+import { withCampaignBriefing, withNextPuzzles } from './model/plan.ts';
 import type { Policy } from './model/policy.ts';
 import { answerKeys } from './parts/answer-keys.ts';
 import { attempts } from './parts/attempts.ts';
@@ -30,6 +30,7 @@ import { meetingProtocol, type ClassProtocols } from './protocol.ts';
 import { rotated } from './state/seating.ts';
 import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
+import { traitsOf } from './steps/traits.ts';
 
 /** Each handler is only ever given its own type of event or command. */
 interface AnyPart {
@@ -76,7 +77,10 @@ export const POLICY: Policy = {
   keepsPairs: false,
   takesPreparedMeeting: true,
   skipsSetPuzzles: true,
-  nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)),
+  nextPlan(outline, last) {
+    const next = withNextPuzzles(outline, repeatedPlan(last));
+    return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
+  },
 };
 
 /** Every part sees the state from before the event, so their order doesn't matter. If none changes it, it is the same object. */

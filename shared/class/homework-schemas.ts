@@ -8,7 +8,7 @@ import { lessonId, LONGEST_TITLE } from '../learning/lessons/schema.ts';
 import { allClassPuzzles } from '../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../learning/questions/concepts.ts';
 import { solvableItems } from './course-work.ts';
-import { MOST_SET_QUESTIONS, type Draft } from './model/homework.ts';
+import { IN_A_ROW, MOST_SET_QUESTIONS, type Draft } from './model/homework.ts';
 import type { MeetingKey } from './model/meetings.ts';
 import { QUESTION_LIMITS } from './model/questions.ts';
 import { ownQuestion } from './steps/step-rules.ts';
@@ -39,6 +39,7 @@ export function homeworkSchemas<Time>(
       kind: v.literal('questions'),
       concepts: choiceOf(allConcepts(protocols)),
       count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
+      inARow: v.exactOptional(v.pipe(number, v.minValue(IN_A_ROW.least), v.maxValue(IN_A_ROW.most))),
     }),
     v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(protocols)) }),
     v.strictObject({

@@ -6,7 +6,7 @@ import type { GameHeader } from '../engine/game/header.ts';
 import type { Letter } from '../engine/game/message-log.ts';
 import type { SessionRecord } from '../engine/game/record.ts';
 import type { Seat } from '../engine/game/seats.ts';
-import type { Verdict, RuleId } from '../engine/game/verdict.ts';
+import type { Verdict, RuleId, Warning } from '../engine/game/verdict.ts';
 import type { PlayerView } from '../engine/game/view.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
@@ -35,6 +35,8 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
   readonly faultOf: (view: View, move: Command) => RuleId | null;
   /** Null for a move that shows nothing unless it breaks a rule, such as a first request or a resend. */
   readonly testOf: (view: View, move: Command) => Test | null;
+  /** The rules that a right move keeps, in a position that invites breaking them. */
+  readonly rulesKept?: (view: View, move: Command) => readonly RuleId[];
   /** Whether a letter that the player holds is among the grounds for the move. */
   readonly bearsOn: (letter: Letter, move: Command) => boolean;
   /** Whether the page names the move or makes it with one press. Getting it right then shows nothing. */
@@ -109,6 +111,8 @@ export interface Playing<View = PlayerView, Command = Move> {
   readonly variantsOf: (view: View, move: Command) => readonly Command[];
   /** The rule that the page warns of before this move. */
   readonly warningOn: (view: View, move: Command) => RuleId | null;
+  /** The same warning as the player's screen shows it. */
+  readonly screenWarning?: (view: View, move: Command) => Warning | undefined;
   /** Whether the page stops this player's wrong moves, whatever the game's level. */
   readonly isGuided?: (view: View) => boolean;
 }

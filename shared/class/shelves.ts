@@ -108,7 +108,9 @@ function isFinal(
   if (assignment === null || !('task' in assignment)) return true;
   // An instructor's key can be corrected, and an exam is only part of its worksheet.
   if (assignment.task.kind !== 'questions') return false;
-  return summaryOf(protocols, state, scope, who, work).answered >= assignment.task.count;
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  const score = sheet && worksheetScore(protocols, state, assignment.task, sheet);
+  return score ? score.done >= score.size : work.evidence.length >= assignment.task.count;
 }
 
 function summaryOf(

@@ -8,6 +8,7 @@ import type { QuizCommand } from '../class/model/questions.ts';
 import type { QuizView } from '../class/questions/quiz.ts';
 import { answeredBy } from '../class/model/evidence.ts';
 import type { Move } from '../engine/game/commands.ts';
+import { isWarnedOf } from '../engine/game/header.ts';
 import type { PlayerEvent, RedEvent } from '../engine/game/redact.ts';
 import type { PlayerView } from '../engine/game/view.ts';
 import { shortestSolution } from '../learning/puzzles/puzzles.ts';
@@ -57,6 +58,9 @@ const CATCHES = 3;
 
 const PUZZLE_MOVE_MS = 2000;
 
+/** A student gives up homework that they haven't mastered after this many answers. */
+const PATIENCE = 50;
+
 /** The red army's view of a game. */
 interface Valley {
   readonly session: string;
@@ -82,6 +86,8 @@ export class SimulatedStudent {
   #stopped: string | null = null;
   /** Reports repeated objections in a game, as the page does. */
   #stumbles: { readonly session: string; readonly note: ReturnType<typeof stumbles> } | null = null;
+  /** What the dashboard knows of the student's trouble. */
+  #report: Requests['stuck'] = { on: null };
   /** The assignments that the student has opened. Null until the first question of one has been fetched. */
   readonly #homework = new Map<number, QuizView | null>();
   /** The last game in which the student has raided. */
@@ -255,18 +261,24 @@ export class SimulatedStudent {
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
     const hasLearnt = habit === 'stuck' ? this.#class?.hint !== undefined : this.#stopped === key;
     const command = hasLearnt ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
-    const objection = command === right || level === 'exam' ? null : playing.warningOn(view, command);
+    const fault = command === right ? null : playing.warningOn(view, command);
+    const objection = fault !== null && isWarnedOf({ ...view.header, level }, fault) ? fault : null;
+    const warning = objection === null ? undefined : playing.screenWarning?.(view, command);
+    const wasWarned = this.#report.screen !== undefined;
+    this.#report = { on: this.#report.on, ...(warning && { screen: { session: view.header.id, warning } }) };
     if (habit === 'stuck') this.#noteObjection(view.header.id, objection);
+    if (warning || wasWarned) await this.#ask('stuck', this.#report);
     if (objection !== null) {
       this.#stopped = key;
       await this.#arrange({ type: 'stopped', command });
       if (habit === 'stuck' || level === 'guided' || (habit !== 'stubborn' && this.#dice.below(4) > 0)) return;
     }
+    if (warning) await this.#ask('stuck', (this.#report = { on: null }));
     await this.#act(command);
   }
 
   #noteObjection(session: string, rule: RuleId | null): void {
-    const tell = (on: StuckOn | null): void => void this.#ask('stuck', { on });
+    const tell = (on: StuckOn | null): void => void this.#ask('stuck', (this.#report = { ...this.#report, on }));
     if (this.#stumbles?.session !== session)
       this.#stumbles = { session, note: stumbles(session, () => this.#now - this.#clockOffset, tell) };
     this.#stumbles.note(rule);
@@ -322,7 +334,9 @@ export class SimulatedStudent {
       const send = async (command: QuizCommand): Promise<void> => {
         if (!this.#homework.has(assignment)) await this.#ask('beginWorksheet', { code, assignment, name, token });
         const answer = await this.#ask('worksheet', { code, assignment, token, command });
-        this.#homework.set(assignment, answer.ok ? answer.worksheet.quiz : null);
+        const isWaiting = !answer.ok && answer.code === 'too-fast' && this.#homework.has(assignment);
+        const quiz = answer.ok ? answer.worksheet.quiz : null;
+        if (!isWaiting) this.#homework.set(assignment, quiz && quiz.answered < PATIENCE ? quiz : null);
       };
       const quiz = this.#homework.get(assignment);
       const task =

@@ -210,6 +210,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     v.strictObject({
       type: v.literal('go'),
       preview: v.exactOptional(v.literal(true)),
+      tracksRules: v.exactOptional(v.literal(true)),
       from: numberOrNone,
       to: numberOrNone,
       scheme,

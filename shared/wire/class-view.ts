@@ -5,6 +5,7 @@ import type { Person, RecordId, SeatPlace, Student } from '../class/model/people
 import type { Task, Worksheet } from '../class/model/homework.ts';
 import type { QuizView, TicketView } from '../class/questions/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
+import type { BattlesResult } from '../class/marks/battles-result.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
 import type { DeskDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
@@ -15,7 +16,7 @@ import type { Role } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Result } from '../learning/lessons/result.ts';
 import type { StepView, Agenda } from '../class/model/plan.ts';
-import type { RuleId } from '../engine/game/verdict.ts';
+import type { RuleId, Warning } from '../engine/game/verdict.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { ClassSettings } from '../class/parts/rooms.ts';
 import type { RehearsalStatus } from '../class/parts/team.ts';
@@ -47,16 +48,16 @@ export interface StuckOn {
   readonly rule: RuleId;
   /** Since this game time. */
   readonly since: number;
-  /** The objection, while it is on their screen. */
+  /** An older page reports its `ScreenReport`'s warning here. */
   readonly warning?: Warning;
 }
 
-/** `sentence` names the message `remark_…`, which `facts` fill. `blocks`: the player can't insist on the move. */
-export interface Warning {
-  readonly sentence: string;
-  readonly facts: Readonly<Record<string, string | number>>;
-  readonly isMistake: boolean;
-  readonly blocks: boolean;
+/** What lies over a player's desk at the moment, as their page reports it. */
+export interface ScreenReport {
+  readonly session: string;
+  readonly warning?: Warning;
+  /** The hint in the player's own language, and whether an instructor sent it. */
+  readonly hint?: { readonly words: string; readonly isSent: boolean };
 }
 
 export interface StudentOfClass {
@@ -76,6 +77,7 @@ export interface StudentOfClass {
   readonly listed: boolean;
   /** Reported by the student's page. Missing if the student is not stuck. */
   readonly stuck?: StuckOn;
+  readonly screen?: ScreenReport;
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hinted?: true;
   /** Missing unless their work in this meeting shows that they need help. */
@@ -285,6 +287,8 @@ export interface DeskView {
   readonly drafts?: readonly DraftView[];
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
+  /** During a step of battles, and in the discussion that follows it. */
+  readonly battles?: BattlesResult;
   /** Whether the current warm-up, vote or exit ticket counts. */
   readonly counting?: Counting;
   /** The same for every activity of this sitting so far. */

@@ -27,8 +27,6 @@ export type WireRefusal =
   | 'name-taken'
   /** Joining needs the host's approval during a game, and after the host has removed somebody. `claim` requests it. */
   | 'ask-host'
-  /** Requests came faster than a person can act. Retry in `seconds`. */
-  | 'too-fast'
   /** The logs of this room or class have reached their size limit. They can still be read. */
   | 'log-full'
   /** The server is near its disk budget. It opens nothing new, and existing classes go on. */

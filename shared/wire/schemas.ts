@@ -280,6 +280,13 @@ export function requestSchemas(protocols: BaseProtocols) {
           warning: v.exactOptional(warning),
         }),
       ),
+      screen: v.exactOptional(
+        v.strictObject({
+          session,
+          warning: v.exactOptional(warning),
+          hint: v.exactOptional(v.strictObject({ words: v.pipe(v.string(), v.maxLength(600)), isSent: v.boolean() })),
+        }),
+      ),
     }),
     /** Replaces the instructor's link. The old link stops working. */
     relink: v.strictObject({ token }),

@@ -96,6 +96,8 @@ export const SCHEME_SINCE = 10;
 export const TOGETHER_SINCE = 11;
 /** The first version whose students can skip a question. */
 export const SKIPS_SINCE = 11;
+/** The first version that knows homework with `inARow`, and the briefing on a campaign. */
+export const MASTERY_SINCE = 11;
 /** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
 /** The first version that knows Raft. */

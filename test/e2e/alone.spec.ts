@@ -81,7 +81,7 @@ test.describe('by keyboard', () => {
     if ((await page.getByRole('article').innerText()).includes('07:00')) await keys.press('Refuse');
     await expect(page.getByRole('article')).toContainText('06:00');
     await keys.press('Write it and accept');
-    await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#2 06:00');
+    await expect(page.getByRole('group', { name: 'Your notebook' })).toContainText('#2 06:00');
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');

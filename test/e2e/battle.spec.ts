@@ -74,6 +74,8 @@ test('two people go from the home page to a verdict, and the guest replays it fr
     for (const person of [ann, bo]) {
       const { page } = person;
       const next = person.button(/^(Next: The echo|Ready)$/);
+      // Playwright scrolls in search of a button that is still settling.
+      await page.evaluate(() => scrollTo(0, 0));
       for (const part of [consensus(person), dawnOn(page).getByRole('table'), next])
         await expect(part).toBeInViewport({ ratio: 1 });
       const { words, text } = await inSight(page, NOT_PROSE);

@@ -57,7 +57,7 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   await host.do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
   await promise(guest, 1);
   await page.reload();
-  await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#1');
+  await expect(page.getByRole('group', { name: 'Your notebook' })).toContainText('#1');
   await playUntilDawn(host, [...friends, dropout]);
 
   const panel = page.getByRole('region', { name: 'Before the next night' });

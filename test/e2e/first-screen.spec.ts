@@ -64,7 +64,7 @@ test('a letter, the notebook and the stamps fit one screen, and so does a warnin
   await page.getByRole('button', { name: '承诺', exact: true }).click();
   const parts = [
     page.getByRole('article'),
-    page.getByRole('region', { name: /^(Your notebook|你的记录本)$/ }),
+    page.getByRole('group', { name: /^(Your notebook|你的记录本)$/ }),
     page.locator('.seat .choice'),
     page.locator('.seat').getByRole('alert'),
   ];

@@ -119,7 +119,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await host.button('Pause').click();
   await expect(page.getByText(/^End raid · \d+ s$/)).toBeVisible();
   await expect(page.getByText('Outcome so far: Blocked')).toBeVisible();
-  await expect(officer.page.getByRole('region', { name: 'Your notebook', exact: true })).toContainText('committed');
+  await expect(officer.page.getByRole('group', { name: 'Your notebook', exact: true })).toContainText('committed');
   await expect(officer.prompt).toContainText('The red army has raided your camp');
   for (const { page: own } of [first, second])
     expect(await own.locator('[data-seat=P1]').evaluate((camp) => camp.outerHTML)).not.toMatch(/down|raid|commit/i);

@@ -3,7 +3,7 @@
   import { courseItems, courseTask } from '../../../shared/class/course-work.ts';
   import * as v from 'valibot';
   import type { RecordId } from '../../../shared/class/model/people.ts';
-  import { questionSet } from '../../../shared/class/state/assignments.ts';
+  import { masterySet, questionSet } from '../../../shared/class/state/assignments.ts';
   import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import { ownQuestion } from '../../../shared/class/steps/step-rules.ts';
@@ -84,6 +84,7 @@
     kind: v.picklist(kinds.map(([value]) => value)),
     title: v.string(),
     sealed: v.boolean(),
+    isOnce: v.optional(v.boolean()),
     counts: v.boolean(),
     due: v.nullish(v.string()),
     lesson: v.optional(v.string()),
@@ -114,6 +115,8 @@
   const typed = homeworkDraft(path);
   const questions = $derived(typed.value ?? (sheet?.kind === 'own' ? sheet.questions : [BLANK_QUESTION]));
   let sealed = $state(left?.sealed ?? (sheet?.kind !== 'own' || sheet.sealed));
+  const wasOnce = sheet?.kind === 'questions' && sheet.inARow === undefined;
+  let isOnce = $state(left?.isOnce ?? wasOnce);
   let title = $state(practice ? m.assign_practice_title() : (left?.title ?? saved?.title ?? ''));
   let counts = $state(left?.counts ?? (!practice && !saved?.leftOut));
   let due = $state(left?.due ?? null);
@@ -131,7 +134,9 @@
   const choices = $derived(choicesOf(protocols, [...view.lessons, ...deleted]));
   const picked = $derived(choices.find(({ value }) => value === lesson));
   const task = $derived(
-    sheet?.kind === 'questions' && concepts.join() === sheet.concepts.join() ? sheet : questionSet([...concepts]),
+    sheet?.kind === 'questions' && concepts.join() === sheet.concepts.join() && isOnce === wasOnce
+      ? sheet
+      : (isOnce ? questionSet : masterySet)([...concepts]),
   );
   /** Undefined while nothing is chosen. */
   const homework = $derived.by(() => {
@@ -160,7 +165,7 @@
   function keep(): void {
     if (isSaved) return;
     const lists = { concepts, items: items === savedItems ? null : [...items], selected: selected && [...selected] };
-    unfinished.value = { kind, title, sealed, counts, due, lesson, isForSome, ...lists };
+    unfinished.value = { kind, title, sealed, isOnce, counts, due, lesson, isForSome, ...lists };
   }
 
   async function drop(): Promise<void> {
@@ -258,9 +263,18 @@
       />
     {:else}
       <ConceptChoice among={missed} first={protocol.outline} bind:chosen={concepts} />
-      <p class="small quiet">
-        {homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${m.assign_questions_words()}`}
-      </p>
+      {#if homework === undefined}<p class="small quiet">{m.assign_choose()}</p>
+      {:else}
+        <Choice
+          legend={m.assign_tries()}
+          options={[
+            [false, m.assign_mastery(), m.assign_mastery_words({ inARow: task.inARow ?? 0 })],
+            [true, m.assign_once(), `${taskWords(task)} · ${m.assign_questions_words()}`],
+          ]}
+          value={isOnce}
+          onchange={(value: boolean) => (isOnce = value)}
+        />
+      {/if}
     {/if}
     <TickBox label={m.book_counts()} bind:checked={counts} />
     <Choice

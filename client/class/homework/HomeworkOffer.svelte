@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Draft } from '../../../shared/class/model/homework.ts';
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
-  import { questionSet } from '../../../shared/class/state/assignments.ts';
+  import { masterySet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -43,7 +43,7 @@
   const usual = $derived.by(() => {
     const plan = watched.meeting;
     if (!mayEdit || !hasNone || drafts.length > 0 || plan === null) return null;
-    return questionSet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
+    return masterySet(conceptsTaught(protocolIn(protocols, plan).outline, plan.steps, meeting));
   });
   const toMeet = $derived(sectionsToMeet(view, meeting));
 
@@ -132,7 +132,11 @@
     {#each drafts as draft, at (at)}
       {@render offer(homeworkTitle(draft), draft.title === null ? '' : homeworkWords(draft), draft)}
     {/each}
-    {#if usual !== null}{@render offer(m.homework_usual(usual), listed(usual.concepts.map(conceptWords)), null)}{/if}
+    {#if usual !== null}{@render offer(
+        m.homework_usual({ inARow: usual.inARow ?? 0 }),
+        listed(usual.concepts.map(conceptWords)),
+        null,
+      )}{/if}
     {#if mayEdit && toMeet.length > 0 && (usual !== null || drafts.length > 0)}
       <p class="small muted">{m.homework_others_too({ sections: listed(toMeet) })}</p>
     {/if}

@@ -4,6 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import SectionSelect from './SectionSelect.svelte';
   import { hasHeld, meetingDue, ownSections } from './sections.ts';
+  import { groupsOf } from './term.ts';
   import type { Section } from '../../../shared/class/model/sections.ts';
 
   /** Asks who is meeting, until the first step is taken or a room is opened, and after that until it is answered. */
@@ -36,7 +37,7 @@
       {m.sitting_mostly_change({ section })}
     </button>
   </p>
-{:else if sitting?.began === null && !sitting.held && view.rooms.length === 0}
+{:else if sitting?.began === null && !sitting.held && view.rooms.length === 0 && groupsOf(view)[0] !== null}
   {@const { meeting, section } = sitting}
   <div class="card line-2 pad-4" role="group" aria-labelledby={uid}>
     <b id={uid}>{m.sitting_who()}</b>

@@ -47,7 +47,7 @@ export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier)
 
 /** The lecture as it is given in this meeting. One with the briefing introduces the protocol, whatever else it does. */
 export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meeting, settings }: DeskView): Lecture {
-  if (steps.some((step) => traitsOf(step).introduces)) return lecture;
+  if (steps.some((step) => traitsOf(step).introduces && !('campaign' in step))) return lecture;
   const earlier = meetings.slice(0, meeting - 1).filter(({ protocol }) => protocol === protocolIdOf(settings.room));
   const theme = lecture.themeOf?.(steps, earlier.length);
   if (theme !== undefined) return { ...lecture, ...theme, notes: { ...lecture.notes, ...theme.notes } };

@@ -310,7 +310,8 @@ export class ClassModel {
 /** Adds the fields that every command of its kind gets, whichever control sends it. */
 function completed(command: ClassCommand, view: ClassView | null): ClassCommand {
   // However a meeting or a homework was prepared, one of these begins it.
-  if (command.type === 'go' || command.type === 'assign') return { ...command, scheme: SCHEME };
+  if (command.type === 'go') return { ...command, scheme: SCHEME, tracksRules: true };
+  if (command.type === 'assign') return { ...command, scheme: SCHEME };
   const isUnbegun = view?.role === 'instructor' && view.agenda.elapsed === null;
   const starts = command.type === 'hold-meeting' && command.section !== undefined;
   return starts && isUnbegun ? { ...command, unbegun: true } : command;

@@ -1,7 +1,7 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { Component } from 'svelte';
 import type { MoveSource } from '../../../shared/class/model/evidence.ts';
-import type { Slide, Step, StepKind } from '../../../shared/class/model/plan.ts';
+import { SLIDES, type BriefStep, type Slide, type Step, type StepKind } from '../../../shared/class/model/plan.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -37,6 +37,8 @@ export interface SlideText {
   readonly points?: readonly Text[];
   /** The puzzle moves that the picture plays, one for each click, after those made `before` the slide opens. */
   readonly story?: { readonly before: readonly string[]; readonly moves: readonly string[] };
+  /** The night of the campaign whose picture it shows. */
+  readonly night?: string;
   /** Shown as cards, instead of a picture. */
   readonly terms?: readonly (readonly [story: Text, textbook: Text, meaning: Text])[];
 }
@@ -46,6 +48,8 @@ export interface Lecture {
   /** Tells the arriving students what today is about. */
   readonly opening: Text;
   readonly slides: Readonly<Record<Slide, SlideText>>;
+  /** The briefing on the campaign. Its slides take the names of the first few of those. */
+  readonly campaignSlides?: readonly SlideText[];
   /** These replace the general notes of a kind of step, if it has any. */
   readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
   /** Notes for a step whose fields call for their own. */
@@ -65,6 +69,13 @@ export interface Lecture {
   /** Maps the story's words to the textbook's. It states no rule, because students see it while they answer questions. */
   readonly terms: { readonly heading: Text; readonly rows: readonly (readonly [story: Text, textbook: Text])[] };
   readonly takeaways: readonly Text[];
+}
+
+export function slidesIn(
+  lecture: Lecture | undefined,
+  { campaign }: Pick<BriefStep, 'campaign'>,
+): readonly SlideText[] {
+  return (campaign && lecture?.campaignSlides) ?? SLIDES.flatMap((name) => lecture?.slides[name] ?? []);
 }
 
 /** How a meeting opens and closes. */

@@ -38,7 +38,7 @@
       style:grid-auto-rows="{cell.height}px"
     >
       {#each present as { student, name } (student)}
-        <li><WallName {name} width={cell.width * 0.92} height={cell.height * 0.9} most={height / 12} /></li>
+        <li><WallName {name} width={cell.width * 0.86} height={cell.height * 0.84} most={height / 12} /></li>
       {/each}
     </ul>
   </section>
@@ -99,6 +99,11 @@
   li {
     display: flex;
     align-items: center;
+    justify-content: center;
     min-width: 0;
+    margin: min(0.4vh, 2%) 2%;
+    border-radius: var(--r-control);
+    background: var(--sunk);
+    text-align: center;
   }
 </style>

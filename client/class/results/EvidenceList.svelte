@@ -18,10 +18,12 @@
     evidence: readonly EvidenceView[];
     /** The ticket doesn't count for this student, so neither do its answers. */
     isUngraded?: boolean;
+    /** Leaves out the headings that say what is graded. */
+    isBare?: boolean;
     /** Shown below each of the instructor's own ticket questions, with its index among those. */
     belowOwn?: Snippet<[KeyedOwn, number]>;
   }
-  let { evidence, isUngraded = false, belowOwn }: Props = $props();
+  let { evidence, isUngraded = false, isBare = false, belowOwn }: Props = $props();
 
   const protocols = offeredProtocols();
   const graded = $derived(evidence.filter((one) => one.graded && !isUngraded));
@@ -83,11 +85,11 @@
 
 <div class="stack-3 one-column">
   {#if graded.length > 0}
-    <p class="bold">{m.marks_graded()}</p>
+    {#if !isBare}<p class="bold">{m.marks_graded()}</p>{/if}
     {@render list(graded)}
   {/if}
   {#if others.length > 0}
-    <p class="bold">{m.marks_ungraded()}</p>
+    {#if !isBare}<p class="bold">{m.marks_ungraded()}</p>{/if}
     {@render list(others)}
   {/if}
 </div>

@@ -22,6 +22,9 @@
   }
   let { card, place, person, size, onpick }: Props = $props();
 
+  /** Most moves take less, and their seats show no timer. */
+  const SLOW_MS = 25_000;
+
   const { seat, bot, member, here, program } = $derived(place);
   const [isCompact, isLarge] = $derived([size === 'compact', size === 'large']);
   const { cast } = $derived(card.protocol);
@@ -59,10 +62,10 @@
     <span class="gate">
       {#if need !== null}<NeedChip {need} trouble={person?.trouble} />
       {:else if isAway}<NeedChip need="offline" />
-      {:else if task}
+      {:else if task && card.now - task.since >= SLOW_MS}
         <span class="chip turn">
           <Icon name="write" /><span class={isLarge ? '' : 'hidden'}>{m.board_to_move()}</span>
-          {formatGameTime(Math.max(0, card.now - task.since))}
+          {formatGameTime(card.now - task.since)}
         </span>
       {/if}
     </span>

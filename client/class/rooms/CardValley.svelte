@@ -18,7 +18,6 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import RedCamp from '../../ui/board/RedCamp.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
-  import { placeLetters } from './letter-places.ts';
 
   /** The valley on a room's card, with the letters that are crossing it. */
   interface Props {
@@ -26,14 +25,24 @@
     far: readonly Seat[];
     near: readonly Seat[];
     showsLetters: boolean;
-    /** There is room for a letter's whole text. */
     isLarge: boolean;
     children: Snippet;
   }
   let { card, far, near, showsLetters, isLarge, children }: Props = $props();
 
-  const { words, cast } = $derived(card.protocol);
-  const letters = $derived(placeLetters(showsLetters ? card.letters.filter(({ isHeld }) => !isHeld) : [], far, near));
+  /** Where a seat's letters set out, as fractions of the valley's width and height. */
+  function gateOf(seat: Seat): Point {
+    const row = far.includes(seat) ? far : near;
+    return { x: (row.indexOf(seat) + 0.5) / row.length, y: row === far ? 0.3 : 0.7 };
+  }
+
+  const letters = $derived(
+    (showsLetters ? card.letters.filter(({ isHeld }) => !isHeld) : []).map(({ key, letter, progress }) => {
+      const [from, to] = [gateOf(letter.from), gateOf(letter.to)];
+      const at = { x: from.x + (to.x - from.x) * progress, y: from.y + (to.y - from.y) * progress };
+      return { key, army: card.protocol.cast.army(letter.from), from, to, at };
+    }),
+  );
   const paths = $derived(
     letters.map(({ from, to }) => `M${from.x * WIDTH} ${from.y * HEIGHT}L${to.x * WIDTH} ${to.y * HEIGHT}`).join(''),
   );
@@ -53,17 +62,8 @@
   {#if isLarge && showsLetters}
     <svg viewBox="-130 -130 260 260" aria-hidden="true"><RedCamp x={0} y={0} label="" fallen={false} /></svg>
   {/if}
-  {#each letters as { key, letter, at, isLabelled } (key)}
-    <div
-      class="way"
-      class:front={isLabelled}
-      style:transform="translate({at.x * 100}%, {at.y * 100}%)"
-      aria-hidden="true"
-    >
-      <span class="letter a{cast.army(letter.from)}" class:sealed={!isLabelled}>
-        {#if isLabelled}{isLarge ? words.letter(letter) : words.face(letter).title}{/if}
-      </span>
-    </div>
+  {#each letters as { key, army, at } (key)}
+    <div class="way" style:transform="translate({at.x * 100}%, {at.y * 100}%)"><i class="a{army}"></i></div>
   {/each}
   <div class="words small">{@render children()}</div>
 </div>
@@ -104,23 +104,14 @@
       transition: transform 500ms linear;
     }
   }
-  .letter {
+  i {
     position: absolute;
+    width: 0.9rem;
+    height: 0.6rem;
     translate: -50% -50%;
-    padding: 0 0.25rem;
     border-left: 3px solid var(--army);
     border-radius: var(--r-paper);
     background: var(--on-valley);
-    color: var(--valley-deep);
-    font-size: var(--card-text);
-    line-height: 1.3;
-    white-space: nowrap;
-  }
-  .front {
-    z-index: 1;
-  }
-  .sealed {
-    height: 0.55rem;
   }
   .words {
     display: grid;

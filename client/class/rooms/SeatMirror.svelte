@@ -3,7 +3,7 @@
   import type { GameHeader } from '../../../shared/engine/game/header.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
-  import type { Warning } from '../../../shared/wire/class-view.ts';
+  import type { ScreenReport } from '../../../shared/wire/class-view.ts';
   import { LivePlayerGame } from '../../game/model/live-player-game.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { providePresence } from '../../ui/board/absence.ts';
@@ -20,9 +20,9 @@
     card: RoomCardModel;
     session: string;
     seat: Seat;
-    warning: Warning | undefined;
+    screen: ScreenReport | undefined;
   }
-  let { model, card, session, seat, warning }: Props = $props();
+  let { model, card, session, seat, screen }: Props = $props();
 
   const { protocol, model: room } = untrack(() => card);
   provideCast(
@@ -66,7 +66,7 @@
           connected
           paused={card.summary?.phase === 'paused'}
           lesson={room.lesson}
-          {warning}
+          reported={screen?.session === session ? screen : undefined}
           isMirror
         />
       {/snippet}

@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
   import { traitsAt } from '../../../shared/class/steps/traits.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { showConcepts } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';
   import { stepName } from '../../ui/words/by-id.ts';
@@ -27,7 +29,12 @@
   <header class="line-2">
     <h2 class="heading-5 breaks">{heading ?? (step?.title?.trim() || stepName(step?.kind ?? 'play'))}</h2>
     {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
-    <div class="actions line-2">{@render actions?.()}</div>
+    <div class="actions line-2">
+      {#if view.rooms.length > 0 && view.played.some(({ meeting }) => meeting === view.meeting)}
+        <button class="button" onclick={() => showConcepts(view, true)}>{m.concepts_open()}</button>
+      {/if}
+      {@render actions?.()}
+    </div>
   </header>
   <div class="main stack-3">
     {#if traitsAt(view.agenda).isWrapUp}<WhatCounts {model} {view} />{/if}

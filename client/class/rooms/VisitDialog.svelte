@@ -68,8 +68,7 @@
     {#if hasScreen}
       <div class="screen" role="group" aria-label={m.people_sees({ name })}>
         {#if board}{@render board(one)}{:else if card && seat && session}
-          {@const warning = trouble?.kind === 'errs' ? trouble.warning : undefined}
-          {#key `${session} ${seat}`}<SeatMirror {model} {card} {session} {seat} {warning} />{/key}
+          {#key `${session} ${seat}`}<SeatMirror {model} {card} {session} {seat} screen={one.screen} />{/key}
         {/if}
       </div>
     {/if}

@@ -3,7 +3,7 @@ import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts'
 import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { DeskView, StuckOn, StudentOfClass, Warning } from '../../../shared/wire/class-view.ts';
+import type { DeskView, ScreenReport, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -37,7 +37,7 @@ export type Trouble = { readonly ms: number } &
     | { readonly kind: 'covered'; readonly idle: boolean }
     | { readonly kind: 'outbids'; readonly over: Seat }
     /** The referee repeatedly objects to the student's attempts. */
-    | { readonly kind: 'errs'; readonly rule: RuleId; readonly warning?: Warning }
+    | { readonly kind: 'errs'; readonly rule: RuleId }
   );
 
 export interface Person {
@@ -58,6 +58,7 @@ export interface Person {
   readonly broken: readonly RuleId[];
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hasHadHint: boolean;
+  readonly screen?: ScreenReport;
   /** They have played correctly since the last of those. */
   readonly hasRecovered: boolean;
   /** The same rules if agreement broke, or else until the student recovers or the game ends and the diagnosis takes over. */
@@ -83,6 +84,7 @@ export function peopleOf(
     const isPast = hasRecovered || room?.summary?.phase === 'over';
     return {
       ...{ student, name, seat, plays, trouble, struggle, broken, hasRecovered, hasHadHint },
+      ...(one.screen && { screen: one.screen }),
       isHere: one.is === 'here',
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: plays ? doingAt(seat, room, one.is === 'here') : null,
@@ -129,8 +131,7 @@ function troubleAt(
 ): Trouble | null {
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
-    const { rule, since, warning } = stuck;
-    return { kind: 'errs', rule, ...(warning && { warning }), ms: room.now - since };
+    return { kind: 'errs', rule: stuck.rule, ms: room.now - stuck.since };
   }
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {

@@ -1,19 +1,26 @@
 <script lang="ts">
-  import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
+  import { SLIDES, type StepView } from '../../../shared/class/model/plan.ts';
   import type { BasePage } from '../../protocol.ts';
+  import { slidesIn } from '../model/protocol-parts.ts';
 
   /** A slide of a protocol's briefing. It fills a `SlideCanvas`, or runs down a phone's page in one column. */
-  let { protocol, place, phone = false }: { protocol: BasePage; place: SlidePlace; phone?: boolean } = $props();
+  interface Props {
+    protocol: BasePage;
+    place: NonNullable<StepView['briefing']>;
+    phone?: boolean;
+  }
+  let { protocol, place, phone = false }: Props = $props();
 
   const slide = $derived(SLIDES[place.slide] ?? SLIDES[0]);
-  const text = $derived(protocol.lecture?.slides[slide]);
+  const slides = $derived(slidesIn(protocol.lecture, place));
+  const text = $derived(slides[place.slide] ?? slides.at(-1));
 </script>
 
 {#if text !== undefined}
   <div class="slide" class:phone>
     <svelte:element this={phone ? 'h2' : 'h1'} class="title">{text.title()}</svelte:element>
     {#if text.terms === undefined}
-      {#if protocol.slide !== undefined}<protocol.slide {slide} beat={place.beat} />{/if}
+      {#if protocol.slide !== undefined}<protocol.slide {slide} beat={place.beat} night={text.night} />{/if}
       {#if text.points !== undefined}
         <ul>
           {#each text.points as point (point)}<li>{point()}</li>{/each}

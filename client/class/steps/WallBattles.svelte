@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { sumOf } from '../../../shared/engine/room/battle-set.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { playedProtocols } from '../model/class-protocols.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
@@ -25,7 +24,7 @@
   const all = $derived(
     view.rooms.map((code, i) => ({ code, number: i + 1, series: model.rooms.get(code)?.view?.series })),
   );
-  const score = $derived(sumOf(all.flatMap(({ series }) => series?.score ?? [])));
+  const score = $derived(view.battles?.score);
   const rooms = $derived(all.filter(({ code }) => view.students.some(({ place }) => place?.room === code)));
   const kind = $derived(rooms.length <= MOST.names ? 'names' : rooms.length <= MOST.valleys ? 'valley' : 'score');
   const { columns, rows, size } = $derived(tilesFor(rooms.length, { width, height }, NEEDS[kind]));
@@ -40,7 +39,7 @@
 <div class="battles" class:badged={view.rehearsal}>
   <header class="spread">
     <h1>
-      {#if step.sets}{m.wall_score_class(score)} <span class="red">{m.wall_score_red(score)}</span>
+      {#if score}{m.wall_score_class(score)} <span class="red">{m.wall_score_red(score)}</span>
       {:else}{protocol.lecture?.task?.(view.settings.room.armies)[0]}{/if}
     </h1>
     {#if games === 'none'}<p class="notice">{m.wall_games_idle()}</p>

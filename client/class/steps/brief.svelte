@@ -3,6 +3,7 @@
   import { SLIDES, type SlidePlace } from '../../../shared/class/model/plan.ts';
   import SlideCanvas from '../../ui/parts/SlideCanvas.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
+  import { slidesIn } from '../model/protocol-parts.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import SlideButtons from './SlideButtons.svelte';
   import { withText } from './step-notes.ts';
@@ -13,14 +14,15 @@
     about: m.plan_about_brief,
     summary: () => m.plan_brief_words(),
     blank: () => ({ kind: 'brief', minutes: 7 }),
-    slideNotes: ({ slideNotes = {}, ...step }, { slides }) =>
-      SLIDES.map((name, slide) => ({
+    name: ({ campaign }) => campaign && m.plan_brief_campaign(),
+    slideNotes: ({ slideNotes = {}, ...step }, lecture) =>
+      slidesIn(lecture, step).map(({ title, notes }, slide) => ({
         slide,
-        heading: m.plan_slide({ number: slide + 1, title: slides[name].title() }),
-        builtIn: slides[name].notes,
-        own: slideNotes[name],
+        heading: m.plan_slide({ number: slide + 1, title: title() }),
+        builtIn: notes,
+        own: slideNotes[SLIDES[slide] ?? SLIDES[0]],
         with(text) {
-          const changed = withText(slideNotes, name, text, slides[name].notes);
+          const changed = withText(slideNotes, SLIDES[slide] ?? SLIDES[0], text, notes);
           return Object.keys(changed).length === 0 ? step : { ...step, slideNotes: changed };
         },
       })),
@@ -30,25 +32,24 @@
   };
 
   /** Where one click leads. Undefined beyond either end of the briefing. */
-  function placeBeside({ view: { agenda }, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>, by: 1 | -1) {
-    const places = SLIDES.flatMap((name, slide) => {
-      const { story, title } = protocol.lecture?.slides[name] ?? {};
+  function placeBeside({ view: { agenda }, protocol, step }: Omit<AtStep<'brief'>, 'model'>, by: 1 | -1) {
+    const places = slidesIn(protocol.lecture, step).flatMap(({ story, title }, slide, { length: count }) => {
       const beats = story?.moves.length ?? 0;
-      return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title }));
+      return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title, count }));
     });
-    return places[places.findLastIndex(({ slide, beat }) => slide === agenda.slide && beat <= agenda.beat) + by];
+    const isReached = ({ slide, beat }: SlidePlace): boolean =>
+      slide < agenda.slide || (slide === agenda.slide && beat <= agenda.beat);
+    return places[places.findLastIndex(isReached) + by];
   }
 
   function slidePress(at: AtStep<'brief'>, by: 1 | -1): Press | null {
     const place = placeBeside(at, by);
     if (place === undefined) return null;
-    const { slide, beat, beats, title } = place;
+    const { slide, beat, beats, title, count } = place;
     const isMove = slide === at.view.agenda.slide && beat > 0;
     return {
-      name: isMove
-        ? m.plan_next_move({ number: beat, count: beats })
-        : m.plan_next_slide({ number: slide + 1, count: SLIDES.length }),
-      hint: title?.() ?? '',
+      name: isMove ? m.plan_next_move({ number: beat, count: beats }) : m.plan_next_slide({ number: slide + 1, count }),
+      hint: title(),
       command: { type: 'slide', slide, ...(beat > 0 && { beat }) },
     };
   }
@@ -57,22 +58,27 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, onroom, notes }: DashboardProps<'brief'> = $props();
+  let { model, view, protocol, step, onroom, notes }: DashboardProps<'brief'> = $props();
 
-  const titles = $derived(SLIDES.map((name) => protocol.lecture?.slides[name].title() ?? ''));
-  const next = $derived(placeBeside({ view, protocol }, 1));
+  const titles = $derived(slidesIn(protocol.lecture, step).map(({ title }) => title()));
+  const next = $derived(placeBeside({ view, protocol, step }, 1));
 </script>
 
 {#snippet preview(caption: string, place: SlidePlace)}
   <figure class="stack-1">
     <figcaption class="small muted">{caption}</figcaption>
-    <div inert><SlideCanvas preview><BriefSlide {protocol} {place} /></SlideCanvas></div>
+    <div inert><SlideCanvas preview><BriefSlide {protocol} place={{ ...step, ...place }} /></SlideCanvas></div>
   </figure>
 {/snippet}
 
 <StepLayout {model} {view} {onroom}>
   {#snippet actions()}
-    <SlideButtons {model} label={m.plan_wall_brief()} {titles} current={view.agenda.slide} />
+    <SlideButtons
+      {model}
+      label={m.plan_wall_brief()}
+      {titles}
+      current={Math.min(view.agenda.slide, titles.length - 1)}
+    />
   {/snippet}
   {#snippet aside()}
     {#if next !== undefined}{@render preview(m.plan_slide_coming(), next)}{/if}
@@ -81,16 +87,16 @@
   {@render preview(m.plan_wall(), view.agenda)}
 </StepLayout>
 
-{#snippet contents({ view, protocol }: Pick<AtStep<'brief'>, 'view' | 'protocol'>)}
+{#snippet contents({ view, protocol, step }: Omit<AtStep<'brief'>, 'model'>)}
   <WithAnyProtocol of={view.settings.room}>
-    {#each SLIDES as name, slide (name)}
+    {#each slidesIn(protocol.lecture, step) as { story }, slide (slide)}
       <div class="ruled">
-        <BriefSlide phone {protocol} place={{ slide, beat: protocol.lecture?.slides[name].story?.moves.length ?? 0 }} />
+        <BriefSlide phone {protocol} place={{ ...step, slide, beat: story?.moves.length ?? 0 }} />
       </div>
     {/each}
   </WithAnyProtocol>
 {/snippet}
 
-{#snippet projector({ view, protocol }: ProjectorProps<'brief'>)}
-  <SlideCanvas><BriefSlide {protocol} place={view.agenda} /></SlideCanvas>
+{#snippet projector({ view, protocol, step }: ProjectorProps<'brief'>)}
+  <SlideCanvas><BriefSlide {protocol} place={{ ...step, ...view.agenda }} /></SlideCanvas>
 {/snippet}

@@ -1,6 +1,7 @@
 <script lang="ts" module>
   import type { DeskDiscussion } from '../../../shared/class/questions/discussion-views.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import Finale from './discuss/Finale.svelte';
   import NightFilm from './discuss/NightFilm.svelte';
   import Shortlist from './discuss/Shortlist.svelte';
   import { firstShot } from './discuss/shots.ts';
@@ -63,6 +64,8 @@
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
     {#key film.session}<NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}
+  {:else if view.discussion === null}
+    <Finale {...view.battles} />
   {:else}
     <VoteWall {view} />
   {/if}

@@ -89,7 +89,7 @@ export interface StepModule<Kind extends StepKind> {
   readonly default: Component<DashboardProps<Kind>>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
   /** What the step unfolds to show in a plan that is read, if that isn't its `material`. */
-  readonly contents?: Snippet<[Pick<AtStep<Kind>, 'view' | 'protocol'>]>;
+  readonly contents?: Snippet<[Omit<AtStep<Kind>, 'model'>]>;
   /** The step's own fields in the plan editor.  */
   readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

@@ -10,6 +10,8 @@
   import { questionWords } from '../../learning/questions/words.ts';
   import { schemeWords } from '../../ui/words/marks.ts';
   import { sentences } from '../../ui/words/text.ts';
+  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import MasteryProgress from './MasteryProgress.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
@@ -30,7 +32,12 @@
   let revisited = $state<number | null>(null);
   let heading = $state<HTMLElement>();
 
-  const { size, answered, right, skipped = [] } = $derived(quiz);
+  const { size, answered, right, skipped = [], mastery } = $derived(quiz);
+  const clock = new Ticking(() => performance.now());
+  const readyAt = $derived(mastery?.waitMs ? performance.now() + mastery.waitMs : 0);
+  const seconds = $derived(
+    readyAt && Math.max(0, Math.ceil((readyAt - Math.max(clock.now, performance.now())) / 1000)),
+  );
   const blank = $derived(blanksIn(quiz));
   const passed = $derived(answered + blank.length);
   /** The question on screen. There is none before the first, or once the last has been skipped. */
@@ -62,7 +69,7 @@
 
   /** It takes the place of the button that confirms, so a double tap would skip the explanation. */
   function next({ detail }: MouseEvent): void {
-    if (!busy && detail < 2) goOn({ type: 'pose' });
+    if (!busy && seconds === 0 && detail < 2) goOn({ type: 'pose' });
   }
 
   /** The server has nothing to note about a question that is skipped again. */
@@ -88,9 +95,12 @@
   {#if current !== null}
     {@const { number } = current}
     {#key id}
-      <p class="muted small">
-        {m.practice_position({ number, count: size })}{#if number === 1}<br />{schemeWords(quiz)}{/if}
-      </p>
+      {#if mastery}<MasteryProgress {mastery} current={current.question.concept ?? ''} />
+      {:else}
+        <p class="muted small">
+          {m.practice_position({ number, count: size })}{#if number === 1}<br />{schemeWords(quiz)}{/if}
+        </p>
+      {/if}
       <AnswersInView isAnswered={current.answer !== null}>
         <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
         {#if wasAnsweredElsewhere}<p class="bold" role="alert">{m.quiz_answered_elsewhere()}</p>{/if}
@@ -98,7 +108,7 @@
           question={current.question}
           answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
           onanswer={(option: string) => pick(current.id, option)}
-          onskip={() => busy || goOn({ type: 'skip', question: current.id })}
+          onskip={mastery ? undefined : () => busy || goOn({ type: 'skip', question: current.id })}
           fillsPage
           confirms
         />
@@ -107,13 +117,19 @@
   {/if}
   <Fault of={refusal} />
   {#if isDone}
-    {@const score = right === null ? m.homework_sealed() : m.practice_score({ right, count: answered })}
+    {@const score = mastery
+      ? m.mastery_all()
+      : right === null
+        ? m.homework_sealed()
+        : m.practice_score({ right, count: answered })}
     {@const isUnfinished = quiz.purpose === 'homework' && blank.length > 0}
     <div class="card stack-2 pad-4">
       <p class="bold no-outline" tabindex="-1" {@attach (end: HTMLElement) => void (current === null && end.focus())}>
         {answered === 0 ? m.quiz_all_skipped() : sentences([isUnfinished ? m.quiz_unfinished() : m.quiz_done(), score])}
       </p>
-      {#if right !== null && right > 0 && right < answered}<p class="small muted">{m.quiz_mark_lower()}</p>{/if}
+      {#if !mastery && right !== null && right > 0 && right < answered}<p class="small muted">
+          {m.quiz_mark_lower()}
+        </p>{/if}
       {#if blank.length > 0}
         <button class="button" onclick={({ detail }) => detail < 2 && (revisited = blank[0]?.number ?? null)}>
           {m.quiz_back_to_skipped({ count: blank.length })}
@@ -122,8 +138,8 @@
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}
-    <button class="button primary" aria-disabled={busy} onclick={next}>
-      {m.practice_next()}
+    <button class="button primary" aria-disabled={busy || seconds > 0} onclick={next}>
+      {seconds > 0 ? m.mastery_wait({ seconds }) : m.practice_next()}
     </button>
   {/if}
 </div>

@@ -6,7 +6,7 @@ import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Aid } from '../../../shared/engine/room/events.ts';
-import type { Warning } from '../../../shared/wire/class-view.ts';
+import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 import { InPlace } from './in-place.svelte.ts';
 import { turnPage, type PlayerFold, type PlayerGame } from '../../ui/board/player-game.ts';
 
@@ -17,7 +17,7 @@ export class LivePlayerGame implements PlayerGame {
   readonly #state: InPlace<{ readonly view: PlayerView; readonly notebooks: object[] }>;
   tried: ((command: Move) => void) | undefined;
   objected: ((rule: RuleId | null) => void) | undefined;
-  warned = $state<(warning: Warning | undefined) => void>();
+  shows = $state<(overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void>();
   aided: ((aid: Aid) => void) | undefined;
 
   constructor(header: PlayerHeader, seat: Seat, fold: PlayerFold) {

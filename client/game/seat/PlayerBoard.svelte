@@ -212,6 +212,17 @@
     if (isSent && !sentHint.noteOnly) untrack(() => help && hint(help));
   });
 
+  const isSentShown = $derived(isSent && !(sentHint.noteOnly && hints > 0));
+  const hintWords = $derived.by(() => {
+    const step = help?.steps[hints - 1];
+    if (!isSentShown) return hints > 0 && help !== null ? (step ?? prompt) : null;
+    return sentences([
+      sentHint.note !== '' && m.help_sent_note({ note: sentHint.note }),
+      !sentHint.noteOnly && (step ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt)),
+    ]);
+  });
+  const shownHint = $derived(hintWords === null ? desk.reported?.hint : { words: hintWords, isSent: isSentShown });
+
   const drawers = $derived<readonly Drawer[]>([
     ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
     { name: m.lesson_rules(), icon: 'rules', content: rules, news },
@@ -250,6 +261,7 @@
   {walkers}
   waiting={inbox.unanswered.length > 0 && !table ? waiting : undefined}
   {situation}
+  hint={shownHint}
   isClosed={!isLive}
   {drawers}
   {aside}
@@ -264,14 +276,9 @@
     {/if}
   {/snippet}
   {#snippet line()}
-    {#if isSent && !(sentHint.noteOnly && hints > 0)}
-      <span class="sent small row-2"><Icon name="cap" />{m.help_sent()}</span>
-      {sentences([
-        sentHint.note !== '' && m.help_sent_note({ note: sentHint.note }),
-        !sentHint.noteOnly &&
-          (help?.steps[hints - 1] ?? (help?.show ? m.help_sent_shown() : sentHint.note === '' && prompt)),
-      ])}
-    {:else if hints > 0 && help !== null}{help.steps[hints - 1] ?? prompt}
+    {#if shownHint !== undefined}
+      {#if shownHint.isSent}<span class="sent small row-2"><Icon name="cap" />{m.help_sent()}</span>{/if}
+      {shownHint.words}
     {:else if retry}{retry.words || sentences([mishap, prompt])}
     {:else if inbox.open === null && inbox.waiting > 0 && waits}{m.desk_letter_waits()}
     {:else if narration !== null}

@@ -4,6 +4,7 @@
   import type { Move } from '../../../shared/engine/game/commands.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
+  import type { ScreenReport } from '../../../shared/wire/class-view.ts';
   import FogBoard from '../../ui/board/FogBoard.svelte';
   import type { Pin } from '../../ui/board/pieces.ts';
   import Weather from '../../ui/board/Weather.svelte';
@@ -11,6 +12,7 @@
   import { holdsNotices } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
+  import Icon from '../../ui/parts/Icon.svelte';
   import Absences from './Absences.svelte';
   import type { DeskProps } from './desk-props.ts';
   import Drawers, { type Drawer } from './Drawers.svelte';
@@ -32,6 +34,8 @@
     waiting?: ((from: Seat) => readonly Pin[]) | undefined;
     /** The one line that speaks. A warning takes its place. */
     line: Snippet;
+    /** Set while that line is a hint. */
+    hint?: ScreenReport['hint'];
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     isClosed: boolean;
@@ -50,6 +54,7 @@
     submission,
     waiting,
     line,
+    hint,
     situation,
     isClosed,
     isTight = false,
@@ -86,7 +91,11 @@
     untrack(() => submission.dismiss());
   });
 
-  $effect(() => play.warned?.(submission.warning));
+  $effect(() => {
+    const [{ shows }, { warning }] = [play, submission];
+    const overlay = { ...(warning && { warning }), ...(hint && { hint }) };
+    untrack(() => shows?.(overlay));
+  });
 
   // A pause may bring a question, and an open drawer would cover it.
   $effect(() => {
@@ -189,6 +198,9 @@
       <div>{@render children()}</div>
     </fieldset>
     {#if isWarning}<div class="choice" inert={isMirror}><Reconsider {submission} /></div>{/if}
+    {#if !isInset && room?.view?.phase === 'playing' && room.view.game?.running === false}
+      <p class="paused on-valley heading-6" role="status"><Icon name="pause" />{m.room_paused()}</p>
+    {/if}
     {#key meaning}<div class="settling"></div>{/key}
     {#key submission.stamped}
       {#if submission.stamped > 0}<div class="seal" aria-hidden="true"><Badge seat={play.seat} /></div>{/if}
@@ -268,6 +280,18 @@
     position: absolute;
     z-index: 2;
     inset: auto var(--s-2) var(--s-2);
+  }
+  /* It covers the controls, and leaves the table for the instructor to talk about. */
+  .paused {
+    position: absolute;
+    inset: 0 0 var(--s-1);
+    z-index: 3;
+    display: grid;
+    place-content: center;
+    place-items: center;
+    min-height: 3rem;
+    border: 3px solid var(--lantern);
+    text-align: center;
   }
   .controls > div {
     display: grid;

@@ -3,7 +3,7 @@ import type { Move } from '../../../shared/engine/game/commands.ts';
 import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-import type { Warning } from '../../../shared/wire/class-view.ts';
+import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 import type { Past, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 
@@ -54,8 +54,8 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   retry?: Retry<Command>;
   /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
   isMirror?: boolean;
-  /** The objection that the mirrored player is looking at. */
-  warning?: Warning | undefined;
+  /** The warning or hint that the mirrored player is looking at. */
+  reported?: ScreenReport | undefined;
   lesson?: LessonForPlayers | null;
   /** Left out in a replay. */
   room?: RoomModel | null;

@@ -4,10 +4,9 @@
  */
 import { tick } from 'svelte';
 import type { Move } from '../../../shared/engine/game/commands.ts';
-import { isBlocked, type HelpLevel } from '../../../shared/engine/game/header.ts';
-import { isMistake, type RuleId } from '../../../shared/engine/game/verdict.ts';
+import { isBlocked, isWarnedOf, type HelpLevel } from '../../../shared/engine/game/header.ts';
+import { isMistake, type RuleId, type Warning } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
-import type { Warning } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { hintWords } from '../../ui/words/by-id.ts';
 import type { DeskProps, Hint } from './desk-props.ts';
@@ -20,7 +19,7 @@ type Obstacle<Command> =
   | { readonly kind: 'reminder'; readonly words: () => string };
 
 interface Desk<View extends PlayerView, Command extends Move> {
-  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused' | 'warning'>;
+  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused' | 'reported'>;
   readonly hintsOn: (view: View, command: Command) => readonly Hint[];
   /** A newcomer is guided, whatever the game's level. */
   readonly isGuided?: () => boolean;
@@ -65,7 +64,9 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     let tip: Hint | undefined;
     for (const command of moves) {
       play.tried?.(command);
-      const found = level === 'exam' ? [] : this.#desk.hintsOn(play.view, command);
+      const found = this.#desk
+        .hintsOn(play.view, command)
+        .filter(({ rule }) => isWarnedOf({ ...play.header, level }, rule));
       const hints = found.filter(({ passes }) => !passes);
       tip ??= found.find(({ passes }) => passes);
       const [first] = hints;
@@ -111,7 +112,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
   /** The objection as the screen shows it. A mirror has its player's. */
   get warning(): Warning | undefined {
     const { obstacle, objection } = this;
-    if (obstacle?.kind !== 'objection' || objection === null) return this.#desk.props().warning;
+    if (obstacle?.kind !== 'objection' || objection === null) return this.#desk.props().reported?.warning;
     const { sentence, facts } = objection;
     return { sentence, facts, isMistake: isMistake(objection), blocks: obstacle.blocks };
   }

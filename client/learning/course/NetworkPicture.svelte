@@ -38,7 +38,7 @@
         <text y="306">{m.replicas_client({ number })}</text>
       </g>
     {/each}
-    <text class="note" x="46" y="200">{m.replicas_network()}</text>
+    <text class="note" x="56" y="200">{m.replicas_network()}</text>
     {#each REPLICAS as number (number)}
       {@const value = valueAt(number, messages)}
       <g transform="translate({replicaAt(number).x} 0)">

@@ -25,7 +25,7 @@
   });
 </script>
 
-<section aria-label={m.general_notebook()}>
+<section role="group" aria-label={m.general_notebook()}>
   <p class="eyebrow" aria-hidden="true">
     {heading ? m.notebook_page({ page: heading }) : m.general_notebook()}<Term of={m.terms_storage()} />
   </p>

@@ -7,7 +7,7 @@ import type { Aid } from '../../../shared/engine/room/events.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { isRain } from '../../../shared/engine/game/events.ts';
 import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import type { Warning } from '../../../shared/wire/class-view.ts';
+import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 
 /** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
 export type PlayerFold = Pick<Protocol, 'newView' | 'viewEvent'>;
@@ -28,8 +28,8 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
    * Called with the rule when the referee objects to an act. Called with null once an act is logged without objection.
    */
   readonly objected?: ((rule: RuleId | null) => void) | undefined;
-  /** Called with the objection that the player's screen shows, whenever it changes. */
-  readonly warned?: ((warning: Warning | undefined) => void) | undefined;
+  /** Called whenever a warning or a hint comes or goes. */
+  readonly shows?: ((overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void) | undefined;
   /** Called when the referee stops a move, and when the player asks for help. */
   readonly aided?: ((aid: Aid) => void) | undefined;
 }

@@ -9,6 +9,7 @@ import { sentences } from './text.ts';
 
 export function taskWords(task: Task): string {
   if (task.kind === 'puzzles') return m.homework_puzzles({ count: task.puzzles.length });
+  if ('inARow' in task) return m.homework_concepts({ count: task.concepts.length });
   if (task.kind !== 'course') return m.homework_questions({ count: task.count });
   const chapters = CHAPTERS.filter(({ items }) => items.some(({ id }) => task.items.includes(id)));
   if (chapters.length > 1) return m.homework_chapters({ count: chapters.length });
@@ -17,6 +18,7 @@ export function taskWords(task: Task): string {
 
 /** How it is done and marked, for a student who is about to begin. */
 export function taskRules(task: Task): string {
+  if ('inARow' in task) return m.homework_mastery_how({ inARow: task.inARow });
   if (task.kind === 'own')
     return task.sealed ? sentences([m.quiz_first_counts(), m.homework_sealed()]) : m.homework_own_how();
   return { questions: m.homework_questions_how, puzzles: m.homework_puzzles_how, course: m.homework_course_how }[

@@ -112,8 +112,9 @@ export const ASSIGNMENT = {
     }
     const state = await classroom.archive.recall({ assignment: number }, person);
     const sheet = worksheetWith(classroom.state, number, hashOf(token)) ?? holder.sheet;
-    const sealed = isSealed(state, classroom.names.register, number, classroom.now());
-    return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed) };
+    const now = classroom.now();
+    const sealed = isSealed(state, classroom.names.register, number, now);
+    return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now) };
   }),
 
   results: asInstructor(async (classroom, { assignment }, { sees }) => {

@@ -122,11 +122,11 @@ export const CLASS = {
     return classroom.puzzle.report(classroom.state, subscriber.who, report) ? { ok: true } : refused('not-offered');
   },
 
-  stuck: ({ class: place }, { on }) => {
+  stuck: ({ class: place }, { on, screen = on?.warning && { session: on.session, warning: on.warning } }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     if (subscriber.who === INSTRUCTOR) return refused('not-student');
-    classroom.presence.noteStuck(subscriber.who, on);
+    classroom.presence.noteReport(subscriber.who, { ...(on && { stuck: on }), ...(screen && { screen }) });
     return { ok: true };
   },
 } satisfies Partial<Handlers>;

@@ -104,7 +104,10 @@ function markedIn(state: ClassState, meeting: number, who: string): readonly Ent
 /** Each room has its own games, so an absent student has missed as much as the busiest classmate was offered. */
 function missedByAbsent({ portfolio, term, plan }: ClassState, meeting: number): readonly Entry[] {
   const everyone = [...workIn(portfolio, { meeting }).values()];
-  const [most = []] = everyone.map((work) => entriesOf(work)).sort((a, b) => b.length - a.length);
+  const counted = term.counted?.[meeting];
+  // An activity that doesn't count is still listed for those who took part.
+  const counts = ([activity]: Entry): boolean => !counted || counted[isGame(activity) ? 'game' : activity] === true;
+  const [most = []] = everyone.map((work) => entriesOf(work).filter(counts)).sort((a, b) => b.length - a.length);
   const isOpen = meeting > term.ended.length && traitsAt(plan).ticket === 'open';
   return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
 }

@@ -10,6 +10,7 @@ import { seedAt } from '../../learning/lessons/scene-questions.ts';
 import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
 import type { Aided, Member } from '../../engine/room/events.ts';
+import { grouped } from '../collections.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
 import { playedIn, markedAs, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
@@ -29,19 +30,19 @@ export function evidenceInMeeting(
   record: SessionRecord,
   aids: readonly Aided[],
   decisions: Decisions,
+  tracksRules = false,
 ): ReadonlyMap<Member, readonly Evidence[]> {
   const protocol = markedAs(protocols, record.header);
   const { splitting } = protocol.teaching;
   if (splitting === undefined) {
-    return new Map(
-      [...evidenceIn(protocol, record, aids, decisions)].map(([member, { evidence }]) => [member, evidence]),
-    );
+    const people = evidenceIn(protocol, record, aids, decisions, { tracksRules });
+    return new Map([...people].map(([member, { evidence }]) => [member, evidence]));
   }
   const found = new Map<Member, readonly Evidence[]>();
   const routine = new Set<string>();
   for (const [i, instance] of playedIn(protocols, record.header).instances(record).entries()) {
     const own = splitting.aidsAt(record, aids, i + 1);
-    for (const [member, { evidence }] of evidenceIn(protocol, instance, own, decisions, routine)) {
+    for (const [member, { evidence }] of evidenceIn(protocol, instance, own, decisions, { routine })) {
       found.set(member, [
         ...(found.get(member) ?? []),
         ...evidence.map((one): Evidence => ({ ...one, ungraded: true })),
@@ -51,20 +52,27 @@ export function evidenceInMeeting(
   return found;
 }
 
-/** Bots' moves count for nobody. The instances of one game share `routine`: the routine moves that have counted. */
+interface Options {
+  /** Each person's routine moves count once for each concept. These have counted, and the instances of a game share them. */
+  readonly routine: Set<string>;
+  /** Right moves note the rules that they kept, and are ungraded evidence on the concepts of those. */
+  readonly tracksRules: boolean;
+}
+
+/** Bots' moves count for nobody. */
 export function evidenceIn(
   protocol: PlayedProtocol,
   record: SessionRecord,
   aids: readonly Aided[],
   decisions: Decisions,
-  routine = new Set<string>(),
+  { routine = new Set(), tracksRules = false }: Partial<Options> = {},
 ): ReadonlyMap<Member, PersonInGame> {
   const header = record.header as GameHeader;
 
   const state = newGame(protocol, header);
   const seats = protocol.outline
     .seats(header.armies)
-    .map((seat) => new SeatAttempts(protocol, header, seat, decisions, routine));
+    .map((seat) => new SeatAttempts(protocol, header, seat, decisions, { routine, tracksRules }));
   for (const event of record.events as readonly GameEvent[]) {
     const reported = aids.filter(({ seq }) => seq === event.seq);
     for (const seat of seats) {
@@ -88,21 +96,20 @@ class SeatAttempts {
   /** The decisions that have had their first attempt, and those for which help was shown. */
   readonly #tried = new Set<string>();
   readonly #helped = new Set<string>();
-  /** Each person's routine moves count once for each concept. */
-  readonly #routine: Set<string>;
+  readonly #options: Options;
   /** Null while a bot or a program plays. */
   #player: Member | null = null;
   /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
   #asked: { readonly topic: Topic; readonly question: Question } | null = null;
 
-  constructor(protocol: PlayedProtocol, header: GameHeader, seat: Seat, decisions: Decisions, routine: Set<string>) {
+  constructor(protocol: PlayedProtocol, header: GameHeader, seat: Seat, decisions: Decisions, options: Options) {
     const { newView, playerHeader } = protocol;
     this.#protocol = protocol;
     this.#marking = protocol.teaching.marking;
     this.view = newView(playerHeader(header, seat), seat);
     this.#header = header;
     this.#decisions = decisions;
-    this.#routine = routine;
+    this.#options = options;
   }
 
   before(event: GameEvent): void {
@@ -149,7 +156,7 @@ class SeatAttempts {
 
   #attempt(command: Move, seq: number, stopped: boolean): void {
     const { view } = this;
-    const { faultOf, testOf, isPrompted, isStaged } = this.#marking;
+    const { faultOf, testOf, isPrompted, isStaged, rulesKept } = this.#marking;
     const re = answeredBy(command);
     const decision = re === null ? this.#nextMove : `answer ${re}`;
     if (this.#player === null) return;
@@ -161,23 +168,36 @@ class SeatAttempts {
       rule === null
         ? isPrompted(this.#header, view, command, this.#decisions)
         : isStaged?.(this.#header, view.seat, rule);
-    if (isGiven === true) return;
+    const helped = this.#helped.has(decision) || this.#helped.has(this.#nextMove);
+    const { tracksRules } = this.#options;
+    const kept = tracksRules && rule === null && !helped ? (rulesKept?.(view, command) ?? []) : [];
     const test =
       rule === null ? testOf(view, command) : { concept: conceptOfRule([this.#protocol], rule), routine: false };
-    if (test === null) return;
-    this.#tried.add(decision);
-    const routine = `${this.#player} ${test.concept}`;
-    if (test.routine && this.#routine.has(routine)) return;
-    if (test.routine) this.#routine.add(routine);
     const letter = re === null ? undefined : view.received.get(re)?.letter;
-    const held = this.#held(command, rule !== null);
-    const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped, held };
-    this.#add({
-      concept: test.concept,
-      right: rule === null,
-      helped: this.#helped.has(decision) || this.#helped.has(this.#nextMove),
-      source: { kind: 'move', ...move, ...(letter === undefined ? {} : { letter }) },
-    });
+    const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped };
+    const source = { kind: 'move', ...move, ...(letter === undefined ? {} : { letter }) } as const;
+    const graded = isGiven === true ? null : test;
+    const keptOn = grouped(kept, (one) => [conceptOfRule([this.#protocol], one)]);
+    if (graded !== null) {
+      const { concept, routine } = graded;
+      this.#tried.add(decision);
+      const ownRules = keptOn.get(concept);
+      const own = { held: this.#held(command, rule !== null), ...(ownRules && { kept: ownRules }) };
+      const isEasy = routine && tracksRules && !helped && !ownRules && ({ routine } as const);
+      if (!routine || this.#isFirst(concept))
+        this.#add({ concept, right: rule === null, helped, ...isEasy, source: { ...source, ...own } });
+    }
+    for (const [concept, rules] of keptOn) {
+      if (concept === graded?.concept || !this.#isFirst(rules.join())) continue;
+      const also = { ...source, decision: `${decision} ${concept}`, kept: rules };
+      this.#add({ concept, right: true, helped, ungraded: true, practice: true, source: also });
+    }
+  }
+
+  /** Whether this is the player's first routine move of this kind, which it then counts as. */
+  #isFirst(kind: string): boolean {
+    const [{ routine }, key] = [this.#options, `${this.#player} ${kind}`];
+    return !routine.has(key) && Boolean(routine.add(key));
   }
 
   /** A page reports every objection as a stop. Only the record shows whether the player then made the mistake anyway. */

@@ -91,9 +91,11 @@ export function participationIn(offered: readonly (boolean | undefined)[]): numb
 }
 
 function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
-  const outcomes = evidence.filter((one) => one.concept === concept).map(outcomeOf);
+  const attempts = evidence.filter((one) => one.concept === concept);
+  const [outcomes, routine] = [attempts.map(outcomeOf), attempts.filter((one) => one.routine).length];
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
-  return { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
+  const counts = { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
+  return routine > 0 ? { ...counts, routine } : counts;
 }
 
 /**

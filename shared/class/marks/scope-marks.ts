@@ -1,13 +1,14 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { NO_WORK, isUnanswered, workIn, type Scope, type Work } from '../model/evidence.ts';
-import { contentsOf, type Task, type Worksheet } from '../model/homework.ts';
+import { contentsOf, inARowOf, type Task, type Worksheet } from '../model/homework.ts';
 import type { Marks, Meeting, Schemed } from '../model/marks.ts';
 import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
 import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
+import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../questions/mastery.ts';
 import { markedWork, withMissed } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
 
@@ -38,11 +39,14 @@ export function marksFor(
   if (assignment === null || !('task' in assignment) || !sheet) return marksOf(protocols, work);
   const { task, uniform } = assignment;
   const { size, done: answered, right, grade } = worksheetScore(protocols, state, task, sheet);
+  const mastery = masteryIn(task, work);
+  const isGraded = uniform && contentsOf(task).items.length === 0 && mastery === null;
   return {
     ...marksOf(protocols, work),
     ...schemeOf(state, scope),
     understanding: grade,
-    ...(uniform && contentsOf(task).items.length === 0 && { graded: { size, answered, right } }),
+    ...(isGraded && { graded: { size, answered, right } }),
+    ...(mastery && { mastered: masteredIn(mastery) }),
     weakest: weakestSince(protocols, state, task, work, studentOf(who)),
   };
 }
@@ -112,22 +116,33 @@ export interface WorksheetScore {
 
 export function worksheetScore(protocols: Outlined, state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
   const { items, count } = contentsOf(task);
-  const quiz = questionScore(protocols, state, count, sheet);
+  const quiz = questionScore(protocols, state, task, sheet);
   const solved = sheet.solved.length;
   const grade = Math.round((100 * solved + quiz.grade) / (items.length + Math.sign(count)));
-  return { size: items.length + count, done: solved + quiz.done, right: solved + quiz.right, grade };
+  return { size: items.length + quiz.size, done: solved + quiz.done, right: solved + quiz.right, grade };
 }
 
-function questionScore(protocols: Outlined, state: ClassState, size: number, sheet: Worksheet): WorksheetScore {
+function masteryIn(task: Task, { evidence }: Work): Mastery | null {
+  const inARow = inARowOf(task);
+  return inARow === undefined ? null : masteryOf(contentsOf(task).concepts, inARow, evidence);
+}
+
+function questionScore(protocols: Outlined, state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
+  const { concepts, count: size } = contentsOf(task);
   if (size === 0) return { size, done: 0, right: 0, grade: 0 };
   const scope = { assignment: sheet.assignment };
   const work = workIn(state.portfolio, scope).get(sheet.person) ?? NO_WORK;
   if (work.shelved) {
     const { answered: done, right, understanding: grade } = work.shelved;
-    return { size, done, right, grade };
+    return { size: done, done, right, grade };
   }
   const { understanding, graded } = gradedMarks(protocols, work, size, schemeOf(state, scope));
   const { answered: done, right } = graded;
+  const mastery = masteryIn(task, work);
+  if (mastery !== null) {
+    const grade = Math.round((100 * masteredIn(mastery).length) / concepts.length);
+    return { size: done + questionsLeft(mastery), done, right, grade };
+  }
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
   const grade = isUniform(state, sheet.assignment)
     ? understanding

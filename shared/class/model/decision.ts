@@ -6,7 +6,7 @@ import type { Student } from './people.ts';
 
 export type ClassDecision =
   | { readonly ok: true; readonly events: readonly ClassEvent[] }
-  | { readonly ok: false; readonly code: ClassRefusal };
+  | { readonly ok: false; readonly code: ClassRefusal; readonly params?: Readonly<Record<string, number>> };
 
 export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
 export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
@@ -104,5 +104,9 @@ export type ClassRefusal =
   | 'assignment-closed'
   /** The class has the maximum number of assignments. */
   | 'too-many-assignments'
+  /** The student has had as many of this homework's questions as a day allows. Retry in `hours`. */
+  | 'daily-limit'
+  /** Requests came faster than a person can act, or read an explanation. Retry in `seconds`. */
+  | 'too-fast'
   /** The limit on attempts is reached. */
   | 'attempts-used';

@@ -30,6 +30,8 @@ export interface MoveSource {
   readonly stopped: boolean;
   /** The referee warned of the move, and the player sent it anyway. */
   readonly warned?: true;
+  /** The rules that this right move kept, where the position invited breaking them. Only with `tracksRules`. */
+  readonly kept?: readonly RuleId[];
   /** Missing in older logs. */
   readonly held?: Held;
 }
@@ -84,6 +86,8 @@ export interface Evidence {
   readonly ungraded?: true;
   /** It comes from a step that may not count, so by itself it gives the student no mark for the meeting. */
   readonly practice?: true;
+  /** With `tracksRules`: a right move in a position that invited no mistake. */
+  readonly routine?: true;
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
@@ -216,6 +220,13 @@ export interface ActivityCounted {
   readonly meeting: number;
   readonly activity: Activity;
   readonly on: boolean;
+}
+
+/** A battle that two or more students played has ended in this step. */
+export interface BattleScored {
+  readonly type: 'battle-scored';
+  readonly activity: Activity;
+  readonly winner: 'blue' | 'red';
 }
 
 /** `question` counts the instructor's questions in that ticket or homework from 0, and `key` is an option's id. */

@@ -23,10 +23,17 @@ export const MOST_ASSIGNMENTS = 40;
 export const MOST_ATTEMPTS = 4000;
 
 export const MOST_SET_QUESTIONS = 40;
+export const IN_A_ROW = { least: 2, most: 5 };
 
 /** Homework that is done on a worksheet. Anybody with the link may see this description of it. */
 export type Task =
-  | { readonly kind: 'questions'; readonly concepts: readonly Concept[]; readonly count: number }
+  /** With `inARow`, each concept is asked about until the student gets that many right in a row, and `count` is only shown. */
+  | {
+      readonly kind: 'questions';
+      readonly concepts: readonly Concept[];
+      readonly count: number;
+      readonly inARow?: number;
+    }
   | { readonly kind: 'puzzles'; readonly puzzles: readonly PuzzleId[] }
   /** The instructor's questions. `sealed`: students see no key and no mark while anybody may still answer. */
   | { readonly kind: 'own'; readonly count: number; readonly sealed: boolean }
@@ -61,6 +68,8 @@ export interface StoredDraft {
 export function withoutQuestions(task: WrittenTask): Task {
   return task.kind === 'own' ? { kind: 'own', count: task.questions.length, sealed: task.sealed } : task;
 }
+
+export const inARowOf = (task: Task): number | undefined => (task.kind === 'questions' ? task.inARow : undefined);
 
 /** What a worksheet consists of: items to solve, and `count` questions, of which generated ones are on `concepts`. */
 export function contentsOf(task: Task): { items: readonly string[]; concepts: readonly Concept[]; count: number } {

@@ -25,6 +25,8 @@ export interface ConceptCount {
   readonly right: number;
   readonly wrong: number;
   readonly helped: number;
+  /** The right ones that are `routine`, if there are any. */
+  readonly routine?: number;
 }
 
 export interface Marks extends Schemed {
@@ -43,6 +45,8 @@ export interface Marks extends Schemed {
    * Missing where every attempt counts: in a lesson, and in the meetings and homework of earlier releases.
    */
   readonly graded?: { readonly size: number; readonly answered: number; readonly right: number };
+  /** In homework with `inARow`, whose understanding mark is their share of its concepts. */
+  readonly mastered?: readonly Concept[];
   /** Why the meeting's exit ticket gives this student no mark: the instructor said so, or it counts only if finished. */
   readonly uncounted?: 'unticked' | 'unfinished';
   readonly activities: { readonly done: number; readonly offered: number };

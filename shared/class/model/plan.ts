@@ -16,6 +16,8 @@ export interface StepBase<Kind extends string> {
 }
 
 export interface BriefStep extends StepBase<'brief'> {
+  /** It presents the protocol's campaign, such as the march, to a class that knows the protocol. */
+  readonly campaign?: true;
   /** These replace the built-in notes of single slides. */
   readonly slideNotes?: Readonly<Partial<Record<Slide, string>>>;
 }
@@ -164,7 +166,7 @@ export interface StepView extends Markup {
   readonly games: Games;
   /** The Markdown of the instructor's slide that is being shown. */
   readonly slide?: string;
-  readonly briefing?: SlidePlace;
+  readonly briefing?: SlidePlace & Pick<BriefStep, 'campaign'>;
 }
 
 /** A slide, and the number of its moves that have been played. */
@@ -218,11 +220,28 @@ export const FIRST_STEPS: readonly StoredStep[] = [
 
 /**
  * The plans that are prepared for this protocol, shortest first, and then any that has no time limits. `earlier` is the
- * number of meetings on it that come before. Only the first has the briefing.
+ * number of meetings on it that come before. Only the first has the briefing, and the one after battles has the campaign's.
  */
 export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly Step[])[] {
   const plans = briefedPlans(outline, earlier);
-  return earlier === 0 ? plans : plans.map(withoutBriefing);
+  if (earlier === 0) return plans;
+  return plans
+    .map(withoutBriefing)
+    .map((plan) => (outline.hasCunning && earlier === 1 ? withCampaignBriefing(plan) : plan));
+}
+
+/** The briefing comes just before the first nights, and takes three of their minutes. */
+export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[]): readonly (One | BriefStep)[] {
+  const first = plan.find(({ kind }) => kind === 'missions');
+  const minutes = minutesOf(first ? [first] : []) - 3;
+  if (minutes < 3 || plan.length >= PLAN_LIMITS.steps) return plan;
+  const briefing = {
+    kind: 'brief',
+    minutes: 3,
+    campaign: true,
+    ...(first?.id !== undefined && { id: 'march' }),
+  } as const;
+  return plan.flatMap((step): (One | BriefStep)[] => (step === first ? [briefing, { ...step, minutes }] : [step]));
 }
 
 /** The briefing's time goes to the first nights, or else to the last puzzle. */

@@ -94,8 +94,8 @@ export interface Generated {
   readonly seed: string;
 }
 
-/** `own` is an index in `Quiz.own`. */
-export type Posed = (Generated | { readonly own: number }) & { readonly skipped?: true };
+/** `own` is an index in `Quiz.own`. Only homework with `inARow` notes the time `at` which it posed the question. */
+export type Posed = (Generated | { readonly own: number }) & { readonly skipped?: true; readonly at?: number };
 
 /** The questions posed so far, by `quizId`. All but the last of each are answered or skipped. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;

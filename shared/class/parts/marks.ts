@@ -12,6 +12,7 @@ import {
   workIn,
   type Activity,
   type ActivityCounted,
+  type BattleScored,
   type EvidenceEvent,
   type Participated,
   type Portfolio,
@@ -70,7 +71,11 @@ interface Marks {
     | { readonly type: 'count-activity'; readonly activity: string; readonly on: boolean };
   internalCommands:
     /** Stores what a finished game has shown. A game is marked only once. */
-    | { readonly type: 'mark'; readonly session: string; readonly found: readonly (EvidenceEvent | ActivityCounted)[] }
+    | {
+        readonly type: 'mark';
+        readonly session: string;
+        readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored)[];
+      }
     | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
     | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<Upload, 'id'>> }
     | MarksRecord;

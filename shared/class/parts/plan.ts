@@ -52,6 +52,8 @@ interface Planning {
         readonly type: 'go';
         /** If the step is a march, each room shows its first night's picture before it starts. */
         readonly preview?: true;
+        /** From this step on, the sitting's battles note which rules each student keeps. */
+        readonly tracksRules?: true;
         readonly from: number;
         readonly to: number;
       })
@@ -85,6 +87,7 @@ interface Planning {
         readonly slide?: number;
         /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
         readonly afresh?: true;
+        readonly tracksRules?: true;
       })
     | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
     | { readonly type: 'server-stopped'; readonly at: number }
@@ -248,6 +251,7 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
       // Without this, a step's missions are those of the ladder, which older dashboards still start.
       campaign: true,
       ...(effect === 'start' && step !== planned && { startedAs: step }),
+      ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
       ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
       ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),

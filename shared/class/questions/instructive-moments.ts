@@ -114,6 +114,8 @@ export function mostInstructive(
   fewest = FEWEST_MOMENTS,
   /** The concepts that later votes will be about. */
   reserved: readonly Concept[] = [],
+  /** The list begins with one moment on each of these. */
+  leading: readonly Concept[] = [],
 ): readonly [RankedSubject, ...RankedSubject[]] {
   const discussed = new Set(earlier.map(({ question }) => question.concept));
   const asked = new Set(earlier.flatMap(({ question }) => (isOwn(question) ? [] : gistOf(question))));
@@ -152,25 +154,31 @@ export function mostInstructive(
     }
   };
   const most = Math.max(MOST_MOMENTS, fewest);
+  for (const concept of leading) fill(list.length + 1, ({ question }) => question.concept === concept);
+  const leaders = list.length;
   fill(most, (one) => isMistake(one) && isNewConcept(one));
   fill(most, (one) => one.upset !== null && isNewRoom(one));
   fill(most, isNewConcept);
   fill(most, (one) => isMistake(one) && isNewRoom(one));
   fill(fewest, () => true);
 
-  const moments = list
-    .toSorted((a, b) => tierOf(b.candidate) - tierOf(a.candidate))
-    .map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
+  const invented = (concept: Concept): RankedSubject => ({
+    question: newQuestion([protocol], concept, seedFor(concept)),
+    ...{ origin: null, upset: null, erring: 0 },
+  });
+  const moments = [
+    ...leading.map((concept) => list.find(({ question }) => question.concept === concept) ?? invented(concept)),
+    ...list.slice(leaders).sort((a, b) => tierOf(b.candidate) - tierOf(a.candidate)),
+  ].map(({ question, origin, upset, erring }) => ({ question, origin, upset, erring }));
   const used = [...[...earlier, ...moments].map(({ question }) => question.concept), ...reserved];
   const uses = (concept: Concept): number => used.filter((one) => one === concept).length;
   const coreFirst = new Set([...(protocol.outline.syllabus?.core ?? []), ...conceptsOf(protocol.outline)]);
   const generated = (protocol.teaching?.discussing.fallbacks ?? [...coreFirst])
     .toSorted((a, b) => uses(a) - uses(b))
     .slice(0, Math.max(0, fewest - moments.length))
-    .map((concept) => newQuestion([protocol], concept, seedFor(concept)));
-  const all = [...moments, ...generated.map((question) => ({ question, origin: null, upset: null, erring: 0 }))];
+    .map(invented);
   // A protocol has at least one fallback.
-  return all as [RankedSubject, ...RankedSubject[]];
+  return [...moments, ...generated] as [RankedSubject, ...RankedSubject[]];
 }
 
 /** Compares by the first merit that differs. */

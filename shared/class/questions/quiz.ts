@@ -22,11 +22,13 @@ import {
 import { done, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { answerEvidence, isUnanswered, optionOf, workIn, type Evidence, type Scope } from '../model/evidence.ts';
+import { MOST_SET_QUESTIONS } from '../model/homework.ts';
 import type { Schemed } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import { EXTRA_TIME_MS } from '../model/plan.ts';
 import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
 import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
+import { conceptAfter, type Mastery } from './mastery.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 import { traitsAt } from '../steps/traits.ts';
 
@@ -54,6 +56,8 @@ export interface Quiz {
   readonly own: readonly KeyedOwn[];
   /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
   readonly blueprint: ((protocols: Outlined) => readonly Concept[]) | null;
+  /** For homework that goes on until it is mastered. It then chooses the concepts, and `size` grows with each mistake. */
+  readonly mastery?: Mastery;
 }
 
 /** A question as its student sees it: with its key and explanation once it is answered, unless the homework is sealed. */
@@ -73,6 +77,8 @@ export interface QuizView extends Schemed {
   readonly current: QuizQuestion | null;
   /** The questions that the student has skipped, if any, including those answered since. `number` counts from 1. */
   readonly skipped?: readonly (QuizQuestion & { readonly number: number })[];
+  /** `waitMs`: how long it was until the next question could be posed, when this view was sent. */
+  readonly mastery?: Mastery & { readonly waitMs: number };
 }
 
 /** The exit ticket of the current meeting, for the instructor. */
@@ -163,7 +169,7 @@ export function decideQuiz(
   if (asked === undefined) return { ok: false, code: 'not-offered' };
   if (answerTo(state, quiz, asked) !== undefined) return done();
   if (command.type === 'skip') {
-    if (quiz.purpose === 'prediction') return { ok: false, code: 'not-offered' };
+    if (quiz.purpose === 'prediction' || quiz.mastery) return { ok: false, code: 'not-offered' };
     return asked.skipped
       ? done()
       : done({ type: 'skipped', quiz: quizId(quiz), index }, ...posing(protocols, state, quiz));
@@ -381,8 +387,11 @@ export function passedIn(state: ClassState, quiz: Quiz): number {
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
 function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
   const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
-  const concept = quiz.blueprint?.(protocols)[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
-  const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(protocols, one))));
+  const last = posed.at(-1)?.concept;
+  const planned = quiz.mastery ? conceptAfter(quiz.mastery, last) : quiz.blueprint?.(protocols)[posed.length];
+  const concept = planned ?? conceptInDoubt(state, quiz, last, seed);
+  const recent = quiz.mastery ? posed.slice(-MOST_SET_QUESTIONS) : posed;
+  const seen = new Set(recent.flatMap((one) => Object.values(likenessOf(protocols, one))));
   for (let tries = 0; ; tries += 1) {
     const next = { concept, seed: newSeed(protocols, concept, tries === 0 ? seed : `${seed}-${tries}`) };
     const { situation, question } = likenessOf(protocols, next);

@@ -6,9 +6,16 @@ import { solves, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
-import { contentsOf, type Attempt, type CheckedCommand, type Task, type Worksheet } from '../model/homework.ts';
+import {
+  contentsOf,
+  inARowOf,
+  type Attempt,
+  type CheckedCommand,
+  type Task,
+  type Worksheet,
+} from '../model/homework.ts';
 import { withoutKey, type QuizCommand } from '../model/questions.ts';
-import type { ClassDecision } from '../model/decision.ts';
+import { done, eventsOf, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
@@ -16,7 +23,8 @@ import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
 import { assignmentIn, isTaking, isUniform } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
-import { decideQuiz, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
+import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from './mastery.ts';
+import { answersTo, decideQuiz, posedIn, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
 import type { Section } from '../model/sections.ts';
 
 /** A worksheet as its owner sees it. */
@@ -51,13 +59,35 @@ export function decideWorksheet(
   const { task } = assignment;
   // A shelved worksheet is finished, and its questions are no longer in the state.
   if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
+  const quiz = quizOf(state, task, sheet, student);
+  if (quiz?.mastery && command.type === 'pose') return decidePose(protocols, state, quiz, quiz.mastery, now);
   const decision =
     command.type === 'solve' || command.type === 'design'
       ? decideSolve(protocols, task, sheet, command)
-      : decideQuiz(protocols, state, quizOf(state, task, sheet, student), command);
+      : decideQuiz(protocols, state, quiz, command);
   if (!decision.ok || decision.events.length === 0 || command.type === 'pose' || command.type === 'skip')
     return decision;
-  return { ok: true, events: [...decision.events, ...participation(protocols, state, task, sheet)] };
+  const [event] = decision.events;
+  const mustGoOn = quiz?.mastery !== undefined && event?.type === 'observed' && event.evidence[0]?.right === false;
+  return { ok: true, events: [...decision.events, ...participation(protocols, state, task, sheet, mustGoOn)] };
+}
+
+/** Poses the next question of homework that goes on until it is mastered, unless the student has to wait. */
+function decidePose(
+  protocols: QuestionSources,
+  state: ClassState,
+  quiz: Quiz,
+  mastery: Mastery,
+  now: number,
+): ClassDecision {
+  const [posed, answers] = [posedIn(state, quiz), answersTo(state, quiz)];
+  if (answers.length < posed.length || answers.length === quiz.size) return done();
+  const hours = Math.ceil(waitForTomorrow(posed, now) / 3_600_000);
+  if (hours > 0) return { ok: false, code: 'daily-limit', params: { hours } };
+  const seconds = Math.ceil(waitAfterMistake(mastery, posed, answers, now) / 1000);
+  if (seconds > 0) return { ok: false, code: 'too-fast', params: { seconds } };
+  const events = eventsOf(decideQuiz(protocols, state, quiz, { type: 'pose' }));
+  return done(...events.map((event) => (event.type === 'posed' ? { ...event, at: now } : event)));
 }
 
 /** A worksheet's lesson is passed by any attempt that reaches all its goals, even if it ends after the deadline. */
@@ -83,10 +113,11 @@ function participation(
   state: ClassState,
   task: Task,
   sheet: Worksheet,
+  mustGoOn = false,
 ): readonly ClassEvent[] {
-  const { done, size } = worksheetScore(protocols, state, task, sheet);
-  const isLast = done + 1 === size;
-  if (done > 0 && !isLast) return [];
+  const { done: before, size } = worksheetScore(protocols, state, task, sheet);
+  const isLast = before + 1 === size && !mustGoOn;
+  if (before > 0 && !isLast) return [];
   const part = { type: 'participated', scope: { assignment: sheet.assignment }, who: [sheet.person] } as const;
   return [
     { ...part, activity: 'homework', done: true },
@@ -113,10 +144,14 @@ export function worksheetView(
   task: Task,
   sheet: Worksheet,
   isSealed: boolean,
+  now: number,
 ): WorksheetView {
-  const quiz = quizOf(state, task, sheet, null);
-  const view = quiz && quizView(protocols, state, quiz);
-  return { quiz: view && isSealed ? sealed(view) : view, solved: sheet.solved };
+  const [quiz, { solved }] = [quizOf(state, task, sheet, null), sheet];
+  if (quiz === null) return { quiz, solved };
+  const view = quizView(protocols, state, quiz);
+  if (quiz.mastery === undefined) return { quiz: isSealed ? sealed(view) : view, solved };
+  const waitMs = waitAfterMistake(quiz.mastery, posedIn(state, quiz), answersTo(state, quiz), now);
+  return { quiz: { ...view, mastery: { ...quiz.mastery, waitMs } }, solved };
 }
 
 function sealed({ purpose, size, answered, current, skipped, scheme }: QuizView): QuizView {
@@ -140,13 +175,17 @@ function quizOf(
 ): Quiz | null {
   const { concepts, count } = contentsOf(task);
   if (count === 0) return null;
+  const inARow = inARowOf(task);
+  const answers = workIn(state.portfolio, { assignment }).get(person)?.evidence ?? [];
+  const mastery = inARow === undefined ? undefined : masteryOf(concepts, inARow, answers);
   return {
     purpose: 'homework',
     scope: { assignment },
     who: person,
     student,
     concepts,
-    size: count,
+    size: mastery ? answers.length + questionsLeft(mastery) : count,
+    ...(mastery && { mastery }),
     own: ownQuestionsIn(state, { assignment }),
     blueprint: isUniform(state, assignment)
       ? (protocols) => coveringBlueprint(protocols, concepts, count, assignment)

@@ -9,7 +9,9 @@ import { memo } from '../collections.ts';
 import { workIn } from '../model/evidence.ts';
 import {
   contentsOf,
+  IN_A_ROW,
   MOST_ATTEMPTS,
+  MOST_SET_QUESTIONS,
   type Assignment,
   type AssignmentTerms,
   type Attempt,
@@ -26,6 +28,13 @@ import type { Section } from '../model/sections.ts';
 /** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
+}
+
+/** Homework until it is mastered. A student who makes no mistake gets no more questions than in one attempt. */
+export function masterySet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
+  const each = Math.floor(questionSet(concepts).count / concepts.length);
+  const inARow = Math.min(IN_A_ROW.most, Math.max(IN_A_ROW.least, each));
+  return { kind: 'questions', concepts, count: Math.min(MOST_SET_QUESTIONS, inARow * concepts.length), inARow };
 }
 
 type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;

@@ -4,10 +4,11 @@ import type { Outline } from '../../engine/game/outline.ts';
 import { armyOf, isProposer, type Seat } from '../../engine/game/seats.ts';
 import { otherRole } from '../../engine/room/battle-seating.ts';
 import { battleSettings, storySettings } from '../../engine/room/battle.ts';
-import { TRICKS } from '../../engine/room/battle-set.ts';
+import { scoreOf, sumOf, TRICKS, type Score } from '../../engine/room/battle-set.ts';
 import { ringOf } from '../../engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
+import type { Activity, BattleScored } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import { isPaused, stepAt, stepId, type BattlesStep } from '../model/plan.ts';
 import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
@@ -18,9 +19,15 @@ import { withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
 
 interface Battles {
-  /** Each room's current battle in this sitting, by the room's code. */
-  state: { readonly battles?: ReadonlyMap<string, BattleSet> | undefined };
-  events: BattleSet;
+  state: {
+    /** Each room's current battle in this sitting, by the room's code. */
+    readonly battles?: ReadonlyMap<string, BattleSet> | undefined;
+    /** The class's score in each step of this sitting. It outlasts the rooms. */
+    readonly scores?: ReadonlyMap<Activity, Score> | undefined;
+    /** This sitting's battles note which rules each student keeps, and the referee and the discussion make use of that. */
+    readonly tracksRules?: true | undefined;
+  };
+  events: BattleSet | BattleScored;
 }
 
 /** The room is seated for its next battle, and starts it as long as its last game is still `after`. */
@@ -43,8 +50,16 @@ declare module '../model/class.ts' {
 
 export const battlesPart: ClassPart<Battles> = {
   state: {},
-  events: { 'battle-set': ({ battles }, event) => ({ battles: withEntry(battles, event.room, event) }) },
-  follows: { 'meeting-ended': () => ({ battles: undefined }) },
+  events: {
+    'battle-set': ({ battles }, event) => ({ battles: withEntry(battles, event.room, event) }),
+    'battle-scored': ({ scores }, { activity, winner }) => ({
+      scores: withEntry(scores, activity, sumOf([scores?.get(activity) ?? scoreOf([]), scoreOf([{ winner }])])),
+    }),
+  },
+  follows: {
+    stepped: (_, { tracksRules }) => (tracksRules ? { tracksRules } : {}),
+    'meeting-ended': () => ({ battles: undefined, scores: undefined, tracksRules: undefined }),
+  },
 };
 
 const flag = v.exactOptional(v.literal(true));

@@ -6,10 +6,12 @@ import { notesText, stepSchema, type StepRules } from './step-rules.ts';
 export const brief: StepRules<BriefStep> = {
   schema: () =>
     stepSchema('brief', {
+      campaign: v.exactOptional(v.literal(true)),
       slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
     }),
+  // A campaign has fewer, but an older dashboard takes its briefing for the usual one.
   slides: () => SLIDES.length,
-  shown: (_step, { slide, beat }) => ({ briefing: { slide, beat } }),
+  shown: ({ campaign }, { slide, beat }) => ({ briefing: { slide, beat, ...(campaign && { campaign }) } }),
   activity: null,
   repeat: () => null,
 };

@@ -38,7 +38,8 @@ export const ticketPart: ClassPart<Tickets> = {
   events: {
     posed({ quizzes }, event) {
       const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
-      return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]) };
+      const timed = event.at === undefined ? posed : { ...posed, at: event.at };
+      return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), timed]) };
     },
     skipped({ quizzes }, { quiz, index }) {
       const posed = (quizzes.get(quiz) ?? []).map((one, i): Posed => (i === index ? { ...one, skipped: true } : one));

@@ -7,7 +7,7 @@ import { isStale } from '../../class/parts/meeting-list.ts';
 import { nextRound, placedByHand } from '../../class/seats.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
-import { isPaused, stepId, type StoredStep } from '../../class/model/plan.ts';
+import { isPaused, stepId, withNextPuzzles, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
 import { digestOf } from '../../class/plan-edits.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
@@ -21,6 +21,7 @@ import {
   COUNTING_SINCE,
   EARLIER_ACTIVITIES_SINCE,
   MARCH_SINCE,
+  MASTERY_SINCE,
   MEETING_LIST_SINCE,
   NEXT_PUZZLES_SINCE,
   OLDEST_WIRE_VERSION,
@@ -35,6 +36,7 @@ import { withoutRounds, withStoredFields } from '../rounds/stored-plans.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
+import { withKeptMastery } from '../wire/mastery.ts';
 import { fitted, startedBy, withHiddenFields } from '../wire/steps.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
@@ -46,6 +48,7 @@ function policyOf(version: number): Policy {
     countsEarlier: version >= EARLIER_ACTIVITIES_SINCE,
     keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
+    ...(version < MASTERY_SINCE && { nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)) }),
     ...(version < NEXT_PUZZLES_SINCE && {
       skipsSetPuzzles: false,
       nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedPlan(last)),
@@ -88,7 +91,7 @@ export function anyInstruction(
   const today = (state: ClassState, { playing }: DecisionContext): Instruction =>
     instructionFor(
       protocols,
-      withHiddenFields(protocols, state, command, version),
+      withKeptMastery(state, withHiddenFields(protocols, state, command, version), version),
       policyIn(state, command, version, playing.size > 0),
     );
   return {

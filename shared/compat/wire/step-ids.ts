@@ -10,16 +10,15 @@ import { sittingOf } from '../../class/state/sittings.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import { packedDay } from './days.ts';
+import { withUnpackedMastery } from './mastery.ts';
 import { changedAt, isRaw, type Raw } from './raw-request.ts';
 import { HIDDEN, shownTo, stepsForVersion } from './steps.ts';
 
 /** The digits come last, also in an id that carries a day. */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
-/** A word's digit is its index in base 36. Files keep these ids, so new words can only be appended. */
-const wordsOf = (protocols: Outlined): readonly string[] => [
-  ...['battles', 'story', 'optional', 'concepts', 'sets'],
-  ...allConcepts(protocols),
-];
+/** A word's digit is its index in base 36. Files keep these ids, so concepts can only be appended, and other words go at the end. */
+const wordsOf = (protocols: Outlined): readonly string[] =>
+  Object.assign(['battles', 'story', 'optional', 'concepts', 'sets', ...allConcepts(protocols)], { 35: 'campaign' });
 
 export function packed(protocols: Outlined, steps: readonly Step[], version: number): readonly Step[] {
   const words = wordsOf(protocols);
@@ -39,7 +38,7 @@ export function packed(protocols: Outlined, steps: readonly Step[], version: num
 const digitsOf = (id: unknown): string | undefined => (typeof id === 'string' ? PACKED.exec(id)?.[1] : undefined);
 
 /**
- * Restores the packed steps and days of a request. It has yet to be validated, because a client that repeats a packed step also
+ * Restores the packed steps, days and homework of a request. It has yet to be validated, because a client that repeats a packed step also
  * repeats its id. `state` is that of the sender's class.
  */
 export function unpacked(protocols: Outlined, request: unknown, version: number, state?: ClassState): unknown {
@@ -56,7 +55,7 @@ export function unpacked(protocols: Outlined, request: unknown, version: number,
   const places = [['command'], ['command', 'material', 'meetings']];
   return places.reduce(
     (raw, path) => changedAt(raw, path, withSteps('steps')),
-    changedAt(request, [], withSteps('plan')),
+    changedAt(changedAt(request, ['command', 'material', 'homework'], withUnpackedMastery), [], withSteps('plan')),
   );
 }
 
@@ -104,6 +103,7 @@ function unpackedStep(protocols: Outlined, { id: _, ...step }: Raw, digits: stri
     ...((isBattles || step['kind'] === 'battles') && lost.includes('sets') && { sets: true }),
     ...(isBattles && lost.includes('story') && { story: true }),
     ...((isBattles || step['kind'] === 'missions') && lost.includes('optional') && { optional: true }),
+    ...(step['kind'] === 'brief' && lost.includes('campaign') && { campaign: true }),
     ...(step['kind'] === 'ticket' && lost.includes('concepts') && { concepts: lost.slice(1) }),
     ...step,
     ...(isBattles && { kind: 'battles' }),

@@ -12,12 +12,12 @@ import { isPlay } from '../../class/state/turnout.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { CLASS_BATTLES_SINCE, SETS_SINCE } from '../../wire/wire.ts';
+import { CLASS_BATTLES_SINCE, MASTERY_SINCE, SETS_SINCE } from '../../wire/wire.ts';
 
 /** The version that introduced each field. */
 const SINCE: Readonly<Record<string, number>> = {
   ...{ rich: 7, puzzle: 7, clock: 7, firstNight: 8 },
-  ...{ story: 9, optional: 9, concepts: 9, sets: SETS_SINCE },
+  ...{ story: 9, optional: 9, concepts: 9, sets: SETS_SINCE, campaign: MASTERY_SINCE },
 };
 
 /** The version that introduced each kind, and the kind that is shown in its place before that. */
@@ -36,7 +36,7 @@ function kindShownTo<Kind extends string>(version: number, kind: Kind): Kind | S
 }
 
 /** Earlier releases sent every client the other fields, and it may pass them on. */
-export const HIDDEN = ['story', 'optional', 'sets'];
+export const HIDDEN = ['story', 'optional', 'sets', 'campaign'];
 const STARTED_WITHOUT = HIDDEN.filter((field) => field !== 'optional');
 
 /** The same object, unless the step has something that this version isn't shown. */

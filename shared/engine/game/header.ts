@@ -85,11 +85,16 @@ export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'stor
   readonly format: Header['format'];
   readonly id: string;
   readonly level: HelpLevel;
+  /** At the level `exam`: the only rules about which the referee is silent. */
+  readonly learnt?: readonly string[];
   /** The number of the room's mission, if this game is one. */
   readonly mission?: number;
   /** Set if the mission is a night of a campaign. */
   readonly campaign?: NightRules;
 }
+
+export const isWarnedOf = ({ level, learnt }: Pick<PlayerHeader, 'level' | 'learnt'>, rule: string): boolean =>
+  level !== 'exam' || learnt?.includes(rule) === false;
 
 /** What every player may see of a header, with the protocol's `own` fields for this player. */
 export function playerHeaderWith<Own extends object>(header: GameHeader, own: Own): PlayerHeader & Own {

@@ -86,3 +86,11 @@ export function isMistake({ severity, world }: Pick<Violation, 'severity' | 'wor
 }
 
 export const isClean = (violations: readonly Violation[]): boolean => !violations.some(isMistake);
+
+/** The referee's objection to a move. `sentence` names the message `remark_…`, which `facts` fill. `blocks`: the player can't insist on the move. */
+export interface Warning {
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+  readonly isMistake: boolean;
+  readonly blocks: boolean;
+}

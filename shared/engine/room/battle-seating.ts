@@ -60,7 +60,7 @@ export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: read
  * of the people are veterans, so that one latecomer doesn't make everyone start again.
  */
 export function experienceOf(room: RoomState): Experience {
-  const { settings, chairs, seatsFought, sets = NO_SETS } = room;
+  const { settings, chairs, seatsFought, learnt, sets = NO_SETS } = room;
   const people = [...chairs].flatMap(([seat, { member, program }]) =>
     member === null || program ? [] : [{ seat, member }],
   );
@@ -76,6 +76,7 @@ export function experienceOf(room: RoomState): Experience {
     obeying: settingsInEffect(room).standingOrders ? obeying : [],
     isVaried: veterans.length > 0 && 2 * veterans.length >= people.length,
     uncoached: settings.level === 'coached' && !settings.keepLevel ? veterans : [],
+    ...(learnt && { learnt: Object.fromEntries(people.map(({ seat, member }) => [seat, learnt[member] ?? []])) }),
     // A class's single games keep no score.
     sets:
       settings.sets && (room.class === null || room.series !== undefined)

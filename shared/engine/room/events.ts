@@ -65,7 +65,13 @@ export type RoomEvent =
       readonly attempt?: number;
     }
   /** The room's class has set it up for this battle of a series, counted from 1. The next `settled` ends the series. */
-  | { readonly type: 'in-series'; readonly number: number; readonly newSet?: true; readonly keepsBots?: true }
+  | {
+      readonly type: 'in-series';
+      readonly number: number;
+      readonly newSet?: true;
+      readonly keepsBots?: true;
+      readonly learnt?: Readonly<Record<Member, readonly string[]>>;
+    }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
   /** In a room that plays sets: the `members` whose clients are too old to know them, and those who know nothing newer. */

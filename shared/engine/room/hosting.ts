@@ -52,6 +52,8 @@ export interface Experience {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached: readonly Seat[];
+  /** If this is given, they still get the warnings about every rule that isn't listed for their seat. */
+  readonly learnt?: Readonly<Partial<Record<Seat, readonly string[]>>>;
   /** With the setting `standingOrders`: the seats whose players have obeyed an announcement before. */
   readonly obeying: readonly Seat[];
   /** Who plays each seat by hand, and what they have played so far. Null unless the room plays sets. */

@@ -74,6 +74,8 @@ export interface RoomState {
   readonly series?: number | undefined;
   /** In this series, a bot that covers for a player follows them to their next seat. */
   readonly keepsBots?: true | undefined;
+  /** In this battle of a series: the rules that each member has learnt, if their class tracks that. */
+  readonly learnt?: Readonly<Record<Member, readonly string[]>> | undefined;
   /** The players who were connected when such a bot came. Reconnecting doesn't send it away. */
   readonly idle?: readonly Member[];
   /** The host has removed a member, so new members need the host's approval. */
@@ -278,6 +280,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         settings: event.settings,
         ...(room.series !== undefined && { series: undefined }),
         ...(room.keepsBots && { keepsBots: undefined }),
+        ...(room.learnt && { learnt: undefined }),
         ...(!event.continues && { intermission: null, ready, again: undefined }),
         chairs,
         partners: new Map([...room.partners].filter(([, seat]) => chairs.has(seat))),
@@ -288,6 +291,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
         ...room,
         series: event.number,
         ...(event.keepsBots && { keepsBots: true }),
+        ...(event.learnt && { learnt: event.learnt }),
         ...(event.newSet && room.sets && { sets: { ...room.sets, battles: [] } }),
       };
     case 'older-clients':

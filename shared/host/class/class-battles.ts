@@ -1,5 +1,7 @@
 /** Runs a step of battles: it seats whoever is waiting, opens rooms as they are needed, and starts each room's next battle. */
+import { rulesLearnt } from '../../class/marks/battles-result.ts';
 import type { ClassState } from '../../class/model/class.ts';
+import { workIn } from '../../class/model/evidence.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import {
   currentBattle,
@@ -12,6 +14,7 @@ import {
 } from '../../class/steps/battles.ts';
 import { gamesIn } from '../../class/steps/traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
 import { COVER_IN_SERIES } from '../../engine/room/battle.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Room } from '../room/room.ts';
@@ -64,8 +67,10 @@ export class ClassBattles {
     const set = currentBattle(durable, code);
     // A new step doesn't wait for the countdown after an earlier step's game.
     if (set !== undefined && set.earlier + Number(set.after !== after) > 0 && !missions.isReady) return;
-    if (set?.after === after)
-      return classControl.beginBattle(settingsOfBattle(this.#outline, durable, set.earlier), set, playsSets(durable));
+    if (set?.after === after) {
+      const settings = settingsOfBattle(this.#outline, durable, set.earlier);
+      return classControl.beginBattle(settings, set, playsSets(durable), learntIn(decided, code));
+    }
     const events = decideNextBattle(this.#outline, decided, { room: code, after }, this.#attendance);
     if (events.length > 0) this.#log.append(null, () => events);
   }
@@ -87,4 +92,12 @@ export class ClassBattles {
       return seat === null || this.#deps.rooms.running(room)?.classControl.mayTake(token, seat) !== false;
     },
   };
+}
+
+/** The rules that each of a room's students has learnt, by their token. Null unless the sitting tracks that. */
+function learntIn(state: ClassState, room: string): ReadonlyMap<string, readonly RuleId[]> | null {
+  if (!state.tracksRules) return null;
+  const work = workIn(state.portfolio, { meeting: state.meeting });
+  const students = [...state.students].filter(([, { place }]) => place?.room === room);
+  return new Map(students.map(([student, { token }]) => [token, rulesLearnt(work.get(student)?.evidence ?? [])]));
 }

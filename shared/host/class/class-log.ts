@@ -185,7 +185,7 @@ export class ClassLog implements StreamOwner {
   run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
-      if (!decision.ok) return refused(decision.code);
+      if (!decision.ok) return refused(decision.code, 'params' in decision ? decision.params : {});
       const before = this.decided;
       for (const event of decision.events) this.#add(before, event);
       if (id !== null && decision.events.length > 0) this.#stream.note(id);

@@ -1,6 +1,6 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
 import type { Student } from '../../class/model/people.ts';
-import type { ClassView, StuckOn, Whereabouts } from '../../wire/class-view.ts';
+import type { ClassView, StudentOfClass, Whereabouts } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { Clock } from '../base/clock.ts';
@@ -48,7 +48,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   /** The wire version of each person's oldest open client, or else of their last one. */
   readonly #versions = new Map<Who, number>();
   /** This is in no log. A student who reconnects reports it again. */
-  readonly #stuck = new Map<Student, StuckOn>();
+  readonly #reports = new Map<Student, Report>();
   /**
    * Timers that fire when an absent person counts as gone. Each has one. The key null covers all who never connected.
    */
@@ -121,15 +121,13 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     this.#away(student);
   }
 
-  stuckOn(student: Student): { readonly stuck?: StuckOn } {
-    const stuck = this.#stuck.get(student);
-    return stuck === undefined ? {} : { stuck };
+  reportOf(student: Student): Report | undefined {
+    return this.#reports.get(student);
   }
 
-  /** Null means that the student is not stuck. */
-  noteStuck(student: Student, on: StuckOn | null): void {
-    if (on === null && !this.#stuck.delete(student)) return;
-    if (on !== null) this.#stuck.set(student, on);
+  noteReport(student: Student, report: Report): void {
+    if (Object.keys(report).length > 0) this.#reports.set(student, report);
+    else if (!this.#reports.delete(student)) return;
     this.changed();
   }
 
@@ -190,3 +188,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return this.#tabs.has(student);
   }
 }
+
+/** What a student's page last said about its player. */
+type Report = Pick<StudentOfClass, 'stuck' | 'screen'>;

@@ -6,6 +6,7 @@ import { highlightedMoment } from '../../class/state/discussion.ts';
 import { deskDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
 import { conceptsToRevisit, struggleIn, ticketTerms, type TicketTerms } from '../../class/marks/diagnosis.ts';
+import { battlesResult } from '../../class/marks/battles-result.ts';
 import { countablesIn } from '../../class/marks/activities.ts';
 import { marksFor } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame, hasSittingBegun, outlineInPlay } from '../../class/state/games.ts';
@@ -61,6 +62,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
   const countables = countablesIn(protocols, state, classroom.now());
+  const battles = battlesResult(protocols, state);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketTerms(state);
@@ -121,7 +123,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
         },
         names.participant(student),
         presence.whereabouts(student),
-        presence.stuckOn(student),
+        presence.reportOf(student),
       ),
     ),
     claims: claims.views,
@@ -136,6 +138,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...(state.drafts && { drafts: draftViews(protocols, state) }),
     warmUp: warmUpView(outline, state, (student) => names.of(student)),
     ticket: ticketView(outline, state),
+    ...(battles && { battles }),
     ...(counting && { counting }),
     ...(countables.length > 0 && { countables }),
     marking: {

@@ -2,6 +2,7 @@
 import { isPlayed, playedIn, markedAs, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
 import type { Opening, Subject } from '../../class/model/discussion.ts';
+import { battlesResult } from '../../class/marks/battles-result.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import {
   filmAround,
@@ -89,8 +90,9 @@ async function entriesOf(deps: Deps, state: ClassState): Promise<readonly Shortl
   const belief = refutedBefore(meetingProtocol(deps.protocols, state).outline, state);
   const seedFor = (name: string): string => `${seed} ${name}`;
   const inputs = [state.members, played, marking.games, meeting, settings, seed, fewest, belief] as const;
-  const ranked = await RANKED([...inputs, earlier.map(momentId).join()], async () =>
-    withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
+  const ranked = await RANKED(
+    [...inputs, earlier.map(momentId).join(), leadingConcepts(deps, state).join()],
+    async () => withFollowUp(deps, state, await search(deps, state, earlier, seedFor, fewest), seedFor),
   );
   const unranked = own.map(({ question, origin }) => ({ question, origin, upset: null, erring: 0 }));
   const ids = [...ranked, ...unranked].map(momentId);
@@ -141,7 +143,12 @@ async function search(
     // Each try folds a game, so other work runs in between.
     await new Promise<void>((resolve) => deps.clock.soon(resolve));
   }
-  return mostInstructive(protocol, tried, earlier, seedFor, fewest, reserved);
+  return mostInstructive(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
+}
+
+/** Those that the projector names after the battles. */
+function leadingConcepts({ protocols }: Deps, state: ClassState): readonly string[] {
+  return state.tracksRules ? (battlesResult(protocols, state)?.missed.map(({ concept }) => concept) ?? []) : [];
 }
 
 async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly Candidate[]> {

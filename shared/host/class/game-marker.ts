@@ -101,7 +101,9 @@ export class GameMarker {
     const summary = await verdicts.summary(session);
     if (summary === null) return null;
     const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? lessonWith(protocols, id));
-    const byMember = evidenceInMeeting(protocols, record, room.aids, lesson === null ? null : (lesson.decisions ?? []));
+    const decisions = lesson === null ? null : (lesson.decisions ?? []);
+    const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && !('story' in record.header);
+    const byMember = evidenceInMeeting(protocols, record, room.aids, decisions, isTracked);
     return { session, events, find: () => this.#inMeeting(game, scope, record, room, summary.activity, byMember) };
   }
 
@@ -132,8 +134,13 @@ export class GameMarker {
       const evidence = game.activity === undefined ? found : found.map((one): Evidence => ({ ...one, practice: true }));
       return who === undefined || found.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });
-    if (game.activity !== undefined)
-      return [...observed, ...this.#turnout(game, game.activity, scope, record, room, activity)];
+    if (game.activity !== undefined) {
+      // A battle that one student played is left out, because its result would say whether they erred.
+      const { winner = null } = room.sets?.battles.find((one) => one.session === session && !one.alone) ?? {};
+      const isScored = winner !== null && scope.meeting === this.#log.decided.meeting;
+      const scored = isScored ? [{ type: 'battle-scored', activity: game.activity, winner } as const] : [];
+      return [...observed, ...scored, ...this.#turnout(game, game.activity, scope, record, room, activity)];
+    }
     // A battle that began as its step ended belongs to no activity.
     if (room.series !== undefined) return observed;
     const isNight = 'campaign' in record.header;

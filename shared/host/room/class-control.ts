@@ -1,5 +1,6 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
 import type { GameState } from '../../engine/game/state.ts';
+import type { RuleId } from '../../engine/game/verdict.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
 import type { BattleSet } from '../../class/steps/battles.ts';
@@ -95,16 +96,21 @@ export class ClassControl {
     await this.begin(this.#deps.ids.session());
   }
 
-  /** Starts a battle of the room's series, with bots on the empty seats. */
-  async beginBattle(settings: RoomSettings, { number, earlier }: BattleSet, keepsBots: boolean): Promise<void> {
+  /** Starts a battle of the room's series, with bots on the empty seats. `rules`: those that each token's holder has learnt. */
+  async beginBattle(
+    settings: RoomSettings,
+    { number, earlier }: BattleSet,
+    keepsBots: boolean,
+    rules: ReadonlyMap<string, readonly RuleId[]> | null,
+  ): Promise<void> {
     if (this.#pending.playing) return;
     if (earlier === 0) this.returnSeats();
     this.settle(settings);
     const newSet = earlier === 0 && this.#pending.state.sets !== undefined;
-    this.#pending.add(
-      [{ type: 'in-series', number, ...(newSet && { newSet }), ...(keepsBots && { keepsBots }) }],
-      null,
-    );
+    const members = [...this.#pending.state.members];
+    const learnt = rules && Object.fromEntries(members.map(([member, token]) => [member, rules.get(token) ?? []]));
+    const flags = { ...(newSet && { newSet }), ...(keepsBots && { keepsBots }), ...(learnt && { learnt }) };
+    this.#pending.add([{ type: 'in-series', number, ...flags }], null);
     await this.begin(this.#deps.ids.session());
   }
 

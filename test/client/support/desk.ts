@@ -63,7 +63,7 @@ export const shown = (): readonly HTMLElement[] => buttons().filter((one) => one
 export const prompt = (): string => plain(document.querySelector('.desk h2')?.textContent);
 export const warning = (): string => plain(front().querySelector('[role="alert"]')?.textContent);
 export const page = (): string => plain(document.body.textContent);
-export const notebook = (): string => plain(screen.getByRole('region', { name: m.general_notebook() }).textContent);
+export const notebook = (): string => plain(screen.getByRole('group', { name: m.general_notebook() }).textContent);
 /** What a screen reader has been told of arriving letters. */
 export const heard = (): readonly string[] =>
   [...screen.getByRole('log', { name: m.letter_arrivals() }).children].map((line) => plain(line.textContent));

@@ -11,7 +11,7 @@ const REQUIRED = ['slides', 'question'];
 /** A sample of every field of every kind of step. A test compares this with the schemas. */
 export const STEP_FIELDS = {
   arrive: {},
-  brief: { slideNotes: { roles: 'Point at the map.' } },
+  brief: { campaign: true, slideNotes: { roles: 'Point at the map.' } },
   slides: { slides: ['One', 'Two'], rich: true },
   'warm-up': { puzzle: 'first-report' },
   battles: { story: true, optional: true, sets: true },
@@ -38,7 +38,7 @@ const anyPlan = (dice: Dice) => planOf(dice, dice.shuffled([...Object.keys(STEP_
 
 const homework = (title: string, meeting: number | string) => ({
   ...{ title, meeting, until: null },
-  task: { kind: 'questions', concepts: ['choosing'], count: 4 },
+  task: { kind: 'questions', concepts: ['choosing'], count: 4, inARow: 4 },
 });
 
 /** A class whose current meeting hasn't begun, with a prepared one after it, and homework for both. */
@@ -66,7 +66,7 @@ export async function taughtClass(dice: Dice, kinds: readonly string[]): Promise
   await live.teach({ type: 'set-steps', steps: planOf(dice, kinds) });
   await live.arrive(5, 'idle');
   await live.arrive(1);
-  await live.teach({ type: 'go', from: 0, to: 1, ...(dice.below(2) === 0 && { scheme: SCHEME }) });
+  await live.teach({ type: 'go', from: 0, to: 1, ...(dice.below(2) === 0 && { scheme: SCHEME, tracksRules: true }) });
   while (live.desk.view.agenda.at <= kinds.length) {
     if (kinds[live.desk.view.agenda.at - 1] === 'ticket') await skipQuestions(live, live.people[0], 2);
     await live.pass(50);

@@ -62,7 +62,8 @@ describe('reading and writing back loses nothing', () => {
       async ({ view, ask, teach }) => {
         const [{ id }] = (await view()).drafts;
         const { title, until, task } = (await ask('draft', { draft: id })).homework;
-        await teach({ type: 'save-draft', homework: { title, until, task }, replaces: id });
+        const { inARow: _, ...known } = task;
+        await teach({ type: 'save-draft', homework: { title, until, task: known }, replaces: id });
       },
     ],
     'set-dates': [
@@ -155,6 +156,7 @@ describe('reading and writing back loses nothing', () => {
       const { material } = await source.ask('material', { part: 0 });
       const meetings = material.meetings.map((one) => ({ ...one, steps: source.read(one.steps) }));
       expect(meetings, 'a file that its own release reads').toEqual(material.meetings);
+      expect(JSON.stringify(material)).not.toContain('inARow');
 
       const copy = await source.ask('openClass', { token: newToken(), plan: meetings[0].steps });
       const { teach } = await programOf(live, version, copy);
@@ -162,7 +164,9 @@ describe('reading and writing back loses nothing', () => {
       await teach({ type: 'add-meeting', id: 'again', ...meetings[1], dates: undefined });
       const copied = await plansOf(await programOf(live, undefined, copy));
       expect(copied, `version ${version}`).toEqual([original[0], ...original, original[1]]);
-      const { meetings: listed } = await (await programOf(live, undefined, copy)).view();
+      const { meetings: listed, drafts } = await (await programOf(live, undefined, copy)).view();
+      const contentOf = ({ title, task }) => ({ title, task });
+      expect(drafts.map(contentOf)).toEqual(live.desk.view.drafts.map(contentOf));
       if (version >= 9) expect(listed[2].dates).toEqual(live.desk.view.meetings[1].dates);
     }
   });

@@ -10,13 +10,13 @@ const sorted = (words) => words.trim().split(/\s+/).sort();
 const STATE = `
   code name link addedLinks team keyCorrections passphrase settings locked rehearsal listedOnly linksOnly
   sections meeting sittings confirmedSitting plans labels upcoming schedule planEdits term students absent left deleted
-  arrived rooms members round played expired missions battles turnout closed lessons assignments drafts lastDraft start attempts
+  arrived rooms members round played expired missions battles scores tracksRules turnout closed lessons assignments drafts lastDraft start attempts
   attemptRooms unscored worksheets earlierWork quizzes warmUp namedWarmUps people portfolio shelves marking
   keepDays discussions tallies highlight plan standstills`;
 
 const DESK = `
   role you otherSection team code name meetings planEdits meeting recess absent revisit locked rehearsal settings
-  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting countables
+  marching students claims rooms unreadable damaged played lessons assignments drafts warmUp ticket counting countables battles
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
   recoverable waitingAccounts lan stalled`;
 

@@ -142,7 +142,11 @@
         evidence: all,
       } = work.answer}
       {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
-      <EvidenceList evidence={all.filter((one) => concept === undefined || one.concept === concept)} {isUngraded}>
+      <EvidenceList
+        isBare={work.answer.marks.mastered !== undefined}
+        evidence={all.filter((one) => concept === undefined || one.concept === concept)}
+        {isUngraded}
+      >
         {#snippet belowOwn(question, index)}
           {#if scope !== null}<CorrectKey {scope} {index} {question} {model} />{/if}
         {/snippet}

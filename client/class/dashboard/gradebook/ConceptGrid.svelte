@@ -10,16 +10,16 @@
   import { allConcepts, type Concept } from '../../../../shared/learning/questions/concepts.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
+  import ConceptCells, { conceptColumns } from '../../results/ConceptCells.svelte';
   import OwnResults from '../../results/OwnResults.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
-  import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markWords, schemeWords } from '../../../ui/words/marks.ts';
   import { marksFor } from './column-details.ts';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
-  import MarksGrid from './MarksGrid.svelte';
+  import MarksGrid from '../../results/MarksGrid.svelte';
   import { columnWords } from '../../../ui/words/gradebook.ts';
-  import type { Cohort, GridColumn } from './row-order.ts';
+  import type { Cohort, GridColumn } from '../../results/row-order.ts';
   import ItemResults from './ItemResults.svelte';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
@@ -53,26 +53,19 @@
   );
   const homework = $derived(column.kind === 'homework' ? column.what : undefined);
 
+  const isMastery = $derived(everyone.some(({ mastered }) => mastered !== undefined));
+
   const columns = $derived([
     ...MARK_KINDS.map((kind): GridColumn => ({
       id: kind,
       name: markWords(kind),
       value: (row) => cellOf(book, row, index, kind).grade,
     })),
-    ...concepts.map((concept): GridColumn => ({
-      id: concept,
-      name: conceptWords(concept),
-      value: (row) => percentRight(row, concept),
-      unit: '%',
-    })),
+    ...conceptColumns(concepts, diagnosis),
   ]);
 
-  function percentRight(row: GradebookRow, concept: Concept): number | null {
-    const count = diagnosis(row)?.byConcept[concept];
-    return count === undefined ? null : (100 * count.right) / count.asked;
-  }
-
   function understandingRule(): string {
+    if (isMastery) return m.assign_rule_mastery();
     const some = everyone.find(({ graded }) => graded !== undefined);
     if (some) return sentences([homework === undefined ? m.book_ticket_rule() : '', schemeWords(some)]);
     if (homework === undefined) return m.marks_understanding_rule();
@@ -98,35 +91,28 @@
   {onstudent}
 >
   {#snippet cells(row: GradebookRow)}
-    {@const marks = diagnosis(row)}
     {#each MARK_KINDS as kind (kind)}
       <MarkCell cell={cellOf(book, row, index, kind)} {column} onclick={() => oncell(row, column)} />
     {/each}
-    {#each concepts as concept (concept)}
-      {@const count = marks?.byConcept[concept]}
-      <td>
-        {#if count !== undefined}
-          {@const said = { ...count, name: row.name ?? '', concept: conceptWords(concept) }}
-          <button
-            tabindex="-1"
-            class:low={count.right < count.asked / 2}
-            aria-label={m.marks_cell(said)}
-            onclick={() => oncell(row, column, concept)}
-          >
-            {count.right}/{count.asked}
-          </button>
-        {/if}
-      </td>
-    {/each}
+    <ConceptCells
+      name={row.name ?? ''}
+      marks={diagnosis(row)}
+      {concepts}
+      onpress={(concept: Concept) => oncell(row, column, concept)}
+    />
   {/snippet}
 </MarksGrid>
-{#if concepts.length > 0}<p class="readable small muted">{m.marks_cells()}</p>{/if}
+{#if concepts.length > 0}<p class="readable small muted">{isMastery ? m.marks_cells_tries() : m.marks_cells()}</p>{/if}
 <p class="readable small muted">
   {#if fetched.answer?.legacy === true && traitsOf(column).part !== 'continued'}
     {m.marks_legacy()}
   {:else if everyone.length > 0}
     <b>{m.marks_understanding_label()}</b>{sentenceGap()}{understandingRule()}{sentenceGap()}<b>
       {m.marks_participation_label()}
-    </b>{sentenceGap()}{homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
+    </b>{sentenceGap()}{homework === undefined
+      ? m.marks_participation_rule()
+      : isMastery
+        ? m.marks_participation_mastery()
+        : m.marks_participation_homework()}
   {/if}
 </p>

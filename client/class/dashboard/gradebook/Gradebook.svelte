@@ -25,8 +25,8 @@
   import ExportDialog from './ExportDialog.svelte';
   import { watchGradebook } from './watch-gradebook.svelte.ts';
   import MarkCell from './MarkCell.svelte';
-  import MarksGrid from './MarksGrid.svelte';
-  import type { GridColumn } from './row-order.ts';
+  import MarksGrid from '../../results/MarksGrid.svelte';
+  import type { GridColumn } from '../../results/row-order.ts';
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { inSection } from '../../meetings/sections.ts';

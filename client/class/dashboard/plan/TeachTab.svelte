@@ -6,6 +6,8 @@
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import { showsConcepts } from '../../model/concepts-grid.svelte.ts';
+  import ClassConcepts from '../../results/ClassConcepts.svelte';
   import type { DashboardProps } from '../../steps/step-views.ts';
   import { currentNotes, viewsOf } from '../../steps/table.ts';
   import { isGathering } from './just-play.ts';
@@ -38,6 +40,8 @@
 <CurrentSitting {model} {view} />
 {#if isGathering(view)}
   <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
+{:else if showsConcepts(view)}
+  <ClassConcepts {model} {view} />
 {:else if step !== undefined}
   {@const { Dashboard } = viewsOf(step)}
   {#if traitsOf(step).isWrapUp}{@render access()}{/if}

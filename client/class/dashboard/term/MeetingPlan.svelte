@@ -34,7 +34,7 @@
         {#if !contents && material.length === 0}{@render heading(step)}{:else}
           <details bind:open={unfolded[step.id]}>
             <summary>{@render heading(step)}</summary>
-            {#if contents && unfolded[step.id]}{@render contents({ view, protocol })}{/if}
+            {#if contents && unfolded[step.id]}{@render contents({ view, protocol, step })}{/if}
             <div class="stack-2">
               {#each material as { text, rich = false, options = [], answer }, at (at)}
                 <div class="framed pad-4 stack-2">

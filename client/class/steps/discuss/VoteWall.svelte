@@ -1,7 +1,6 @@
 <script lang="ts">
   import { isOwn } from '../../../../shared/class/model/questions.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../../protocol.ts';
   import PositionView from '../../../learning/questions/PositionView.svelte';
   import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
@@ -24,12 +23,7 @@
 </script>
 
 <div class="paper breaks" class:paired={hasPosition}>
-  {#if discussion === null}
-    <header class="waiting">
-      <h1>{m.plan_discuss()}</h1>
-      <p>{m.discuss_coming()}</p>
-    </header>
-  {:else}
+  {#if discussion !== null}
     {@const { question, outcome, stage } = discussion}
     <header>
       <p class="muted">{sourceWords(discussion)}</p>
@@ -79,12 +73,6 @@
     /* The face’s descenders reach below a tight line, and would make it scroll. */
     padding-bottom: 0.2em;
     overflow-y: auto;
-  }
-  .waiting {
-    grid-row: 1 / -1;
-    place-self: center;
-    font-size: 1.6em;
-    text-align: center;
   }
   h1 {
     font: 700 1.65em / 1.15 var(--font-display);

@@ -12,7 +12,7 @@
   import { lecture } from './lecture.ts';
 
   /** Shows a slide's picture. A story's board comes with the rule at work and the moves made so far. */
-  let { slide, beat }: { slide: Slide; beat: number } = $props();
+  let { slide, beat, night }: { slide: Slide; beat: number; night?: string | undefined } = $props();
 
   const SETUP: Setup = { plan: PAXOS, cast: { generals: 3, officers: 2 } };
   const DISAGREEMENT = [
@@ -28,7 +28,11 @@
   const { story } = $derived(lecture.slides[slide]);
 </script>
 
-{#if slide === 'problem'}
+{#if night !== undefined}
+  <div class="picture night">
+    {#await import('../march/NightPicture.svelte') then picture}<picture.default {night} />{/await}
+  </div>
+{:else if slide === 'problem'}
   <SlideBoard scene={inValley(DISAGREEMENT, m.term_red())} />
 {:else if slide === 'purpose'}
   <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
@@ -51,6 +55,12 @@
 <style>
   .picture {
     align-self: center;
+  }
+  .night {
+    aspect-ratio: 9 / 4;
+    overflow: hidden;
+    border: 2px solid var(--line);
+    background: var(--valley);
   }
   ol {
     display: grid;

@@ -69,6 +69,26 @@ export const lecture: Lecture = {
       points: [m.slide_purpose_replicas, m.slide_purpose_log, m.slide_purpose_systems],
     },
   },
+  campaignSlides: [
+    {
+      title: m.slide_road_title,
+      notes: { goal: m.notes_road_goal, say: m.notes_road_say, tip: m.notes_road_tip },
+      night: 'road',
+      points: [m.slide_road_fort, m.slide_road_gap, m.slide_road_log],
+    },
+    {
+      title: m.slide_fort_title,
+      notes: { goal: m.notes_fort_goal, say: m.notes_fort_say, tip: m.notes_fort_tip },
+      night: 'first',
+      points: [m.slide_fort_officer, m.slide_fort_general, m.slide_fort_vanguard],
+    },
+    {
+      title: m.slide_nights_title,
+      notes: { goal: m.notes_nights_goal, say: m.notes_nights_say, tip: m.notes_nights_tip },
+      night: 'storm',
+      points: [m.slide_nights_clock, m.slide_nights_share, m.slide_nights_harder],
+    },
+  ],
   notes: {
     'warm-up': { goal: m.notes_warm_up_goal, say: m.notes_warm_up_say, tip: m.notes_warm_up_tip },
     battles: { goal: m.notes_battles_goal, say: m.notes_battles_say, tip: m.notes_battles_tip },

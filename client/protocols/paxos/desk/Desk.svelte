@@ -22,6 +22,7 @@
   import { Submission } from '../../../game/seat/submission.svelte.ts';
   import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
   import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
+  import { tabMemory } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { absenceHere } from '../../../ui/board/absence.ts';
   import Slip from '../../../ui/board/Slip.svelte';
@@ -69,6 +70,10 @@
   const isPaxos = header.letters !== 'announcements';
   const inBattle = isBattle(header);
   const generals = acceptorsOf(header.armies);
+
+  const isSilent = isLive && header.uncoached === true && header.learnt?.length !== 0;
+  if (isSilent && tabMemory.recall('silent-since') === null) tabMemory.remember('silent-since', header.id);
+  const isSilenceNew = isSilent && tabMemory.recall('silent-since') === header.id;
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
@@ -144,7 +149,7 @@
   /** Changes when a letter arrives, and when the desk asks for something else. */
   const moment = (): string => [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
-  const line = $derived(asides.line(letter !== null) ?? lineOf(agenda, { letter, progress, praise }));
+  const line = $derived(asides.line(letter !== null) ?? lineOf(agenda, { letter, progress, praise, isSilenceNew }));
 
   /** A move that is too early gets the same hints as one that is due, or the button would tell them apart. */
   const hints = $derived.by(() => {

@@ -26,6 +26,8 @@ interface Focus {
   readonly progress: Progress | null;
   /** Why a lesson's last decision was right. */
   readonly praise: string;
+  /** This is the first battle in which the referee keeps silent. */
+  readonly isSilenceNew?: boolean;
 }
 
 export function lineOf(agenda: Agenda, focus: Focus): string {
@@ -34,6 +36,8 @@ export function lineOf(agenda: Agenda, focus: Focus): string {
   if (agenda.retry) return retryLine(agenda, focus.letter);
   if (ends !== null && order === undefined) return m.order_dawn();
   if (isAcceptor(seat) && !isLed && focus.letter === null && order !== undefined) return orderWords(agenda);
+  if (focus.isSilenceNew && view.sent.length + view.knowledge.told.size === 0 && !header.redLimits)
+    return header.learnt ? m.desk_uncoached_learnt() : m.desk_uncoached();
   if (isBattle(header) && isAcceptor(seat)) return generalsLine(agenda, focus.letter);
   const isAdvised = isLed || choosesStep || header.level === 'guided' || header.letters === 'announcements';
   if (isAdvised || isAcceptor(seat)) return lessonsLine(agenda, focus);
@@ -77,11 +81,7 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
   const { header, sent, received, notebook, knowledge } = view;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
   if (sent.length === 0)
-    return header.redLimits
-      ? m.desk_job_versus()
-      : header.uncoached
-        ? m.desk_uncoached()
-        : m.desk_job_general({ quorum: quorumOf(header.armies) });
+    return header.redLimits ? m.desk_job_versus() : m.desk_job_general({ quorum: quorumOf(header.armies) });
   if (letter === null)
     return (header.level === 'exam' && !header.uncoached ? '' : replyWords(agenda)) || m.lesson_wait_letters();
   const who = cast.label(letter.from);
@@ -136,10 +136,7 @@ function officersLine(agenda: Agenda): string {
   if (request === undefined && isLesson) return idle.words;
   if (request === undefined && !isBattle(header)) return sentences([m.desk_ask_first(), ownNumbersWords(seat, header)]);
   if (request === undefined && header.redLimits) return m.desk_job_versus();
-  if (request === undefined)
-    return header.uncoached
-      ? m.desk_uncoached()
-      : m.desk_job_officer({ quorum: quorumOf(header.armies), n: nextNumber(view) });
+  if (request === undefined) return m.desk_job_officer({ quorum: quorumOf(header.armies), n: nextNumber(view) });
   const from = (kind: Reply['kind']) => named(sendersOf(view, kind), cast);
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();

@@ -103,7 +103,7 @@
   <rect class="ring" x="127" y="97" width="50" height="41" rx="6" />
   <text x="210" y="42">{m.march_picture_at_once()}</text>
   <text class="ink" x="66" y="152">{m.march_picture_waits()}</text>
-  <text class="ink" x="152" y="152">{m.march_picture_gap()}</text>
+  <text class="ink" x="164" y="152">{m.march_picture_gap()}</text>
   <path class="moon" d="M52 18a15 15 0 1 0 14 23a14 14 0 0 1 -14 -23z" />
 {/snippet}
 

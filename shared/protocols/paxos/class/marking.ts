@@ -19,6 +19,7 @@ export const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> 
   progressOf: ({ sent, claims }) => sent.length + claims.length,
   faultOf,
   testOf,
+  rulesKept,
   bearsOn: (letter, move) => bearsOn(letter as Letter, move),
   isPrompted,
   isStaged: ({ stage }, seat, rule) => stage?.[seat]?.breaks === rule,
@@ -59,6 +60,37 @@ function answerTest({ acceptor }: PlayerView, request: Request): Test {
   }
   if (!rejects && acceptor.accepted !== null) return { concept: 'reporting', routine: false };
   return { concept: 'promising', routine: acceptor.promised === 0 };
+}
+
+function rulesKept({ acceptor, proposer, received }: PlayerView, move: PlayerCommand): readonly RuleId[] {
+  const those = (conditions: Partial<Record<RuleId, boolean>>) =>
+    (Object.keys(conditions) as RuleId[]).filter((rule) => conditions[rule]);
+  switch (move.type) {
+    case 'answer': {
+      const [request, { accepted }] = [received.get(move.re)?.letter, acceptor];
+      if (move.reply?.kind === 'reject') return [request?.kind === 'accept' ? 'G3' : 'G1'];
+      if (accepted === null || move.reply === null) return [];
+      return request?.kind === 'accept' ? those({ L1: request.value !== accepted.value }) : ['G4', 'G5'];
+    }
+    case 'accept': {
+      if (proposer.accepts.has(move.n)) return [];
+      const times = new Set([...(proposer.promises.get(move.n)?.values() ?? [])].flatMap((one) => one?.value ?? []));
+      const hasDecoy = [...received.values()].some(
+        ({ letter, arrivals }) => letter.kind === 'promise' && (letter.n !== move.n || arrivals > 1),
+      );
+      return those({ O1: true, O2: hasDecoy, O3: times.size > 0, O4: times.size > 1 });
+    }
+    case 'prepare':
+      return those({ D3: proposer.highest > 0 && !proposer.prepared.has(move.n) });
+    case 'claim':
+      return ['O7'];
+    case 'announce':
+      return ['O8'];
+    case 'order':
+      return those({ X1: move.value !== null });
+    case 'write':
+      return [];
+  }
 }
 
 function bearsOn(letter: Letter, move: PlayerCommand): boolean {

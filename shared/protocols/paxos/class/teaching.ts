@@ -1,6 +1,7 @@
 /** Paxos in a class. */
 import type { Columns, Playing } from '../../../class/part.ts';
 import { isAcceptor } from '../../../engine/game/seats.ts';
+import { isMistake } from '../../../engine/game/verdict.ts';
 import { isRequest } from '../letters.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
@@ -17,6 +18,10 @@ const playing: Playing<PlayerView, PlayerCommand> = {
   },
   variantsOf,
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
+  screenWarning(view, move) {
+    const [hint] = hintsOn(view, move);
+    return hint && { sentence: hint.sentence, facts: hint.facts, isMistake: isMistake(hint), blocks: false };
+  },
 };
 
 const columns: Columns<GameEvent> = {

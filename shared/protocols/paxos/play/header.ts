@@ -24,6 +24,8 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly obeying?: readonly Seat[];
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached?: readonly Seat[];
+  /** If this is given, they still get the warnings about every rule that isn't listed for their seat. */
+  readonly learnt?: Readonly<Partial<Record<Seat, readonly string[]>>>;
   /** How long a bot thinks, shortest and longest. The oldest headers don't say. */
   readonly pace?: readonly [number, number];
 }
@@ -65,6 +67,7 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
   // A record from another program has no wishes.
   const { wishes = {} }: Partial<GameHeader> = header;
   const wish = seat === null ? null : (wishes[seat as Proposer] ?? null);
+  const learnt = seat === null ? undefined : header.learnt?.[seat];
   const seen = Engine.playerHeaderWith(header, {
     wish,
     ...(letters === undefined ? {} : { letters }),
@@ -73,7 +76,9 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
     ...(ambush && { cunning: true as const }),
     ...(ambush?.trick && { trick: ambush.trick }),
     ...(ambush && ambush.opening !== 'later-report' && { varied: true as const }),
-    ...(Array.isArray(uncoached) && uncoached.includes(seat) && ({ level: 'exam', uncoached: true } as const)),
+    ...(Array.isArray(uncoached) &&
+      uncoached.includes(seat) &&
+      ({ level: 'exam', uncoached: true, ...(Array.isArray(learnt) && { learnt: learnt as string[] }) } as const)),
   });
   // The fields keep the order in which every release has written them.
   return { ...{ format, id, armies, acceptRule, tent }, ...seen };

@@ -45,11 +45,15 @@ type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: G
 export const hosting: HostingDefinition<Types> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
   dealBattle(table, dice) {
-    const { settings, uncoached, obeying } = table;
+    const { settings, uncoached, learnt, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
     const plot =
       'redLimits' in settings ? { valley: settings.valley } : (dealAmbush(table, dice) ?? dealRivalry(table, dice));
-    return { ...plot, ...(uncoached.length > 0 && { uncoached }), ...(obeying.length > 0 && { obeying }) };
+    return {
+      ...plot,
+      ...(uncoached.length > 0 && { uncoached, ...(learnt && { learnt }) }),
+      ...(obeying.length > 0 && { obeying }),
+    };
   },
   forGame(state) {
     const { stage = {} } = state.header;

@@ -1,33 +1,32 @@
-<script lang="ts">
+<script lang="ts" generics="Row extends GridRow">
   import type { Snippet } from 'svelte';
-  import type { GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-  import { grouped } from '../../../../shared/class/collections.ts';
-  import { identifiersOf } from '../../../../shared/class/students/roster.ts';
-  import { plainKey } from '../../../../shared/engine/room/names.ts';
-  import { recall, remember } from '../../../platform/browser/storage.ts';
-  import { m } from '../../../platform/i18n/generated/messages.js';
-  import Choice from '../../../ui/parts/Choice.svelte';
-  import PersonName from '../../../game/room/PersonName.svelte';
+  import { grouped } from '../../../shared/class/collections.ts';
+  import { identifiersOf } from '../../../shared/class/students/roster.ts';
+  import { plainKey } from '../../../shared/engine/room/names.ts';
+  import { recall, remember } from '../../platform/browser/storage.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Choice from '../../ui/parts/Choice.svelte';
+  import PersonName from '../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';
-  import { inOrder, type Cohort, type GridColumn, type RowOrder } from './row-order.ts';
-  import { gridKeys } from '../../results/grid-keys.ts';
+  import { inOrder, type Cohort, type GridColumn, type GridRow, type RowOrder } from './row-order.ts';
+  import { gridKeys } from './grid-keys.ts';
 
   /** A table with a row for each student. Names and headings stay in view while it scrolls. Its buttons need a `tabindex` of -1. */
   interface Props {
     label: string;
-    rows: readonly GradebookRow[];
-    cohort: Cohort;
+    rows: readonly Row[];
+    cohort: Cohort<Row>;
     /** The columns and cells that follow the name. */
-    columns: readonly GridColumn[];
-    cells: Snippet<[GradebookRow]>;
-    onstudent: (row: GradebookRow) => void;
+    columns: readonly GridColumn<Row>[];
+    cells: Snippet<[Row]>;
+    onstudent: (row: Row) => void;
   }
   let { label, rows, cohort, columns, cells, onstudent }: Props = $props();
 
   /** With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
   const PAGE = 100;
 
-  let chosenOrder = $state.raw<RowOrder>({
+  let chosenOrder = $state.raw<RowOrder<Row>>({
     column: undefined,
     names: recall('name-order') === 'family' ? 'family' : 'name',
     isDescending: false,
@@ -44,7 +43,7 @@
   const ONE_SCREEN = 36;
   const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
 
-  function sort(next: RowOrder): void {
+  function sort(next: RowOrder<Row>): void {
     [chosenOrder, chosenPage] = [next, 0];
     remember('name-order', next.names);
   }
@@ -71,7 +70,9 @@
               {#if row.unlisted !== undefined}
                 <span class="small fault-text">{row.dropped ? m.book_dropped() : m.desk_unlisted()}</span>
               {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
-                <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
+                <span class="small quiet">
+                  {identifiersOf({ id: null, email: null, username: null, ...row })[0] ?? ''}
+                </span>
               {/if}
               {#if row.section !== undefined}<bdi class="section small quiet" translate="no">{row.section}</bdi>{/if}
             </button>

@@ -1,14 +1,17 @@
 /** The order of the gradebook's rows on the screen. Exported files keep the roster's order. */
-import type { GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-import { byFamilyName, byName } from '../../model/by-name.ts';
+import type { GradebookRow } from '../../../shared/class/marks/gradebook.ts';
+import { byFamilyName, byName } from '../model/by-name.ts';
 
-export interface GridColumn {
+/** All that a grid needs to know of a student. */
+export type GridRow = Pick<GradebookRow, 'record' | 'name'> & Partial<GradebookRow>;
+
+export interface GridColumn<Row = GradebookRow> {
   readonly id: string;
   readonly name: string;
   /** What the column sorts by. Null is a blank. */
-  readonly value: (row: GradebookRow) => number | null;
-  /** Follows the column's mean. */
-  readonly unit?: string;
+  readonly value: (row: Row) => number | null;
+  /** Takes the place of the column's mean. */
+  readonly summary?: (rows: readonly Row[]) => string;
   /** For a heading that opens its column: a second line, what is unusual about its marks, and what a press does. */
   readonly detail?: string;
   readonly status?: string;
@@ -16,23 +19,23 @@ export interface GridColumn {
 }
 
 /** The students whose means head a grid. A search doesn't change them. */
-export interface Cohort {
+export interface Cohort<Row = GradebookRow> {
   readonly label: string;
-  readonly rows: readonly GradebookRow[];
+  readonly rows: readonly Row[];
 }
 
-export interface RowOrder {
+export interface RowOrder<Row> {
   /** Without one, the names decide. */
-  readonly column: GridColumn | undefined;
+  readonly column: GridColumn<Row> | undefined;
   readonly names: 'name' | 'family';
   readonly isDescending: boolean;
 }
 
 /** In either direction, blanks come last and equal marks are in alphabetical order. */
-export function inOrder(
-  rows: readonly GradebookRow[],
-  { column, names, isDescending }: RowOrder,
-): readonly GradebookRow[] {
+export function inOrder<Row extends GridRow>(
+  rows: readonly Row[],
+  { column, names, isDescending }: RowOrder<Row>,
+): readonly Row[] {
   const alphabetical = rows.toSorted(names === 'family' ? byFamilyName : byName);
   if (column === undefined) return isDescending ? alphabetical.reverse() : alphabetical;
   const sign = isDescending ? -1 : 1;

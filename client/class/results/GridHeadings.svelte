@@ -1,13 +1,13 @@
-<script lang="ts">
-  import { m } from '../../../platform/i18n/generated/messages.js';
+<script lang="ts" generics="Row">
+  import { m } from '../../platform/i18n/generated/messages.js';
   import type { Cohort, GridColumn, RowOrder } from './row-order.ts';
 
   /** The headings of a grid of marks, and its means. Each heading sorts the rows, and a second press reverses them. */
   interface Props {
-    columns: readonly GridColumn[];
-    cohort: Cohort;
-    order: RowOrder;
-    onsort: (order: RowOrder) => void;
+    columns: readonly GridColumn<Row>[];
+    cohort: Cohort<Row>;
+    order: RowOrder<Row>;
+    onsort: (order: RowOrder<Row>) => void;
   }
   let { columns, cohort, order, onsort }: Props = $props();
 
@@ -16,13 +16,14 @@
   /** A meeting's day goes below its topic. */
   const linesOf = (detail: string): readonly string[] => detail.split(/ · (?!.* · )/);
 
-  function meanWords({ value, unit = '' }: GridColumn): string {
+  function meanWords({ value, summary }: GridColumn<Row>): string {
+    if (summary) return summary(cohort.rows);
     const values = cohort.rows.flatMap((row) => value(row) ?? []);
-    return values.length === 0 ? '' : `${Math.round(values.reduce((sum, one) => sum + one) / values.length)}${unit}`;
+    return values.length === 0 ? '' : String(Math.round(values.reduce((sum, one) => sum + one) / values.length));
   }
 </script>
 
-{#snippet sorter(label: string, column: GridColumn | undefined, names = order.names)}
+{#snippet sorter(label: string, column: GridColumn<Row> | undefined, names = order.names)}
   {@const isOn = column?.id === order.column?.id && names === order.names}
   <button
     class={['sorter', isOn && direction]}

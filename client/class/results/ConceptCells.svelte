@@ -1,0 +1,79 @@
+<script lang="ts" module>
+  import type { ConceptCount, Marks } from '../../../shared/class/model/marks.ts';
+  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import Icon from '../../ui/parts/Icon.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
+  import type { GridColumn } from './row-order.ts';
+
+  /** In homework until it is mastered, mistakes on the way are no misses. Undefined for a concept that the student hasn't met. */
+  function isShown(marks: Marks | undefined, concept: Concept): boolean | undefined {
+    const count = marks?.byConcept[concept];
+    if (count === undefined || count.right + count.wrong + count.helped === (count.routine ?? 0)) return undefined;
+    return marks?.mastered?.includes(concept) ?? count.wrong + count.helped === 0;
+  }
+
+  /** Each sorts those who need help first, and is headed by how many have shown the concept, out of those who have met it. */
+  export function conceptColumns<Row>(
+    concepts: readonly Concept[],
+    marksOf: (row: Row) => Marks | undefined,
+  ): readonly GridColumn<Row>[] {
+    return concepts.map((concept) => ({
+      id: concept,
+      name: conceptWords(concept),
+      value(row) {
+        const [shown, count] = [isShown(marksOf(row), concept), marksOf(row)?.byConcept[concept]];
+        return shown === undefined || count === undefined ? null : Number(shown) + count.right / count.asked;
+      },
+      summary(rows) {
+        const met = rows.flatMap((row) => isShown(marksOf(row), concept) ?? []);
+        return met.length === 0 ? '–' : m.concepts_shown_by({ count: met.filter(Boolean).length, all: met.length });
+      },
+    }));
+  }
+</script>
+
+<script lang="ts">
+  /** A student's cells in a `MarksGrid`: each concept is shown, missed or not met yet. */
+  interface Props {
+    name: string;
+    marks: Marks | undefined;
+    concepts: readonly Concept[];
+    onpress: (concept: Concept) => void;
+  }
+  let { name, marks, concepts, onpress }: Props = $props();
+
+  const countWords = (count: ConceptCount): string =>
+    marks?.mastered ? m.concepts_tries({ count: count.asked }) : `${count.right}/${count.asked}`;
+</script>
+
+{#each concepts as concept (concept)}
+  {@const [shown, count] = [isShown(marks, concept), marks?.byConcept[concept]]}
+  <td>
+    {#if shown === undefined || count === undefined}
+      <span class="quiet" role="img" aria-label={m.concepts_not_met()}>·</span>
+    {:else}
+      {@const said = { ...count, name, concept: conceptWords(concept) }}
+      {@const label = marks?.mastered ? (shown ? m.concepts_mastered : m.concepts_unmastered) : m.marks_cell}
+      <button tabindex="-1" class:low={!shown} aria-label={label(said)} onclick={() => onpress(concept)}>
+        <Icon name={shown ? 'check' : 'close'} />{countWords(count)}
+      </button>
+    {/if}
+  </td>
+{/each}
+
+<style>
+  span {
+    padding-left: var(--s-3);
+  }
+  button :global(.icon) {
+    display: inline;
+    width: 1em;
+    height: 1em;
+    margin-right: 0.25em;
+    vertical-align: -0.15em;
+  }
+  button:not(.low) :global(.icon) {
+    color: var(--army-3);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  import { grouped } from '../../../shared/class/collections.ts';
+  import { splitId } from '../../../shared/engine/judge/instances.ts';
+  import type { Concept } from '../../../shared/learning/questions/concepts.ts';
+  import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import Dialog from '../../ui/parts/Dialog.svelte';
+  import Fault from '../../ui/parts/Fault.svelte';
+  import Fold from '../../ui/parts/Fold.svelte';
+  import { conceptWords } from '../../ui/words/by-id.ts';
+  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import EvidenceList from './EvidenceList.svelte';
+  import type { GridRow } from './row-order.ts';
+
+  /** One student's attempts in the running meeting, game by game. With a concept, it has only the attempts at that. */
+  interface Props extends DeskProps {
+    student: GridRow;
+    concept: Concept | undefined;
+    onclose: () => void;
+  }
+  let { model, view, student, concept, onclose }: Props = $props();
+
+  const work = new Fetched(
+    () => model.request('evidence', { scope: { meeting: view.meeting }, who: student.record }),
+    () => student.record,
+  );
+  const evidence = $derived(work.answer?.evidence.filter((one) => (concept ?? one.concept) === one.concept) ?? []);
+  const games = $derived([
+    ...grouped(evidence, ({ source }) => ['session' in source ? splitId(source.session).game : '']),
+  ]);
+  const isRight = ({ outcome }: EvidenceView): boolean => outcome === 'right';
+
+  function gameWords(session: string): string {
+    const game = view.played.findLast((one) => one.session === session);
+    if (game === undefined) return m.concepts_questions();
+    const [room, { battle, night }] = [m.desk_room({ number: game.roomNumber ?? 0 }), game];
+    if (battle !== undefined) return m.discuss_battle({ room, battle });
+    return night === undefined ? room : m.discuss_night({ room, night });
+  }
+</script>
+
+<Dialog
+  title={[student.name ?? m.room_nameless(), concept && conceptWords(concept)].filter(Boolean).join(' · ')}
+  {onclose}
+>
+  <Fault of={work.refusal} />
+  {#each games as [session, some] (session)}
+    {@const beside = m.marks_right_of({ right: some.filter(isRight).length, asked: some.length })}
+    <Fold heading={gameWords(session)} {beside} open={!some.every(isRight)}>
+      <EvidenceList evidence={some.toSorted((a, b) => Number(isRight(a)) - Number(isRight(b)))} isBare />
+    </Fold>
+  {:else}
+    {#if work.refusal === null}<p class="quiet">{work.answer === null ? m.keep_coming() : m.concepts_waiting()}</p>{/if}
+  {/each}
+</Dialog>
