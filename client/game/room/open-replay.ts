@@ -37,12 +37,12 @@ export async function openNight(
   return null;
 }
 
-/** Opens one fort of a finished night inside the room, at the fort's own event `seq`. Returns an error message, or null. */
-export async function openFort(model: RoomModel, session: string, fort: number, seq = 0): Promise<string | null> {
+/** Opens one fort of a finished night inside the room. Returns an error message, or null. */
+export async function openFort(model: RoomModel, session: string, fort: number): Promise<string | null> {
   const asked = model.view;
   if (asked === null) return null;
   const go: Go = (id) => {
-    if (isSameStage(asked, model.view)) model.replay = { id, seq, fort };
+    if (isSameStage(asked, model.view)) model.replay = { id, seq: 0, fort };
     return Promise.resolve();
   };
   const night = asked.campaign?.nights.find((one) => one.session === session);

@@ -20,7 +20,6 @@ export const ICONS = {
     solid: 'M9 12a3 3 0 1 0 6 0a3 3 0 1 0 -6 0z',
   },
   warn: { solid: 'M12 3.5L22 20.5H2z' },
-  narrow: { line: 'M12 3.5L22 20.5H2z', thick: { width: 2, path: 'M12 10v4.5M12 17.3v.2' } },
   wait: { line: 'M7 3h10M7 21h10M8 3c0 5 8 6 8 9s-8 4-8 9M16 3c0 5-8 6-8 9s8 4 8 9' },
   close: { line: 'M5.5 5.5l13 13M18.5 5.5l-13 13' },
   bin: { line: 'M4 6.5h16M9 6.5v-3h6v3M6 6.5l1 14h10l1-14M10 10.5v6M14 10.5v6' },
@@ -74,7 +73,6 @@ export const ICONS = {
   rules: { line: 'M12 6c-2-1.7-5-2-8.5-1.5v14C7 18 10 18.3 12 20c2-1.7 5-2 8.5-1.5v-14C17 4 14 4.3 12 6zM12 6v14' },
   attack: { line: 'M5 21V4h13l-3.2 4.3L18 12.5H5' },
   horse: { solid: 'M7 21c0-4 4-5.5 4.5-9.5L6.5 14L4 11.5L10 5l1-2.5L13.5 5C19 6.5 20 13 19.5 21z' },
-  flood: { line: 'M3 7q3-3 6 0t6 0t6 0M3 12q3-3 6 0t6 0t6 0M3 17q3-3 6 0t6 0t6 0' },
   write: { line: 'M4.5 19.5l1-4L16 5l3 3L8.5 18.5zM13.8 7.2l3 3' },
   ask: {
     thick: { width: 2.2, path: 'M8.3 8.5a3.8 3.8 0 1 1 5.6 3.4c-1.3.8-1.9 1.5-1.9 3M12 18.8v.2' },

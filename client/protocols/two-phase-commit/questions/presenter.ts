@@ -1,9 +1,23 @@
 import type { Misconception } from '../../../../shared/protocols/two-phase-commit/concepts.ts';
 import type { Question, PosedQuestion } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
 import type { Presenter } from '../../../learning/questions/presenter.ts';
+import { messageFor } from '../../../ui/words/by-id.ts';
+import { listed } from '../../../ui/words/text.ts';
+import { cast } from '../cast.ts';
 import { optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import WitnessGames from './WitnessGames.svelte';
-import { explanationWords, misconceptionWords, questionWords } from './words.ts';
+
+function questionWords({ prompt }: PosedQuestion): string {
+  return messageFor(`tpc_question_ask_${prompt.form}`, { who: 'general' in prompt ? cast.label(prompt.general) : '' });
+}
+
+function explanationWords({ explanation: { reason } }: Question): string {
+  return messageFor(`tpc_question_why_${reason.code}`, { who: listed(reason.seats.map(cast.label)) });
+}
+
+function misconceptionWords(misconception: Misconception): string {
+  return messageFor(`tpc_question_belief_${misconception}`);
+}
 
 export default {
   pictureOf,
