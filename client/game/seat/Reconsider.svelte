@@ -22,12 +22,7 @@
   div {
     display: flex;
     gap: 0.375rem;
-    animation: wait 0s calc(2 * var(--t-settle)) backwards;
-  }
-  @keyframes wait {
-    from {
-      pointer-events: none;
-    }
+    animation: ignore-taps 0s calc(2 * var(--t-settle)) backwards;
   }
   button {
     flex: 1 1 0;

@@ -111,11 +111,6 @@
   .value {
     animation: appear var(--t-move) var(--t-seal) backwards;
   }
-  @keyframes appear {
-    from {
-      opacity: 0;
-    }
-  }
   .message {
     position: absolute;
     display: grid;

@@ -158,12 +158,7 @@
   button {
     border-color: var(--line);
     cursor: pointer;
-    animation: settle 0s var(--t-settle) backwards;
-  }
-  @keyframes settle {
-    from {
-      pointer-events: none;
-    }
+    animation: ignore-taps 0s var(--t-settle) backwards;
   }
   [aria-pressed='true'] {
     border-color: var(--action);

@@ -129,9 +129,4 @@
       transform: scaleX(0);
     }
   }
-  @keyframes appear {
-    from {
-      opacity: 0;
-    }
-  }
 </style>

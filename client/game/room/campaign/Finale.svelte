@@ -167,18 +167,7 @@
     transform: rotate(-4deg);
     animation: stamp var(--t-mark) var(--ease) calc(2 * var(--t-mark)) backwards;
   }
-  @keyframes stamp {
-    from {
-      opacity: 0;
-      transform: scale(1.8);
-    }
-  }
   li {
     animation: appear var(--t-seal) var(--ease) calc(var(--turn) * var(--t-seal)) backwards;
-  }
-  @keyframes appear {
-    from {
-      opacity: 0;
-    }
   }
 </style>

@@ -188,15 +188,10 @@
     color: #241d14;
     line-height: 1.25;
     text-align: center;
-    animation: written var(--t-seal) var(--ease);
+    animation: appear var(--t-seal) var(--ease);
   }
   .entry b {
     font: 700 1.15em / 1.25 var(--font-display);
-  }
-  @keyframes written {
-    from {
-      opacity: 0;
-    }
   }
   @media (min-width: 62rem) {
     .ring {

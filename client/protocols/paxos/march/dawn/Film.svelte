@@ -163,12 +163,6 @@
   .lines {
     font: var(--text-2) / 1.35 var(--font-body);
   }
-  @keyframes stamp {
-    from {
-      opacity: 0;
-      transform: scale(1.8);
-    }
-  }
   @keyframes fidget {
     to {
       transform: translateY(-0.75rem);
