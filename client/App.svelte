@@ -22,7 +22,7 @@
 <a class="skip" href="#content" onclick={skip}>{m.skip()}</a>
 <PageNotices />
 <Router base={BASE} />
-{#if latePage.missed}<p class="late" role="alert">{m.page_late()}</p>{/if}
+{#if latePage.missed}<p class="late pad-4 bold" role="alert">{m.page_late()}</p>{/if}
 
 <style>
   .skip {
@@ -40,11 +40,9 @@
   .late {
     position: fixed;
     inset: auto 0 0;
-    padding: var(--s-4);
     z-index: 3;
     background: var(--away-soft);
     box-shadow: var(--lift-2);
-    font-weight: 600;
     text-align: center;
   }
 </style>

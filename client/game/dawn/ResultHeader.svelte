@@ -18,7 +18,7 @@
   {@render taught()}
   <h2 class="heading-3 breaks" {lang}>{words}</h2>
 {:else}
-  <header class={tone ?? { won: won === true, lost: won === false }}>
+  <header class={['line-0', tone ?? { won: won === true, lost: won === false }]}>
     {#if won !== null}<span class="mark">
         <Icon name={tone === 'flawed' ? 'warn' : won ? 'check' : 'close'} />
       </span>{/if}
@@ -29,9 +29,6 @@
 
 <style>
   header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--s-2) var(--s-3);
     padding: var(--s-3) var(--s-4);
     border: 2px solid var(--edge);

@@ -31,7 +31,7 @@
 
 <nav aria-label={m.table_drawers()}>
   {#each drawers as { name, icon, news } (icon)}
-    <button class="bare-button" type="button" title={news} onclick={() => (open = icon)}>
+    <button class="bare-button muted small" type="button" title={news} onclick={() => (open = icon)}>
       <Icon name={icon} />{name}{#if news !== undefined}<i></i>{/if}
     </button>
   {/each}
@@ -57,8 +57,6 @@
     justify-items: center;
     min-height: var(--touch);
     padding: 0;
-    color: var(--ink-2);
-    font-size: var(--text-1);
     line-height: 1.2;
   }
   button:focus-visible {

@@ -14,7 +14,7 @@
 
 <div class={['lines', camp.kept, { active }]}>
   {#each camp.lines as { spoken, label, badges = [], entry, look }, index (index)}
-    <p>
+    <p class="line-0">
       {#if spoken !== undefined}<span class="hidden">{spoken}</span>{/if}
       {#if label !== undefined}<span class="label muted">{label}</span>{/if}
       {#each badges as seat, place (place)}<Badge {seat} /><span class="hidden">{cast.label(seat)}</span>{/each}
@@ -46,10 +46,7 @@
     outline: 2px solid var(--action);
   }
   p {
-    display: flex;
-    align-items: center;
     justify-content: center;
-    flex-wrap: wrap;
     gap: 0 0.3em;
     min-height: var(--line-height);
     text-align: center;

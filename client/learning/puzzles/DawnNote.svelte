@@ -17,7 +17,7 @@
     {#if stars}<Stars earned={stars} />{/if}
   </div>
 {:else if hour}
-  {#key hour}<p class="hour" class:high={isHigh} aria-hidden="true"><Icon name="dawn" />{hour}</p>{/key}
+  {#key hour}<p class="hour row-2" class:high={isHigh} aria-hidden="true"><Icon name="dawn" />{hour}</p>{/key}
 {/if}
 
 <style>
@@ -43,9 +43,6 @@
     font: var(--size) / 1.25 var(--font-body);
   }
   .hour {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
     font-size: calc(2.6 * var(--size));
   }
   @keyframes rise {

@@ -69,11 +69,11 @@
   {@const id = `${uid}-${line.id}`}
   <div class="control">
     {#if isSingle}
-      <p {id} class="line">{@render words(line)}</p>
+      <p {id} class="line row-2">{@render words(line)}</p>
     {:else}
       <button
         {id}
-        class="line bare-button"
+        class="line row-2 bare-button"
         aria-expanded={open === line.id}
         onclick={() => void show(line.id, open !== line.id)}
         onkeydown={closeOnEscape}
@@ -105,7 +105,7 @@
           >
             <span>
               {#if own}{own.before}<b>{own.words}</b>{own.after}{:else}{choice.text}{/if}
-              {#if choice.note}<i class="note">{choice.note}</i>{/if}
+              {#if choice.note}<i class="note muted small bold">{choice.note}</i>{/if}
             </span>
             {#if isCurrent}<Icon name="check" />{/if}
           </button>
@@ -155,9 +155,6 @@
     }
   }
   .line {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
     width: 100%;
     min-height: var(--touch);
     padding: var(--s-1) var(--s-2) var(--s-1) var(--s-4);
@@ -210,8 +207,5 @@
   }
   .note {
     display: block;
-    color: var(--ink-2);
-    font-size: var(--text-1);
-    font-weight: 600;
   }
 </style>

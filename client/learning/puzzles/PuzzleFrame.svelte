@@ -19,7 +19,7 @@
       <Icon name="down" />
     </a>
     <div class="about">
-      <h1 class="heading-3-tight">{title}</h1>
+      <h1 class="heading-3-tight full-row">{title}</h1>
       {#if item !== null}<CoursePlace {item} />{/if}
       <span class="small muted">{score}</span>
     </div>
@@ -40,9 +40,6 @@
     flex: 1;
     grid-template-columns: minmax(0, 1fr) auto;
     column-gap: var(--s-2);
-  }
-  h1 {
-    grid-column: 1 / -1;
   }
   span {
     line-height: 1.3;

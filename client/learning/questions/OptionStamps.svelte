@@ -62,7 +62,7 @@
             <b>
               {#if text === undefined}{face.title}{:else}<AnswerText of={question} {text} />{/if}
             </b>
-            {#if face.detail}<small>{face.detail}</small>{/if}
+            {#if face.detail}<small class="small">{face.detail}</small>{/if}
           </span>
           {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
         </span>
@@ -124,9 +124,6 @@
     font-size: var(--text-3);
     font-weight: 600;
     line-height: 1.1;
-  }
-  small {
-    font-size: var(--text-1);
   }
   .letter {
     flex: none;

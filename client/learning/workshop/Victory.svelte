@@ -56,7 +56,7 @@
     <dl>
       {#each SALES as [when, buyers] (when)}
         <div>
-          <dt>{when()}</dt>
+          <dt class="full-row bold">{when()}</dt>
           {#each buyers as buyer, index (index)}
             <dd>
               <svg viewBox="0 0 50 44" aria-hidden="true">
@@ -110,10 +110,6 @@
     display: grid;
     grid-template-columns: repeat(3, minmax(0, 1fr));
     gap: 3px;
-  }
-  dt {
-    grid-column: 1 / -1;
-    font-weight: 600;
   }
   dd {
     display: grid;

@@ -46,7 +46,7 @@
   <div class="back-links" class:several={places.length > 1}>
     {#each places as place (addressOf(place))}
       {@const all = place.kind === 'desk' && led.length > 1}
-      <a href={withBase(all ? '/desk' : addressOf(place))}>
+      <a class="row-2" href={withBase(all ? '/desk' : addressOf(place))}>
         <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backWords(place)}
       </a>
     {/each}
@@ -62,11 +62,8 @@
     font: 700 var(--text-4) / 1.25 var(--font-display);
   }
   a {
-    display: flex;
     flex: 1;
-    align-items: center;
     justify-content: center;
-    gap: var(--s-2);
     min-width: 0;
     min-height: 3.25rem;
     padding: var(--s-1) var(--s-2);

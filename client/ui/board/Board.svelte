@@ -102,7 +102,7 @@
 {/snippet}
 
 {#snippet gates(seats: readonly Seat[])}
-  <div class="gates">
+  <div class="gates equal-columns">
     {#each seats as seat (seat)}<div style:--sender={colourOf(seat)}>{@render gate?.(seat)}</div>{/each}
   </div>
 {/snippet}
@@ -158,7 +158,7 @@
       {:else}{@render gates(far)}{/if}
       <div class="notes">{@render children?.()}</div>
       {#if !fog && near.length > 0}{@render gates(near)}{/if}
-      {#if queue}<div class="gates queues">
+      {#if queue}<div class="gates queues equal-columns">
           {#each far as seat (seat)}<div style:--sender={colourOf(seat)}>{@render queue(seat)}</div>{/each}
         </div>{/if}
     </div>
@@ -179,12 +179,6 @@
     /* More than five armies scroll on a phone, unless a live game lowers `--camp-width` to keep every move in sight. */
     overflow-x: auto;
     background: var(--paper);
-  }
-  .gates,
-  .board > :global(.camps) {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
   }
   .gates > *,
   .board > :global(:where(.camps) > *) {

@@ -37,7 +37,7 @@
 </script>
 
 <ul
-  class="camps"
+  class="camps equal-columns"
   class:many
   class:compact
   class:wide={room >= WIDE}
@@ -55,10 +55,10 @@
             {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{name ?? cast.label(seat)}
           </b>
           {#if absence !== null}
-            <small class="absence" class:hidden={many || isHeading}>
+            <small class="absence small" class:hidden={many || isHeading}>
               {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
             </small>
-          {:else if name !== null && !isHeading}<small>{cast.seat(seat)}</small>{/if}
+          {:else if name !== null && !isHeading}<small class="muted small">{cast.seat(seat)}</small>{/if}
         </span>
         {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
         {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
@@ -106,10 +106,6 @@
     line-height: 1.15;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  small {
-    color: var(--ink-2);
-    font-size: var(--text-1);
   }
   .absence,
   b :global(.icon) {

@@ -51,7 +51,7 @@
   <header class="row-2 seated screen-only" {@attach rootClass('at-seat')}>
     {@render seat()}
     <button class="button plain square" aria-label={m.menu()} popovertarget="{uid}-menu"><Icon name="menu" /></button>
-    <div class="menu floating" id="{uid}-menu" popover>{@render settings()}</div>
+    <div class="menu floating line-2" id="{uid}-menu" popover>{@render settings()}</div>
   </header>
 {:else}
   <header class="row-2 screen-only" class:filled={bar}>{@render settings()}</header>
@@ -146,10 +146,6 @@
     margin: 0;
     padding: var(--s-3) var(--s-4) var(--s-4);
     overflow: auto;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s-2);
   }
   .menu .wordmark {
     flex-basis: 100%;

@@ -17,7 +17,7 @@
   let { icon, kind = null, children, action, onclose }: Props = $props();
 </script>
 
-<p class={kind}>
+<p class={['line-1-2', kind]}>
   <Icon name={icon} /><span class="words" data-notice={kind ?? ''}>{@render children()}</span>
   {@render action?.()}
   {#if onclose}<button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>
@@ -27,11 +27,7 @@
 
 <style>
   p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     justify-content: end;
-    gap: var(--s-1) var(--s-2);
     min-height: 2.5rem;
     padding: var(--s-1) var(--notice-inset, var(--s-5));
     border-bottom: 1px solid var(--edge);

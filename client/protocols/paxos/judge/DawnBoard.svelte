@@ -114,7 +114,10 @@
     {/snippet}
   </Board>
   {#if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}
-    <ul class={{ many: armies > 3, ahead: stage !== 'orders' || !isOver }} aria-label={m.dawn_armies()}>
+    <ul
+      class={['equal-columns', { many: armies > 3, ahead: stage !== 'orders' || !isOver }]}
+      aria-label={m.dawn_armies()}
+    >
       {#each dawn.armies as one, i (one.army)}
         {@const { fate = 'stays', words = '' } = orders[i] ?? {}}
         {@const isLost = battle !== null && fate === 'repelled'}
@@ -145,9 +148,6 @@
     height: 100%;
   }
   ul {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     padding: 2px;
   }
   .ahead {

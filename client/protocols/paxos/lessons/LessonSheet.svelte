@@ -21,7 +21,7 @@
   ] as const;
 </script>
 
-<section class="print-only">
+<section class="print-only small">
   <h2>{m.lesson_goals()}</h2>
   <ul>
     {#each lesson.goals as goal, i (i)}<li>{aimWords(goal)}</li>{/each}
@@ -63,9 +63,6 @@
 <p class="line-2 screen-only"><PrintButton /><span class="quiet">{m.paper_words()}</span></p>
 
 <style>
-  section {
-    font-size: var(--text-1);
-  }
   h2 {
     margin: 5mm 0 2mm;
     font: 600 var(--text-3) / 1.2 var(--font-display);

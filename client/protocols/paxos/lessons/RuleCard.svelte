@@ -29,7 +29,7 @@
         {#if !before.includes(ids[0])}<span class="chip">{m.lesson_new()}</span>{/if}
       </h3>
       <p>{words(play.view)}</p>
-      <details class="muted">
+      <details class="muted small">
         <summary class="tap-line">{m.letter_why()}</summary>
         <p>{ruleWords(ids[0], 'why')}</p>
       </details>
@@ -40,9 +40,6 @@
 <style>
   li p {
     line-height: 1.4;
-  }
-  details {
-    font-size: var(--text-1);
   }
   summary {
     text-decoration: underline;

@@ -21,7 +21,7 @@
   const { log, route, outage, isLogPartial = false } = $derived(server);
 </script>
 
-<ol class:banded={route} class:down={outage === 'down'} class:tight={room < TERM}>
+<ol class="equal-columns" class:banded={route} class:down={outage === 'down'} class:tight={room < TERM}>
   {#each steps as step, index (step)}
     {@const [entry, reached] = [log[step - 1], route?.[step - 1]]}
     {@const isLast = step === route?.length}
@@ -68,10 +68,7 @@
 <style>
   ol {
     position: relative;
-    display: grid;
     grid-area: log;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
   }
   li {
     position: relative;

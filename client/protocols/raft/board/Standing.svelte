@@ -21,7 +21,7 @@
   <span class="hidden">{m.raft_board_general({ who: name })}</span>
   <Crest {id} {name} />
   {#if answer}<span class="answer"><Icon name={answer === 'refused' ? 'close' : 'check'} /></span>{/if}
-  <p>
+  <p class="line-0">
     {#if role !== undefined}<b class={role}>{m.raft_board_role({ role })}</b>{/if}
     {#if term !== undefined}<span class="term" style:background={colourOf(term)}>
         {m.raft_board_term({ term })}
@@ -43,9 +43,6 @@
     gap: 0.2em;
   }
   p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 1px 0.25em;
     font-size: var(--standing-size, 1em);
     white-space: nowrap;

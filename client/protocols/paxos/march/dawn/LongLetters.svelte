@@ -43,7 +43,7 @@
       </dl>
       <p class="muted small">{story.basis}</p>
       {#if story.log.length > 0}
-        <div class="log" role="img" aria-label={story.leaders ?? story.duel}>
+        <div class="log equal-columns" role="img" aria-label={story.leaders ?? story.duel}>
           {#each story.log as { name, army, isContested }, i (i)}
             <span class="entry" title={name}>
               {name.charAt(0)}
@@ -98,9 +98,6 @@
     stroke: var(--on-action);
   }
   .log {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     border: solid var(--line);
     border-width: 1px 0 1px 1px;
   }
