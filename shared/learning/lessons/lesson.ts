@@ -50,6 +50,9 @@ export const LESSON_BASICS = {
   night: null,
 } as const satisfies Partial<Lesson>;
 
+/** What a lesson of the course writes out: all that neither its outline nor the defaults give, and any default that differs. */
+export type Written<L extends Lesson, Defaults> = Omit<L, keyof Defaults | 'id' | 'title' | 'minutes'> & Partial<L>;
+
 export const text = (en: string, zh: string): Text => ({ en, zh });
 
 /**
@@ -94,6 +97,8 @@ export interface Card {
   readonly cites: Citation;
   readonly text: Text;
 }
+
+export const card = (cites: Citation, en: string, zh: string): Card => ({ cites, text: text(en, zh) });
 
 export const DEFINITIONS = [
   'quorum',

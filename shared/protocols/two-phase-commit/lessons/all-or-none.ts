@@ -1,11 +1,7 @@
 /** Why a commit takes every vote: the officer holds three yes letters from two generals, and the lost vote was no. */
-import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
-import { text } from '../../../learning/lessons/lesson.ts';
-import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, TELL, type Lesson } from './notation.ts';
+import { ask, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
 
-export const allOrNone: Lesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('all-or-none'),
+export const allOrNone = courseLesson('all-or-none', {
   idea: text(
     'A majority is not enough. Any general may have said no, so a commit takes a yes from every one of them.',
     '光有多数还不够。任何一个将军都可能回了“反对”，所以人人都回了“同意”，才能提交。',
@@ -63,21 +59,21 @@ export const allOrNone: Lesson = {
   decisions: [{ by: 'P1', act: 'decide' }],
   goals: [{ kind: 'unbroken' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'T1',
-      text: text(
-        'Count generals, not letters. Commit only when every general has said yes.',
-        '数将军，不数信。每个将军都回了“同意”，才能提交。',
-      ),
-    },
-    {
-      cites: 'coordinator',
-      text: text('If a vote never comes, abort. Silence isn’t a yes.', '有将军始终没回音，就中止。沉默不等于“同意”。'),
-    },
-    {
-      cites: 'participant',
-      text: text('Every general has a veto: one no stops the attack.', '每个将军都有否决权：一个“反对”就能叫停进攻。'),
-    },
+    card(
+      'T1',
+      'Count generals, not letters. Commit only when every general has said yes.',
+      '数将军，不数信。每个将军都回了“同意”，才能提交。',
+    ),
+    card(
+      'coordinator',
+      'If a vote never comes, abort. Silence isn’t a yes.',
+      '有将军始终没回音，就中止。沉默不等于“同意”。',
+    ),
+    card(
+      'participant',
+      'Every general has a veto: one no stops the attack.',
+      '每个将军都有否决权：一个“反对”就能叫停进攻。',
+    ),
   ],
   expect: { outcome: ['aborted'] },
-};
+});

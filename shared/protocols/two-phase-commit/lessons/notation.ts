@@ -1,16 +1,29 @@
 /** Shorthand for writing the lessons. */
 import type { Seat } from '../../../engine/game/seats.ts';
-import { LESSON_BASICS, type Lesson as CommonLesson } from '../../../learning/lessons/lesson.ts';
+import { outlineOf, type LessonId } from '../../../learning/course/lesson-outlines.ts';
+import {
+  card,
+  LESSON_BASICS,
+  text,
+  type Lesson as CommonLesson,
+  type Written,
+} from '../../../learning/lessons/lesson.ts';
 import type { Concept } from '../concepts.ts';
 import type { Settings } from '../header.ts';
 import { OFFICER } from '../outline.ts';
 import type { Scene, Step } from '../scenes.ts';
 
-export interface Lesson extends CommonLesson, Settings {
+export { card, text };
+
+interface Lesson extends CommonLesson, Settings {
   readonly scene: Scene;
 }
 
-export const LESSON_DEFAULTS = { ...LESSON_BASICS, ready: [true, true, true] } as const;
+const LESSON_DEFAULTS = { ...LESSON_BASICS, ready: [true, true, true] } as const;
+
+export function courseLesson(id: LessonId, written: Written<Lesson, typeof LESSON_DEFAULTS>): Lesson {
+  return { ...LESSON_DEFAULTS, ...outlineOf(id), ...written };
+}
 
 export const PREPARE = { do: 'prepare', by: OFFICER } as const satisfies Step;
 export const DECIDE = { do: 'decide', by: OFFICER } as const satisfies Step;

@@ -1,11 +1,7 @@
 /** Why two-phase commit blocks: everyone who knows the decision is down. The course then plays the same raid under Paxos. */
-import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
-import { text } from '../../../learning/lessons/lesson.ts';
-import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, raid, TELL, type Lesson } from './notation.ts';
+import { ask, card, courseLesson, DECIDE, PREPARE, raid, TELL, text } from './notation.ts';
 
-export const oneRaid: Lesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('one-raid'),
+export const oneRaid = courseLesson('one-raid', {
   idea: text(
     'If everyone who may know the decision is down, the others can only wait. Two-phase commit blocks.',
     '可能知道决定的人都失去了联系，其余的人就只能等。这就是两阶段提交的阻塞。',
@@ -53,20 +49,16 @@ export const oneRaid: Lesson = {
   decisions: [{ by: 'A2', act: 'time-out' }],
   goals: [{ kind: 'blocked' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'blocking',
-      text: text(
-        'Blocking is nobody’s mistake. It lasts until someone who knows comes back.',
-        '阻塞不是谁犯了错。知道决定的人回来之前，只能一直等。',
-      ),
-    },
-    {
-      cites: 'T3',
-      text: text(
-        'A neighbour’s “unsure” doesn’t mean that nothing was decided.',
-        '邻近的将军回“不确定”，不等于还没有人做出决定。',
-      ),
-    },
+    card(
+      'blocking',
+      'Blocking is nobody’s mistake. It lasts until someone who knows comes back.',
+      '阻塞不是谁犯了错。知道决定的人回来之前，只能一直等。',
+    ),
+    card(
+      'T3',
+      'A neighbour’s “unsure” doesn’t mean that nothing was decided.',
+      '邻近的将军回“不确定”，不等于还没有人做出决定。',
+    ),
   ],
   expect: { outcome: ['blocked'] },
-};
+});

@@ -1,11 +1,7 @@
 /** Why the decision is written before it is sent: a raid burns the votes after one army has been told to attack. */
-import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
-import { text } from '../../../learning/lessons/lesson.ts';
-import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, raid, TELL, type Lesson } from './notation.ts';
+import { ask, card, courseLesson, DECIDE, PREPARE, raid, TELL, text } from './notation.ts';
 
-export const theNotebook: Lesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('the-notebook'),
+export const theNotebook = courseLesson('the-notebook', {
   idea: text(
     'An army may already have acted on a written decision, so it is final, even when the votes are gone.',
     '决定一旦写下，就可能已经有军队照办了。哪怕回信都烧光了，也不能再改。',
@@ -43,20 +39,16 @@ export const theNotebook: Lesson = {
   decisions: [{ by: 'P1', act: 'tell' }],
   goals: [{ kind: 'committed' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'T4',
-      text: text(
-        'After a raid, send the decision in your notebook to every general again.',
-        '遭到突袭之后，把记录本上的决定再给每个将军发一遍。',
-      ),
-    },
-    {
-      cites: 'T7',
-      text: text(
-        'Write first, then send. That way the notebook knows everything that an army may have heard.',
-        '先写下，再送出。这样，军队可能听到的决定，记录本上一定都有。',
-      ),
-    },
+    card(
+      'T4',
+      'After a raid, send the decision in your notebook to every general again.',
+      '遭到突袭之后，把记录本上的决定再给每个将军发一遍。',
+    ),
+    card(
+      'T7',
+      'Write first, then send. That way the notebook knows everything that an army may have heard.',
+      '先写下，再送出。这样，军队可能听到的决定，记录本上一定都有。',
+    ),
   ],
   expect: { outcome: ['committed'] },
-};
+});

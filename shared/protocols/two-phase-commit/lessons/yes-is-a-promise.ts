@@ -1,11 +1,7 @@
 /** Why a general in doubt can't time out: the officer has committed, and only this general's letter is lost. */
-import { outlineOf } from '../../../learning/course/lesson-outlines.ts';
-import { text } from '../../../learning/lessons/lesson.ts';
-import { ask, DECIDE, LESSON_DEFAULTS, PREPARE, TELL, type Lesson } from './notation.ts';
+import { ask, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
 
-export const yesIsAPromise: Lesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('yes-is-a-promise'),
+export const yesIsAPromise = courseLesson('yes-is-a-promise', {
   idea: text(
     'The officer may already have acted on your yes, so after saying it you can’t leave on your own.',
     '参谋可能已经凭你的“同意”下了命令，所以回了“同意”就不能自己撤兵。',
@@ -54,20 +50,16 @@ export const yesIsAPromise: Lesson = {
   decisions: [{ by: 'A2', act: 'time-out' }],
   goals: [{ kind: 'committed' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'T3',
-      text: text(
-        'Before saying yes, a general may go home at any time. Afterwards, only the decision can release them.',
-        '回“同意”之前，将军随时可以撤兵；回了“同意”，就只能听决定。',
-      ),
-    },
-    {
-      cites: 'in-doubt',
-      text: text(
-        'Silence proves nothing. Ask the officer or another general.',
-        '没有消息，什么也说明不了。去问参谋，或者问别的将军。',
-      ),
-    },
+    card(
+      'T3',
+      'Before saying yes, a general may go home at any time. Afterwards, only the decision can release them.',
+      '回“同意”之前，将军随时可以撤兵；回了“同意”，就只能听决定。',
+    ),
+    card(
+      'in-doubt',
+      'Silence proves nothing. Ask the officer or another general.',
+      '没有消息，什么也说明不了。去问参谋，或者问别的将军。',
+    ),
   ],
   expect: { outcome: ['committed'] },
-};
+});

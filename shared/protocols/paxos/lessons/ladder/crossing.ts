@@ -1,21 +1,18 @@
 /** The story's second scene. The comments give the story's own step numbers. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
 import {
-  BOTH_PREPARE,
-  BOTH_PROPOSE,
-  LESSON_DEFAULTS,
   accept,
   announce,
   ask,
+  BOTH_PREPARE,
+  BOTH_PROPOSE,
+  card,
   claim,
+  courseLesson,
   prepare,
   text,
 } from './notation.ts';
 
-export const crossing: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('crossing'),
+export const crossing = courseLesson('crossing', {
   idea: text(
     'A general who has promised a number refuses lower ones. If the promises report different times, the officer proposes the one with the highest number.',
     '承诺之后，更小的编号一律拒绝；如果承诺报告几个进攻时间，用编号最大的那个。',
@@ -81,27 +78,21 @@ export const crossing: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'G3',
-      text: text(
-        'A general who has promised number 2 accepts nothing new under number 1.',
-        '承诺了编号 2，就不再接受编号 1 的新提议。',
-      ),
-    },
-    {
-      cites: 'O4',
-      text: text(
-        'If the promises report different times, it’s always safe to use the one with the highest number.',
-        '如果承诺报告不同的进攻时间，采用编号最大的那个总是对的。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'Any two majorities have a general in common, and that general has seen both numbers.',
-        '任意两个多数派必有一个共同的将军。两个编号，他都见到过。',
-      ),
-    },
+    card(
+      'G3',
+      'A general who has promised number 2 accepts nothing new under number 1.',
+      '承诺了编号 2，就不再接受编号 1 的新提议。',
+    ),
+    card(
+      'O4',
+      'If the promises report different times, it’s always safe to use the one with the highest number.',
+      '如果承诺报告不同的进攻时间，采用编号最大的那个总是对的。',
+    ),
+    card(
+      'quorum',
+      'Any two majorities have a general in common, and that general has seen both numbers.',
+      '任意两个多数派必有一个共同的将军。两个编号，他都见到过。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, ask, prepare, text } from './notation.ts';
+import { accept, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const duel: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('duel'),
+export const duel = courseLesson('duel', {
   idea: text(
     'Even when everyone follows the rules, a time may never be chosen. Paxos guarantees safety, but not progress.',
     '谁都没有违反规则，却什么也没选定：Paxos 保证安全性（safety），不保证活性（liveness）。',
@@ -54,27 +50,21 @@ export const duel: SceneLesson = {
   ],
   goals: [{ kind: 'undecided' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'agreement',
-      text: text(
-        'If no time is chosen, agreement still holds. Being stuck isn’t a mistake.',
-        '没有选定时间，不等于破坏一致性。卡住了，但没有错。',
-      ),
-    },
-    {
-      cites: 'D3',
-      text: text(
-        'Each retry uses a higher number. That’s correct, but it’s also what keeps the duel going.',
-        '重试要用更大的编号。这是对的，决斗也正是因此停不下来。',
-      ),
-    },
-    {
-      cites: 'duty',
-      text: text(
-        'A general who has promised a higher number must refuse older letters, even if it means that nothing is chosen.',
-        '承诺了更大的编号之后，将军就不接受旧的提议。这是他的义务，哪怕因此什么也没选定。',
-      ),
-    },
+    card(
+      'agreement',
+      'If no time is chosen, agreement still holds. Being stuck isn’t a mistake.',
+      '没有选定时间，不等于破坏一致性。卡住了，但没有错。',
+    ),
+    card(
+      'D3',
+      'Each retry uses a higher number. That’s correct, but it’s also what keeps the duel going.',
+      '重试要用更大的编号。这是对的，决斗也正是因此停不下来。',
+    ),
+    card(
+      'duty',
+      'A general who has promised a higher number must refuse older letters, even if it means that nothing is chosen.',
+      '承诺了更大的编号之后，将军就不接受旧的提议。这是他的义务，哪怕因此什么也没选定。',
+    ),
   ],
   expect: { outcome: ['undecided'] },
-};
+});

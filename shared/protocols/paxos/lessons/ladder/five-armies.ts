@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const fiveArmies: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('five-armies'),
+export const fiveArmies = courseLesson('five-armies', {
   idea: text(
     'The officer uses the reported time with the highest number, not the time that is reported most often.',
     '采用哪个进攻时间，看谁的编号最大，不看人数。',
@@ -47,27 +43,21 @@ export const fiveArmies: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O4',
-      text: text(
-        'Compare the numbers in the reports. It doesn’t matter how many generals report each time.',
-        '采用哪个进攻时间，看编号大小，从来不数人头。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'With five generals, three make a majority, so the rest can carry on if two go silent.',
-        '五个将军，三个就是多数派；少两个也不影响。',
-      ),
-    },
-    {
-      cites: 'chosen',
-      text: text(
-        'Two acceptances out of five don’t choose a time, but it could still be chosen.',
-        '五个里有两个接受，还不算选定，但以后仍可能选定。',
-      ),
-    },
+    card(
+      'O4',
+      'Compare the numbers in the reports. It doesn’t matter how many generals report each time.',
+      '采用哪个进攻时间，看编号大小，从来不数人头。',
+    ),
+    card(
+      'quorum',
+      'With five generals, three make a majority, so the rest can carry on if two go silent.',
+      '五个将军，三个就是多数派；少两个也不影响。',
+    ),
+    card(
+      'chosen',
+      'Two acceptances out of five don’t choose a time, but it could still be chosen.',
+      '五个里有两个接受，还不算选定，但以后仍可能选定。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['10:00'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const ghostLetter: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('ghost-letter'),
+export const ghostLetter = courseLesson('ghost-letter', {
   idea: text(
     'However late a letter arrives, it counts only towards the number it carries.',
     '一封信只能算在它所带的编号上，不管它多晚才到。',
@@ -61,20 +57,12 @@ export const ghostLetter: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O2',
-      text: text(
-        'Promises from two different rounds don’t add up to a majority.',
-        '两轮的承诺不能加在一起凑成多数派。',
-      ),
-    },
-    {
-      cites: 'duty',
-      text: text(
-        'A promise binds the general from the moment it’s sent, however late it arrives. By then, they may have promised a higher number.',
-        '承诺从送出的那一刻起就有约束力，不管多晚送到。等它送到，将军可能早已承诺了更大的编号。',
-      ),
-    },
+    card('O2', 'Promises from two different rounds don’t add up to a majority.', '两轮的承诺不能加在一起凑成多数派。'),
+    card(
+      'duty',
+      'A promise binds the general from the moment it’s sent, however late it arrives. By then, they may have promised a higher number.',
+      '承诺从送出的那一刻起就有约束力，不管多晚送到。等它送到，将军可能早已承诺了更大的编号。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['07:00'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, ask, order, prepare, text } from './notation.ts';
+import { accept, ask, card, courseLesson, order, prepare, text } from './notation.ts';
 
-export const lostNotebook: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('lost-notebook'),
+export const lostNotebook = courseLesson('lost-notebook', {
   idea: text(
     'A general who forgets an acceptance will honestly report nothing, and then two different attack times can be chosen.',
     '将军忘了自己接受过，就会老实地报告“没接受过”，一致性可能因此被破坏。',
@@ -59,27 +55,21 @@ export const lostNotebook: SceneLesson = {
   },
   goals: [{ kind: 'broken' }, { kind: 'clean' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'G10',
-      text: text(
-        'Never cross out a promise or an acceptance. Only a promise or an acceptance with a higher number can replace it.',
-        '承诺过、接受过的内容，绝不能从记录本上划掉；只有更大编号的承诺或接受，才能取代它。',
-      ),
-    },
-    {
-      cites: 'G4',
-      text: text(
-        'Reporting nothing leaves the officer free to propose any time, so it has to be true.',
-        '报告“没接受过”，会让参谋可以自由选择进攻时间。这句话必须是真的。',
-      ),
-    },
-    {
-      cites: 'blame',
-      text: text(
-        'Blame falls on the smallest set of mistakes that broke agreement: correct those, and agreement holds.',
-        '追责时，找的是最小的一组违规操作：改正它们，一致性就不会被破坏。',
-      ),
-    },
+    card(
+      'G10',
+      'Never cross out a promise or an acceptance. Only a promise or an acceptance with a higher number can replace it.',
+      '承诺过、接受过的内容，绝不能从记录本上划掉；只有更大编号的承诺或接受，才能取代它。',
+    ),
+    card(
+      'G4',
+      'Reporting nothing leaves the officer free to propose any time, so it has to be true.',
+      '报告“没接受过”，会让参谋可以自由选择进攻时间。这句话必须是真的。',
+    ),
+    card(
+      'blame',
+      'Blame falls on the smallest set of mistakes that broke agreement: correct those, and agreement holds.',
+      '追责时，找的是最小的一组违规操作：改正它们，一致性就不会被破坏。',
+    ),
   ],
   expect: { outcome: ['broken'], breaks: ['G4', 'G10'] },
-};
+});

@@ -1,11 +1,7 @@
 /** The story's third conclusion, in its second scene before officer 1 tries again. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from './notation.ts';
+import { announce, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, text } from './notation.ts';
 
-export const noGeneralKnows: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('no-general-knows'),
+export const noGeneralKnows = courseLesson('no-general-knows', {
   idea: text('A time can be chosen without any general knowing it.', '时间已经选定，可没有一个将军能确定。'),
   before: [
     text(
@@ -42,27 +38,21 @@ export const noGeneralKnows: SceneLesson = {
   ],
   goals: [{ kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'knows',
-      text: text(
-        'A general can’t know on their own that a time is chosen, because they never see the other generals’ acceptances.',
-        '将军单凭自己无法知道时间是否已经选定：没有人告诉他其他将军接受了什么。',
-      ),
-    },
-    {
-      cites: 'knows',
-      text: text(
-        'Proof takes acceptances from a majority of the generals under the same number. It’s the officer who collects them.',
-        '要证明时间已经选定，得亲自收到多数将军在同一个编号下的接受。参谋收集的正是这些回信。',
-      ),
-    },
-    {
-      cites: 'X1',
-      text: text(
-        'One notebook isn’t proof. An army that attacks with nothing else to go on is guessing.',
-        '只凭记录本上的时间就进攻，既拿不出证明，也没有收到通告，那只是猜测。',
-      ),
-    },
+    card(
+      'knows',
+      'A general can’t know on their own that a time is chosen, because they never see the other generals’ acceptances.',
+      '将军单凭自己无法知道时间是否已经选定：没有人告诉他其他将军接受了什么。',
+    ),
+    card(
+      'knows',
+      'Proof takes acceptances from a majority of the generals under the same number. It’s the officer who collects them.',
+      '要证明时间已经选定，得亲自收到多数将军在同一个编号下的接受。参谋收集的正是这些回信。',
+    ),
+    card(
+      'X1',
+      'One notebook isn’t proof. An army that attacks with nothing else to go on is guessing.',
+      '只凭记录本上的时间就进攻，既拿不出证明，也没有收到通告，那只是猜测。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['07:00'] },
-};
+});

@@ -2,10 +2,11 @@
 import type { Step, Turn } from '../../play/scene/scene.ts';
 import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
-import { LESSON_BASICS, text } from '../../../../learning/lessons/lesson.ts';
+import { outlineOf, type LessonId } from '../../../../learning/course/lesson-outlines.ts';
+import { card, LESSON_BASICS, text, type Written } from '../../../../learning/lessons/lesson.ts';
 import type { SceneLesson } from '../lesson.ts';
 
-export { text };
+export { card, text };
 
 export const LESSON_DEFAULTS = {
   ...LESSON_BASICS,
@@ -13,6 +14,10 @@ export const LESSON_DEFAULTS = {
   tent: 'separate',
   wishes: ['06:00', '07:00', '08:00'],
 } as const satisfies Partial<SceneLesson>;
+
+export function courseLesson(id: LessonId, written: Written<SceneLesson, typeof LESSON_DEFAULTS>): SceneLesson {
+  return { ...LESSON_DEFAULTS, ...outlineOf(id), ...written };
+}
 
 const turn =
   (task: Turn['do']) =>

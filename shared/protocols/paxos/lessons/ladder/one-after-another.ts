@@ -1,11 +1,7 @@
 /** The story's first scene. The comments give the story's own step numbers. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, claim, courseLesson, prepare, text } from './notation.ts';
 
-export const oneAfterAnother: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('one-after-another'),
+export const oneAfterAnother = courseLesson('one-after-another', {
   idea: text(
     'An officer who comes later adopts the time that the promises report.',
     '后来的参谋，采用承诺报告的进攻时间。',
@@ -70,27 +66,21 @@ export const oneAfterAnother: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'G4',
-      text: text(
-        'Once a general has accepted a time, they report it in every later promise.',
-        '将军接受过进攻时间，以后的每次承诺都必须带上它。',
-      ),
-    },
-    {
-      cites: 'O3',
-      text: text(
-        'If promises from a majority all report the same time, the officer proposes that time instead of their own.',
-        '如果多数将军的承诺都报告同一个进攻时间，参谋必须提议它，而不是自己想要的。',
-      ),
-    },
-    {
-      cites: 'knows',
-      text: text(
-        'When a majority of the generals report the same time under the same number, that proves it was chosen. Reports in promises count too.',
-        '多数将军报出同样的编号和进攻时间，就是证明。写在承诺里的也算。',
-      ),
-    },
+    card(
+      'G4',
+      'Once a general has accepted a time, they report it in every later promise.',
+      '将军接受过进攻时间，以后的每次承诺都必须带上它。',
+    ),
+    card(
+      'O3',
+      'If promises from a majority all report the same time, the officer proposes that time instead of their own.',
+      '如果多数将军的承诺都报告同一个进攻时间，参谋必须提议它，而不是自己想要的。',
+    ),
+    card(
+      'knows',
+      'When a majority of the generals report the same time under the same number, that proves it was chosen. Reports in promises count too.',
+      '多数将军报出同样的编号和进攻时间，就是证明。写在承诺里的也算。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,11 +1,7 @@
 /** What a promise is: the story's second scene as general 2 lives it. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from './notation.ts';
+import { announce, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, text } from './notation.ts';
 
-export const oneGeneral: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('one-general'),
+export const oneGeneral = courseLesson('one-general', {
   idea: text(
     'A general who promises a number must refuse every lower one.',
     '将军承诺了一个编号，从此就要拒绝更小的编号。',
@@ -78,24 +74,17 @@ export const oneGeneral: SceneLesson = {
   decisions: [{ by: 'A2', act: 'answer-accept' }],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'duty',
-      text: text('A promise rules out lower numbers, but not higher ones.', '承诺只挡住更小的编号，不挡更大的。'),
-    },
-    {
-      cites: 'G2',
-      text: text(
-        'Write the number down before you promise it. Anything you don’t write down, you forget.',
-        '先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
-      ),
-    },
-    {
-      cites: 'G3',
-      text: text(
-        'A general who has promised number 2 accepts nothing new under number 1.',
-        '承诺了编号 2，就不再接受编号 1 的新提议。',
-      ),
-    },
+    card('duty', 'A promise rules out lower numbers, but not higher ones.', '承诺只挡住更小的编号，不挡更大的。'),
+    card(
+      'G2',
+      'Write the number down before you promise it. Anything you don’t write down, you forget.',
+      '先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
+    ),
+    card(
+      'G3',
+      'A general who has promised number 2 accepts nothing new under number 1.',
+      '承诺了编号 2，就不再接受编号 1 的新提议。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, claim, courseLesson, prepare, text } from './notation.ts';
 
-export const oneOfficer: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('one-officer'),
+export const oneOfficer = courseLesson('one-officer', {
   idea: text(
     'An officer proposes a time in two phases, and each phase needs only a majority of the generals.',
     '提议进攻时间要分两个阶段，每个阶段只要多数将军答应就够了。',
@@ -80,27 +76,21 @@ export const oneOfficer: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O1',
-      text: text(
-        'Send accept letters only after a majority of the generals have promised that same number.',
-        '多数将军承诺了这个编号之后，才能提议。',
-      ),
-    },
-    {
-      cites: 'G2',
-      text: text(
-        'A general writes the number down before promising it. Anything that isn’t written down is forgotten.',
-        '将军先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
-      ),
-    },
-    {
-      cites: 'chosen',
-      text: text(
-        'A time is chosen the moment a majority of the generals have accepted it under the same number, even if nobody knows it yet.',
-        '多数将军接受了同一个编号和进攻时间，那一刻它就选定了，哪怕还没有人知道。',
-      ),
-    },
+    card(
+      'O1',
+      'Send accept letters only after a majority of the generals have promised that same number.',
+      '多数将军承诺了这个编号之后，才能提议。',
+    ),
+    card(
+      'G2',
+      'A general writes the number down before promising it. Anything that isn’t written down is forgotten.',
+      '将军先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
+    ),
+    card(
+      'chosen',
+      'A time is chosen the moment a majority of the generals have accepted it under the same number, even if nobody knows it yet.',
+      '多数将军接受了同一个编号和进攻时间，那一刻它就选定了，哪怕还没有人知道。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

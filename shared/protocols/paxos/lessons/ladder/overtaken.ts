@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const overtaken: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('overtaken'),
+export const overtaken = courseLesson('overtaken', {
   idea: text(
     'A time that only one general has accepted may never be chosen, even when everyone follows the rules.',
     '只有一个将军接受的时间，可能最后没有选定，而且谁也没有违规。',
@@ -44,27 +40,21 @@ export const overtaken: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'chosen',
-      text: text(
-        'One general’s acceptance doesn’t make a time chosen. That takes a majority under the same number.',
-        '一个将军接受，不等于选定。选定要有同一个编号下的多数派。',
-      ),
-    },
-    {
-      cites: 'duty',
-      text: text(
-        'A general who has promised number 2 accepts nothing new under number 1.',
-        '承诺了编号 2，就不会再在编号 1 下新接受任何时间。',
-      ),
-    },
-    {
-      cites: 'O3',
-      text: text(
-        'If a majority of the generals promise without reporting a time, the officer is free to propose any time.',
-        '多数将军的承诺都没有报告进攻时间，参谋就可以自由提议。',
-      ),
-    },
+    card(
+      'chosen',
+      'One general’s acceptance doesn’t make a time chosen. That takes a majority under the same number.',
+      '一个将军接受，不等于选定。选定要有同一个编号下的多数派。',
+    ),
+    card(
+      'duty',
+      'A general who has promised number 2 accepts nothing new under number 1.',
+      '承诺了编号 2，就不会再在编号 1 下新接受任何时间。',
+    ),
+    card(
+      'O3',
+      'If a majority of the generals promise without reporting a time, the officer is free to propose any time.',
+      '多数将军的承诺都没有报告进攻时间，参谋就可以自由提议。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,15 +1,11 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
 import { CALM_VALLEY } from '../../../../engine/game/network.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, text } from './notation.ts';
+import { card, courseLesson, text } from './notation.ts';
 
 const MINUTE = 60_000;
 /** Capturing only the accept letters takes about 8 messengers. Capturing everything takes 30 or more. */
 const BUDGET = 20;
 
-export const redArmy: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('red-army'),
+export const redArmy = courseLesson('red-army', {
   idea: text(
     'By controlling the valley, you can stop the armies from agreeing, but you can’t make them choose two different times.',
     '掌握山谷的人，可以阻止达成共识，却永远无法破坏一致性。',
@@ -49,27 +45,21 @@ export const redArmy: SceneLesson = {
   scene: { officers: ['P1', 'P2', 'P3'], steps: [{ do: 'play' }] },
   goals: [{ kind: 'delay', for: MINUTE, budget: BUDGET }],
   cards: [
-    {
-      cites: 'agreement',
-      text: text(
-        'As long as everyone follows the rules, lost, delayed and copied letters can never break agreement.',
-        '只要人人守规则，丢失、延迟和重放的信都不会破坏一致性。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'Any two majorities have a general in common, and that general has written down what they did.',
-        '任意两个多数派必有一个共同的将军，他做过的事都记在记录本上。',
-      ),
-    },
-    {
-      cites: 'chosen',
-      text: text(
-        'Once a time is chosen, it stays chosen. Nobody can undo it.',
-        '选定的时间不会再变。没能及时阻止，就再也无法推翻。',
-      ),
-    },
+    card(
+      'agreement',
+      'As long as everyone follows the rules, lost, delayed and copied letters can never break agreement.',
+      '只要人人守规则，丢失、延迟和重放的信都不会破坏一致性。',
+    ),
+    card(
+      'quorum',
+      'Any two majorities have a general in common, and that general has written down what they did.',
+      '任意两个多数派必有一个共同的将军，他做过的事都记在记录本上。',
+    ),
+    card(
+      'chosen',
+      'Once a time is chosen, it stays chosen. Nobody can undo it.',
+      '选定的时间不会再变。没能及时阻止，就再也无法推翻。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const retry: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('retry'),
+export const retry = courseLesson('retry', {
   idea: text(
     'To retry, start again: send prepare with a higher number, then go by what the new promises report.',
     '重试就是从头开始：用更大的编号，先询问，再看新的承诺报告了什么进攻时间。',
@@ -62,27 +58,21 @@ export const retry: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O2',
-      text: text(
-        'A promise counts only towards the number it was made for, although the general must still keep it.',
-        '凑多数派时，每个承诺只能算在它所带的编号上。',
-      ),
-    },
-    {
-      cites: 'O5',
-      text: text(
-        'Each number carries only one attack time. To propose a different time, pick a new number and send prepare again.',
-        '一个编号只能有一个进攻时间。想换时间，就要换编号，重新询问。',
-      ),
-    },
-    {
-      cites: 'G4',
-      text: text(
-        'A general reports the time they accepted in their next promise. That’s how the officer finds out about it.',
-        '将军接受过的时间，会写在他下一次的承诺里。重试的参谋就是这样知道的。',
-      ),
-    },
+    card(
+      'O2',
+      'A promise counts only towards the number it was made for, although the general must still keep it.',
+      '凑多数派时，每个承诺只能算在它所带的编号上。',
+    ),
+    card(
+      'O5',
+      'Each number carries only one attack time. To propose a different time, pick a new number and send prepare again.',
+      '一个编号只能有一个进攻时间。想换时间，就要换编号，重新询问。',
+    ),
+    card(
+      'G4',
+      'A general reports the time they accepted in their next promise. That’s how the officer finds out about it.',
+      '将军接受过的时间，会写在他下一次的承诺里。重试的参谋就是这样知道的。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['06:00'] },
-};
+});

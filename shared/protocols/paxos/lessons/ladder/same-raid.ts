@@ -1,11 +1,7 @@
 /** The raid that blocks two-phase commit, under Paxos: only general 1 gets the second letter, and two camps fall. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, claim, courseLesson, prepare, text } from './notation.ts';
 
-export const sameRaid: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('same-raid'),
+export const sameRaid = courseLesson('same-raid', {
   idea: text(
     'One accept letter decides nothing, so any majority can carry on without the raided camps.',
     '单凭一封第二阶段的信什么也定不下来，所以哪怕有营地遭到突袭，剩下的多数也能继续。',
@@ -47,20 +43,16 @@ export const sameRaid: SceneLesson = {
   decisions: [{ by: 'P2', act: 'accept' }],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'quorum',
-      text: text(
-        'Any two majorities share a general, so one of the survivors would have reported a time that was already chosen.',
-        '任意两个多数里总有同一个将军。如果已经有时间选定，剩下的人里一定有人接受过它。',
-      ),
-    },
-    {
-      cites: 'chosen',
-      text: text(
-        'Accepting isn’t acting. An officer orders the attack only once a majority has accepted.',
-        '接受不等于行动。多数将军都接受之后，参谋才能下令进攻。',
-      ),
-    },
+    card(
+      'quorum',
+      'Any two majorities share a general, so one of the survivors would have reported a time that was already chosen.',
+      '任意两个多数里总有同一个将军。如果已经有时间选定，剩下的人里一定有人接受过它。',
+    ),
+    card(
+      'chosen',
+      'Accepting isn’t acting. An officer orders the attack only once a majority has accepted.',
+      '接受不等于行动。多数将军都接受之后，参谋才能下令进攻。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const sleepingOfficer: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('sleeping-officer'),
+export const sleepingOfficer = courseLesson('sleeping-officer', {
   idea: text(
     'An officer who has been away does no harm by carrying on, as long as they follow the rules.',
     '参谋醒来晚了，只要按规则继续，就不会造成任何危害。',
@@ -59,20 +55,16 @@ export const sleepingOfficer: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'G3',
-      text: text(
-        'The promise is the safeguard: the general accepts nothing new under a lower number.',
-        '承诺起了保护作用：将军不再以更小的编号接受新的时间。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'A proposal under number 1 needs a majority. Once two of the three generals have promised number 2 without accepting it, there aren’t enough left.',
-        '编号 1 的提议需要多数派。三个将军里有两个还没接受它就承诺了编号 2，多数派就凑不出来了。',
-      ),
-    },
+    card(
+      'G3',
+      'The promise is the safeguard: the general accepts nothing new under a lower number.',
+      '承诺起了保护作用：将军不再以更小的编号接受新的时间。',
+    ),
+    card(
+      'quorum',
+      'A proposal under number 1 needs a majority. Once two of the three generals have promised number 2 without accepting it, there aren’t enough left.',
+      '编号 1 的提议需要多数派。三个将军里有两个还没接受它就承诺了编号 2，多数派就凑不出来了。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['07:00'] },
-};
+});

@@ -1,11 +1,7 @@
 /** The story's first conclusion: its second scene, in which officer 1 plays the hero. */
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, accept, ask, order, prepare, text } from './notation.ts';
+import { accept, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, order, prepare, text } from './notation.ts';
 
-export const stubbornOfficer: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('stubborn-officer'),
+export const stubbornOfficer = courseLesson('stubborn-officer', {
   idea: text('Paxos can’t tolerate players who break its rules.', 'Paxos 不能容忍违反规则的参与者（拜占庭错误）。'),
   before: [
     text('The two officers are proposing at once again, and you are officer 1.', '两个参谋又交叉提议了，你是参谋1。'),
@@ -50,27 +46,21 @@ export const stubbornOfficer: SceneLesson = {
   },
   goals: [{ kind: 'break', rule: 'O4' }, { kind: 'broken' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O4',
-      text: text(
-        'Of the reported times, only the one with the highest number is guaranteed to be safe.',
-        '报告的进攻时间里，只有编号最大的那个肯定是安全的。',
-      ),
-    },
-    {
-      cites: 'blame',
-      text: text(
-        'A single unsafe move can lead to two different attack times being chosen. Correct that move, and agreement holds.',
-        '只要一个不安全的操作，就可能选定两个进攻时间。改正它，就只会选定一个。',
-      ),
-    },
-    {
-      cites: 'agreement',
-      text: text(
-        'As long as no notebook is lost, only an unsafe move can break agreement, and one can be enough.',
-        '只要记录本不丢，能破坏一致性的就只有不安全的操作，而且一次就可能够了。',
-      ),
-    },
+    card(
+      'O4',
+      'Of the reported times, only the one with the highest number is guaranteed to be safe.',
+      '报告的进攻时间里，只有编号最大的那个肯定是安全的。',
+    ),
+    card(
+      'blame',
+      'A single unsafe move can lead to two different attack times being chosen. Correct that move, and agreement holds.',
+      '只要一个不安全的操作，就可能选定两个进攻时间。改正它，就只会选定一个。',
+    ),
+    card(
+      'agreement',
+      'As long as no notebook is lost, only an unsafe move can break agreement, and one can be enough.',
+      '只要记录本不丢，能破坏一致性的就只有不安全的操作，而且一次就可能够了。',
+    ),
   ],
   expect: { outcome: ['broken'], chosen: ['06:00', '07:00'], breaks: ['O4'] },
-};
+});

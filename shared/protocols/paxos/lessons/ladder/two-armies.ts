@@ -1,12 +1,8 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, ask, confirm, order, text } from './notation.ts';
+import { ask, card, confirm, courseLesson, order, text } from './notation.ts';
 
 const NO_REPLY = text('No reply came to your last letter, and dawn is near.', '你的最后一封信没有回音，天快亮了。');
 
-export const twoArmies: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('two-armies'),
+export const twoArmies = courseLesson('two-armies', {
   idea: text(
     'No matter how many messengers you send, the two armies can never both be sure.',
     '不管派多少通信兵，两军都无法同时确信对方会进攻。',
@@ -86,20 +82,16 @@ export const twoArmies: SceneLesson = {
   },
   goals: [{ kind: 'answer' }],
   cards: [
-    {
-      cites: 'told',
-      text: text(
-        'An announcement tells you a time, but its sender can’t tell whether you received it.',
-        '通告告诉你一个进攻时间，却不能告诉写信人你已经收到。',
-      ),
-    },
-    {
-      cites: 'battle',
-      text: text(
-        'If the armies attack without being sure of each other, any victory is just luck.',
-        '彼此没有把握就进攻，即使取胜也只是运气。',
-      ),
-    },
+    card(
+      'told',
+      'An announcement tells you a time, but its sender can’t tell whether you received it.',
+      '通告告诉你一个进攻时间，却不能告诉写信人你已经收到。',
+    ),
+    card(
+      'battle',
+      'If the armies attack without being sure of each other, any victory is just luck.',
+      '彼此没有把握就进攻，即使取胜也只是运气。',
+    ),
   ],
   expect: { outcome: ['undecided'] },
-};
+});

@@ -1,10 +1,6 @@
-import { outlineOf } from '../../../../learning/course/lesson-outlines.ts';
-import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from './notation.ts';
+import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const vanished: SceneLesson = {
-  ...LESSON_DEFAULTS,
-  ...outlineOf('vanished'),
+export const vanished = courseLesson('vanished', {
   idea: text(
     'There’s no need to wait for an officer to come back. If a time may already have been chosen, the next officer always hears about it.',
     '不必等谁回来：接着提议的参谋，一定会听到可能已经选定的进攻时间。',
@@ -49,27 +45,21 @@ export const vanished: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O3',
-      text: text(
-        'If only two of the three generals have promised and one of them reports a time, the officer must use that time.',
-        '三个将军里只有两个承诺时，只要有一个报告进攻时间，参谋就必须用它。',
-      ),
-    },
-    {
-      cites: 'choosable',
-      text: text(
-        'A time that one general has accepted may still be chosen. Silence from the others proves nothing.',
-        '一个将军接受过的时间，仍有可能选定。其他人没有回音，什么也说明不了。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'Count generals, not letters. A letter that arrives twice counts only once.',
-        '数将军，不数信。送来两次的信只算一次。',
-      ),
-    },
+    card(
+      'O3',
+      'If only two of the three generals have promised and one of them reports a time, the officer must use that time.',
+      '三个将军里只有两个承诺时，只要有一个报告进攻时间，参谋就必须用它。',
+    ),
+    card(
+      'choosable',
+      'A time that one general has accepted may still be chosen. Silence from the others proves nothing.',
+      '一个将军接受过的时间，仍有可能选定。其他人没有回音，什么也说明不了。',
+    ),
+    card(
+      'quorum',
+      'Count generals, not letters. A letter that arrives twice counts only once.',
+      '数将军，不数信。送来两次的信只算一次。',
+    ),
   ],
   expect: { outcome: ['consensus'], chosen: ['06:00'] },
-};
+});

@@ -1,7 +1,7 @@
 /** A lesson for a full room: all three officers write at the start, and every general has letters to answer. */
 import type { Step } from '../../play/scene/scene.ts';
 import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from '../ladder/notation.ts';
+import { accept, announce, ask, card, LESSON_DEFAULTS, prepare, text } from '../ladder/notation.ts';
 
 /** Officer 1's time reaches one general. Officer 2 hears of it and gets it chosen, and officer 3 comes last. */
 export const COLLISION: readonly Step[] = [
@@ -55,20 +55,16 @@ export const allAtOnce: SceneLesson = {
   ],
   goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O3',
-      text: text(
-        'A reported time may already have been chosen, so the officer proposes it again.',
-        '承诺报告的进攻时间，可能已经选定了。所以参谋采用它。',
-      ),
-    },
-    {
-      cites: 'quorum',
-      text: text(
-        'Any two majorities have a general in common, and that general reports what they accepted.',
-        '任意两个多数派必有一个共同的将军。他会报告自己接受过的时间。',
-      ),
-    },
+    card(
+      'O3',
+      'A reported time may already have been chosen, so the officer proposes it again.',
+      '承诺报告的进攻时间，可能已经选定了。所以参谋采用它。',
+    ),
+    card(
+      'quorum',
+      'Any two majorities have a general in common, and that general reports what they accepted.',
+      '任意两个多数派必有一个共同的将军。他会报告自己接受过的时间。',
+    ),
   ],
   expect: { outcome: ['consensus'] },
 };

@@ -1,6 +1,6 @@
 /** All officers write at the same time again, and the last of them breaks a rule. */
 import type { SceneLesson } from '../lesson.ts';
-import { LESSON_DEFAULTS, ask, order, text } from '../ladder/notation.ts';
+import { ask, card, LESSON_DEFAULTS, order, text } from '../ladder/notation.ts';
 import { allAtOnce, COLLISION } from './all-at-once.ts';
 
 export const saboteur: SceneLesson = {
@@ -35,20 +35,16 @@ export const saboteur: SceneLesson = {
   scene: { ...allAtOnce.scene, steps: [...COLLISION, order('P2', 'A1', 'A2'), order('P3'), ask('choosing')] },
   goals: [{ kind: 'break', rule: 'O3' }, { kind: 'broken' }, { kind: 'answer' }],
   cards: [
-    {
-      cites: 'O3',
-      text: text(
-        'An officer who ignores the reported times can cause a different time to be chosen.',
-        '参谋不理会承诺报告的时间，就可能让将军们选定第二个时间。',
-      ),
-    },
-    {
-      cites: 'agreement',
-      text: text(
-        'Paxos tolerates lost letters and slow players, but not players who break its rules.',
-        'Paxos 不怕丢信，也不怕有人慢。它怕的是有人违反规则。',
-      ),
-    },
+    card(
+      'O3',
+      'An officer who ignores the reported times can cause a different time to be chosen.',
+      '参谋不理会承诺报告的时间，就可能让将军们选定第二个时间。',
+    ),
+    card(
+      'agreement',
+      'Paxos tolerates lost letters and slow players, but not players who break its rules.',
+      'Paxos 不怕丢信，也不怕有人慢。它怕的是有人违反规则。',
+    ),
   ],
   expect: { outcome: ['broken'], breaks: ['O3'] },
 };
