@@ -1,10 +1,10 @@
 /** Generated questions of any protocol. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { protocolOfTopic, type Concept, type Misconception, type Topic } from './concepts.ts';
-import type { Keyed, Posed, Questions } from './part.ts';
+import type { Posed, Questions, Solution } from './part.ts';
 
 export type PosedQuestion = Posed<Concept>;
-export type Question = Keyed<Concept, Misconception>;
+export type Question = PosedQuestion & Solution<Misconception>;
 
 /** Protocols, for code that only generates questions. */
 export type QuestionSources = readonly { readonly outline: Outline; readonly questions?: Questions }[];

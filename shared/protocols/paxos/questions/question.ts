@@ -3,6 +3,7 @@ import type { Letter, Pair, Reply } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { Posed, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from './concepts.ts';
 
 /** What one seat sees. */
@@ -44,27 +45,8 @@ export type Choice =
 /** The id is derived from what the option says, so it does not reveal the key. */
 export type Option = Choice & { readonly id: string };
 
-/** The part of a question that a student may see before answering. */
-export interface PosedQuestion {
-  readonly concept: Concept;
-  readonly prompt: Prompt;
-  readonly position: Position;
-  readonly options: readonly Option[];
-}
-
-export interface Question extends PosedQuestion {
-  /** The id of the one right option. */
-  readonly key: string;
-  readonly explanation: Explanation;
-}
-
-export interface Explanation {
-  readonly reason: Reason;
-  /** The misconception behind each wrong option, by the option's id. */
-  readonly misconceptions: Readonly<Record<string, Misconception>>;
-  /** For the key "unknown": two games that fit the position. The answer is yes in the first and no in the second. */
-  readonly witnesses: Witnesses | null;
-}
+export type PosedQuestion = Posed<Concept, Prompt, Position, Option>;
+export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;
 
 /** Why the key is right. `generals` are army numbers. */
 export type Reason =

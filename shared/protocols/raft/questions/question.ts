@@ -1,5 +1,5 @@
 /** A question about Raft, as plain JSON data. */
-import type { Keyed, Posed } from '../../../learning/questions/part.ts';
+import type { Posed, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';
@@ -55,10 +55,5 @@ export interface PosedQuestion extends Posed<Concept> {
   readonly options: readonly (Choice & { readonly id: string })[];
 }
 
-export interface Question extends PosedQuestion {
-  readonly key: string;
-  readonly explanation: Keyed<Concept, Misconception>['explanation'] & {
-    /** `who`: the general that the explanation names. */
-    readonly reason: { readonly code: Reason; readonly who: Id };
-  };
-}
+/** `who`: the general that the explanation names. */
+export type Question = PosedQuestion & Solution<Misconception, { readonly code: Reason; readonly who: Id }>;

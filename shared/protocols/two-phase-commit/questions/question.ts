@@ -1,6 +1,7 @@
 /** A question about two-phase commit, as plain JSON data. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { Posed, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import type { Decision, LetterKind, NotebookState } from '../letters.ts';
 import type { Effect } from '../rules.ts';
@@ -63,18 +64,5 @@ export interface Reason {
 export type Witness = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
 export type Witnesses = readonly [yes: Witness, no: Witness];
 
-export interface PosedQuestion {
-  readonly concept: Concept;
-  readonly prompt: Prompt;
-  readonly position: Position;
-  readonly options: readonly Option[];
-}
-
-export interface Question extends PosedQuestion {
-  readonly key: string;
-  readonly explanation: {
-    readonly reason: Reason;
-    readonly misconceptions: Readonly<Record<string, Misconception>>;
-    readonly witnesses: Witnesses | null;
-  };
-}
+export type PosedQuestion = Posed<Concept, Prompt, Position, Option>;
+export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;
