@@ -383,7 +383,7 @@ export interface StudentView {
 
 export type ClassView = DeskView | StudentView;
 
-export type { RosterEntry, SeatPlace, Student };
+export type { Student };
 
 /** A limit that the class is near, or has reached. `size` and `disk` are given in percent. */
 export interface LimitWarning {

@@ -16,9 +16,6 @@ export const conceptsOf = ({ syllabus }: Outline): readonly Concept[] => syllabu
 export const allConcepts = (protocols: Outlined): readonly Concept[] =>
   syllabuses(protocols).flatMap(({ concepts }) => concepts);
 
-export const allTopics = (protocols: Outlined): readonly Topic[] =>
-  syllabuses(protocols).flatMap(({ topics }) => topics);
-
 export function isCore(protocols: Outlined, concept: Concept): boolean {
   return syllabuses(protocols).some(({ core }) => core.includes(concept));
 }

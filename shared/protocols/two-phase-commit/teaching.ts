@@ -1,10 +1,9 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
 import { isMistakeIn } from '../../engine/game/outline.ts';
-import { isMistake } from '../../engine/game/verdict.ts';
+import { isMistake, type RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
 import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../../class/part.ts';
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
-import type { RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';

@@ -5,12 +5,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-import {
-  conceptOfRule,
-  conceptsOf,
-  protocolOfTopic,
-  allTopics,
-} from '../../../../shared/learning/questions/concepts.ts';
+import { conceptOfRule, conceptsOf, protocolOfTopic } from '../../../../shared/learning/questions/concepts.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { questionAbout } from '../../../../shared/protocols/two-phase-commit/questions/generate.ts';
@@ -89,7 +84,8 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconception
 
 test('no two protocols share a topic, a misconception or a puzzle', () => {
   const misconceptions = OUTLINES.flatMap((outline) => Object.keys(outline.syllabus.misconceptions));
-  for (const ids of [allTopics(PROTOCOLS), misconceptions, OUTLINES.flatMap(({ puzzles }) => puzzles)]) {
+  const topics = PROTOCOLS.flatMap(({ outline }) => outline.syllabus?.topics ?? []);
+  for (const ids of [topics, misconceptions, OUTLINES.flatMap(({ puzzles }) => puzzles)]) {
     expect(new Set(ids).size).toBe(ids.length);
   }
 });
