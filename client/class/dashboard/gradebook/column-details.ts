@@ -36,7 +36,8 @@ export async function fetchWeakest(
     const work = await request('evidence', { scope, who });
     if (!work.ok) return work;
     for (const [concept, count] of Object.entries(work.marks.byConcept) as [Concept, ConceptCount][]) {
-      const sum = (field: keyof ConceptCount): number => count[field] + (counts.get(concept)?.[field] ?? 0);
+      const sum = (field: Exclude<keyof ConceptCount, 'routine'>): number =>
+        count[field] + (counts.get(concept)?.[field] ?? 0);
       counts.set(concept, { asked: sum('asked'), right: sum('right'), wrong: sum('wrong'), helped: sum('helped') });
     }
   }

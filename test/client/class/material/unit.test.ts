@@ -46,8 +46,8 @@ describe.each(['en', 'zh'])('the five-week unit in %s', (locale) => {
   test('sets no puzzle, lesson, question or briefing twice', () => {
     const { meetings, homework } = unit();
     const taught = meetings.flatMap(({ protocol, steps }) =>
-      steps.flatMap(({ kind, puzzle, question, questions = [] }) => {
-        if (kind === 'brief') return `briefing on ${protocol}`;
+      steps.flatMap(({ kind, campaign, puzzle, question, questions = [] }) => {
+        if (kind === 'brief') return `briefing on ${campaign ? 'the march' : protocol}`;
         if (kind === 'warm-up') return puzzle ?? protocolIn(PROTOCOLS, { protocol }).outline.classPuzzles[0];
         return (question ? [question] : questions).map(({ text }) => text);
       }),
@@ -79,12 +79,16 @@ describe.each(['en', 'zh'])('the five-week unit in %s', (locale) => {
 });
 
 test.each(['paxos', 'raft', 'two-phase-commit'])(
-  'a further meeting on %s has no briefing, and opens anew',
+  'a further meeting on %s doesn’t repeat the briefing, and opens anew',
   (protocol) => {
     const { outline } = protocolIn(PROTOCOLS, { protocol });
     const meetings = [];
     for (let i = 0; i < 3; i += 1) meetings.push({ protocol, steps: nearestPlan(outline, 50, meetings) });
-    expect(meetings.map(({ steps }) => steps.some(({ kind }) => kind === 'brief'))).toEqual([true, false, false]);
+    expect(meetings.map(({ steps }) => steps.some(({ kind, campaign }) => kind === 'brief' && !campaign))).toEqual([
+      true,
+      false,
+      false,
+    ]);
     expect(new Set(meetings.map(({ steps }) => minutesOf(steps))).size).toBe(1);
     const [first, ...later] = scriptsOf(meetings);
     expect(first.arrival).toContain('enter your name');

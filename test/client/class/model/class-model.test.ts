@@ -288,12 +288,12 @@ describe('asking the class', () => {
   });
 
   test.each([
-    { type: 'go', from: 0, to: 1 },
-    { type: 'assign', lesson: 'first-battle', own: false, title: null, until: null },
-  ])('$type asks for today’s marking scheme', async (command) => {
+    [{ type: 'go', from: 0, to: 1 }, { tracksRules: true }],
+    [{ type: 'assign', lesson: 'first-battle', own: false, title: null, until: null }, {}],
+  ])('%j asks for today’s marking scheme', async (command, more) => {
     await enterClass(deskView([]));
     void model.teach(command);
-    expect(line.take('teach').request.command).toEqual({ ...command, scheme: 2 });
+    expect(line.take('teach').request.command).toEqual({ ...command, ...more, scheme: 2 });
   });
 
   test('a refusal is told, and shown until the next thing is asked', async () => {

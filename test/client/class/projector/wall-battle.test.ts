@@ -47,14 +47,18 @@ async function wall(count, agenda = {}) {
   const room = await deskRoom('ROOM0', { people: { P1: {} }, rest: { series, set: { trick: 'delay', battles: [] } } });
   const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
   const students = all.map(({ code }) => student(code, 'Ann', { room: code, seat: 'P1', role: 'player' }));
-  const { model, view } = fakeClass(all, { students, agenda: { ...PLAYING, ...agenda } });
+  const { model, view } = fakeClass(all, {
+    students,
+    battles: { score: { blue: 6, red: 2 } },
+    agenda: { ...PLAYING, ...agenda },
+  });
   const { container } = render(WallBattles, { model, view, protocol: paxos, step: { sets: true }, left: null });
   await Promise.resolve();
   room.model.close();
   return container.textContent;
 }
 
-test('the score adds up the rooms, and a pause is shown', async () => {
+test('the class’s score stands above the rooms, and a pause is shown', async () => {
   expect(await wall(2)).toMatch(/The class 6, the red army 2.*Room 1.*The slow road.*NP1/s);
   expect(screen.queryByText('Paused')).toBeNull();
   await wall(2, { nightsHeld: true });

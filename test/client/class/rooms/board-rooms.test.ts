@@ -112,7 +112,7 @@ describe('the cards', () => {
     expect(within(card(1)).getByTitle('general 3: bot').textContent).toContain('no promise');
   });
 
-  test('show the letters under way, count those that are held, and say whose move it is', async () => {
+  test('count the letters that are held, and say whose move it is once it has taken long', async () => {
     const prepare = (seq: number, to: string) =>
       ({ seq, at: 0, type: 'sent', letter: { id: to, from: 'P1', to, kind: 'prepare', n: 1 } }) as const;
     const departs = (seq: number, letter: string, due: number | null) =>
@@ -126,8 +126,10 @@ describe('the cards', () => {
       students: [student()],
     });
     await vi.advanceTimersByTimeAsync(4200);
-    expect(card(1).textContent).toMatch(/Battle 2.*prepare #1.*1 letter held/s);
-    expect(button(/^general 2: NA2/).textContent).toMatch(/to move\s*0:04/);
+    expect(card(1).textContent).toMatch(/Battle 2.*1 letter held/s);
+    expect(button(/^general 2: NA2/).textContent).not.toContain('to move');
+    await vi.advanceTimersByTimeAsync(26_000);
+    expect(button(/^general 2: NA2/).textContent).toMatch(/to move\s*0:30/);
   });
 
   test('are compact in a large class, with a count of those in trouble', async () => {

@@ -39,11 +39,11 @@ const STATE = {
 };
 
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
-function deskAt(view, state = {}) {
+function deskAt(view, { isSilenceNew = false, ...state } = {}) {
   const agenda = agendaOf({ ...STATE, view, ...state });
   const letter = agenda.isUrgent ? null : (unanswered(view)[0] ?? null);
   const asides = new Asides(() => agenda);
-  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '' }), asides.line(false)];
+  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '', isSilenceNew }), asides.line(false)];
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
@@ -67,9 +67,13 @@ const order = (game, by) => game.by(by, { type: 'order', value: '06:00' });
 test.each([
   ['P1', {}, m.desk_job_officer({ quorum: 2, n: 1 }), ['Ask with #1']],
   ['A2', {}, m.desk_job_general({ quorum: 2 }), []],
-  ['P1', UNCOACHED, m.desk_uncoached(), ['Ask with #1']],
+  ['P1', UNCOACHED, m.desk_job_officer({ quorum: 2, n: 1 }), ['Ask with #1']],
 ])('a battle opens by telling %s the job, with %j', (seat, told, line, stamps) => {
   expect(desk(battle(seat, told))).toMatchObject({ line, stamps });
+});
+
+test('the first battle in which the referee is silent opens by saying so', () => {
+  expect(desk(battle('P1', UNCOACHED), { isSilenceNew: true }).line).toBe(m.desk_uncoached());
 });
 
 describe('an officer', () => {

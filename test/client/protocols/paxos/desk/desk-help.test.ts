@@ -46,12 +46,12 @@ describe('a warning', () => {
 
   test('is mirrored for the instructor for as long as it is shown', async () => {
     const [game, shown] = [asked('coached'), []];
-    game.play.warned = (one) => shown.push(one);
+    game.play.shows = ({ warning }) => shown.push(warning);
     await game.sit();
     await tap('Refuse', m.letter_fix());
     expect(shown.at(-1)).toBeUndefined();
     cleanup();
-    await asked('coached').sit({ isMirror: true, warning: shown.find(Boolean) });
+    await asked('coached').sit({ isMirror: true, reported: { warning: shown.find(Boolean) } });
     expect(warning()).toBe(m.remark_L1({ n: 1 }));
   });
 
