@@ -110,6 +110,7 @@ export function createApplication(options: ApplicationOptions): Application {
     share: {
       protocols: protocols.filter(isPlayable),
       store,
+      verdicts,
       rooms,
       classes,
       limits,

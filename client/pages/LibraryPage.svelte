@@ -21,6 +21,7 @@
   import { addressOf } from '../platform/net/recent-places.ts';
   import { backWords } from '../ui/words/places.ts';
   import ImportGames from './ImportGames.svelte';
+  import { hidden } from '../class/model/hidden.svelte.ts';
   import FileButton from '../class/material/FileButton.svelte';
 
   const protocols = playableProtocols();
@@ -36,7 +37,11 @@
   let stored = $state.raw<readonly Game[] | null>(null);
   let ofClasses = $state.raw<Awaited<ReturnType<typeof listClassGames>> | null>(null);
   let trouble = $state.raw(library.trouble());
-  let text = $state('');
+  /** The page's history entry keeps the search, so that Back returns to it. */
+  let text = $state((history.state as { readonly search?: string } | null)?.search ?? '');
+  /** A class describes only its latest games, until the reader searches. */
+  let describe: 'latest' | 'all' = 'latest';
+  let isSearching = $state(false);
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
   let importer = $state<{ take: (files: readonly File[]) => Promise<void> }>();
@@ -62,11 +67,20 @@
     trouble = library.trouble();
   }
   async function loadClasses(): Promise<void> {
-    ofClasses = await listClassGames(protocols);
+    const asked = describe;
+    const list = await listClassGames(protocols, asked, !hidden.names);
+    if (asked === describe) [ofClasses, isSearching] = [list, false];
   }
   void load();
   void loadClasses();
   if (awaitedGames().length > 0) void fetchAwaited(protocols).then(load, load);
+
+  $effect(() => {
+    history.replaceState({ ...history.state, search: text }, '');
+    if (text === '' || describe === 'all' || !ofClasses?.games.some(({ listed }) => !listed?.students)) return;
+    [describe, isSearching] = ['all', true];
+    void loadClasses();
+  });
 
   async function focusOn(id: string | undefined): Promise<void> {
     await tick();
@@ -119,9 +133,10 @@
     {#if isLoading}
       <p class="quiet" role="status">{m.library_opening()}</p>
     {:else}
-      {#if games.length > FEW || text !== ''}
+      {#if games.length > FEW || text !== '' || ofClasses?.games.length}
         <TextField id="search" type="search" label={m.library_search()} bind:value={text} />
       {/if}
+      {#if isSearching}<p class="quiet" role="status">{m.library_searching()}</p>{/if}
       {#each occasions as { key, all, found } (key)}
         {@const stars = starsOf(all)}
         {@const count = shown[key] ?? FIRST}
@@ -151,7 +166,7 @@
           {/if}
         </section>
       {:else}
-        {#if games.length > 0}<p role="status">{m.library_none_found()}</p>
+        {#if games.length > 0}{#if !isSearching}<p role="status">{m.library_none_found()}</p>{/if}
         {:else}
           <p class="large">{m.library_empty()}</p>
           <p><a class="button primary" href={withBase('/')}>{m.library_play()}</a></p>

@@ -4,20 +4,33 @@
  */
 import { findGame } from '../../shared/class/state/games.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
-import { hasMove } from '../../shared/engine/game/record.ts';
+import { nameIn } from '../../shared/class/students/records.ts';
+import { personSeated, type Seated } from '../../shared/engine/game/events.ts';
+import type { GameHeader } from '../../shared/engine/game/header.ts';
+import { hasMove, timesIn } from '../../shared/engine/game/record.ts';
+import { subjectIn } from '../../shared/engine/room/battle-set.ts';
 import { playedGames } from '../../shared/host/class/class-views.ts';
 import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
 import type { PlayedGame } from '../../shared/wire/class-view.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import type { ClassGame, ClassGames, ShareRequests } from '../../shared/wire/shares.ts';
+import type {
+  ClassGame,
+  ClassGames,
+  GameAbout,
+  GameView,
+  ListedGame,
+  ShareRequests,
+} from '../../shared/wire/shares.ts';
 import { hashOf } from '../system/random-ids.ts';
 import { accessTo, viewOf, type Sharing } from './replay-links.ts';
 
-/** A large class has thousands of games. Older ones are listed unread, and the page drops any that it can't show. */
+/** A large class has thousands of games. Until a search needs them, older ones are listed unread, and the page drops any that it can't show. */
 const MOST_READ = 200;
 
+const textOf = (view: GameView): string => ('text' in view ? view.text : JSON.stringify(view.log.events));
+
 export async function listGames(
-  { code, token }: ShareRequests['shares/games'],
+  { code, token, describe }: ShareRequests['shares/games'],
   sharing: Sharing,
 ): Promise<ClassGames | Refused> {
   const classroom = await sharing.classes.find(code);
@@ -28,20 +41,47 @@ export async function listGames(
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher ? team.seesGamesIn(teacher, room) : [...(state.members.get(room)?.values() ?? [])].includes(who);
 
-  async function isListed({ session }: PlayedGame): Promise<boolean> {
+  /** Null if it can't be opened, or nobody moved in it. */
+  async function read({ session }: PlayedGame): Promise<GameView | null> {
     await new Promise<void>((resolve) => sharing.clock.soon(resolve));
     if (teacher === null) {
       const game = await openGame({ code, token, session }, sharing);
-      return !('ok' in game) && hasMove('text' in game ? game.text : JSON.stringify(game.log.events));
+      return !('ok' in game) && hasMove(textOf(game)) ? game : null;
     }
     const text = await storedRecord(sharing.protocols, sharing.store, session);
-    return text.includes('"type":"ended"') && hasMove(text);
+    return text.includes('"type":"ended"') && hasMove(text) ? { text } : null;
+  }
+
+  function playersOf({ room }: PlayedGame, text: string): GameAbout['players'] {
+    const seated = (text.match(/^.*"type":"seated".*$/gm) ?? []).flatMap(
+      (line) => personSeated(JSON.parse(line) as Seated) ?? [],
+    );
+    const students = seated.map((member) => state.attempts.get(room)?.person ?? state.members.get(room)?.get(member));
+    return [...new Set(students)].flatMap((student) => {
+      const typed = teacher && student !== undefined && team.sees(teacher, student) ? names.of(student) : null;
+      if (typed === null) return [];
+      const record = names.recordOf(student ?? '');
+      return [{ name: (record && nameIn(record, names.of)) ?? typed, typed }];
+    });
+  }
+
+  async function listed(game: PlayedGame): Promise<ListedGame | null> {
+    const view = await read(game);
+    if (view === null || describe === undefined) return view && game;
+    const text = textOf(view);
+    const header = 'log' in view ? view.log.header : (JSON.parse(text.slice(0, text.indexOf('\n'))) as GameHeader);
+    const judged = 'text' in view ? await sharing.verdicts.on(game.session) : null;
+    const about = { ...subjectIn(header), times: timesIn(text), quadrant: judged?.verdict.quadrant ?? null };
+    return { ...game, about: { ...about, players: 'text' in view ? playersOf(game, text) : [] } };
   }
 
   const all = playedGames(state, names).filter((game) => !game.gone && isTheirs(game));
-  const games = all.slice(0, -MOST_READ);
-  // A damaged game doesn't hide the others.
-  for (const game of all.slice(-MOST_READ)) if (await isListed(game).catch(() => false)) games.push(game);
+  const games: ListedGame[] = describe === 'all' ? [] : all.slice(0, -MOST_READ);
+  for (const game of all.slice(games.length)) {
+    // A damaged game doesn't hide the others.
+    const one = await listed(game).catch(() => null);
+    if (one !== null) games.push(one);
+  }
   return { name: state.name ?? null, rehearsal: state.rehearsal !== null, games };
 }
 

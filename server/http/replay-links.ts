@@ -28,13 +28,14 @@ import { grantIn, linkFor } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import type { Protocol } from '../../shared/engine/game/protocol.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
+import { storedRecord, type VerdictCache } from '../../shared/host/room/verdict-cache.ts';
 import { splitId } from '../../shared/engine/judge/instances.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
 
 export interface Sharing {
   readonly protocols: readonly Protocol[];
   readonly store: Pick<Store, 'read'>;
+  readonly verdicts: Pick<VerdictCache, 'on'>;
   readonly rooms: Pick<Rooms, 'find'>;
   readonly classes: Pick<Classes, 'find' | 'passFor'>;
   readonly limits: Pick<Limits, 'linkDays'>;

@@ -5,6 +5,8 @@
 import * as v from 'valibot';
 import { seat } from '../engine/game/schemas.ts';
 import type { Seat } from '../engine/game/seats.ts';
+import type { Quadrant } from '../engine/game/verdict.ts';
+import type { Subject } from '../engine/room/battle-set.ts';
 import type { PlayedGame } from './class-view.ts';
 import { code, session, token } from './schemas.ts';
 import type { PlayerLog } from '../engine/replay/perspective.ts';
@@ -20,8 +22,8 @@ export const SHARES = {
   'shares/offer': v.strictObject(asking),
   /** Creates a link to this seat's view. With a null seat, the link shows everything. */
   shares: v.strictObject({ ...asking, seat: v.nullable(seat), days: v.picklist(SHARE_DAYS) }),
-  /** Lists the games of a class that this token may open, and opens one of them. */
-  'shares/games': v.strictObject({ code, token }),
+  /** Lists the games of a class that this token may open, and opens one of them. `describe` adds an `about` to each. */
+  'shares/games': v.strictObject({ code, token, describe: v.optional(v.picklist(['latest', 'all'])) }),
   'shares/game': v.strictObject(asking),
   /** Opens a link. All invalid links get the same response. */
   shared: v.strictObject({ link: v.string() }),
@@ -48,10 +50,24 @@ export interface Link {
 export type GameView = { readonly text: string } | { readonly log: PlayerLog };
 export type Shared = { readonly until: number } & GameView;
 
+/** What a game can be found by. It tells no more than the asker would learn by opening the game. */
+export interface GameAbout extends Subject {
+  /** The times that were proposed, reported or ordered. */
+  readonly times: readonly string[];
+  /** Null for a reader who has only their own log. */
+  readonly quadrant: Quadrant | null;
+  /** For the teaching team: the name on each player's record, and the one that they typed. */
+  readonly players: readonly { readonly name: string; readonly typed: string }[];
+}
+
+export interface ListedGame extends PlayedGame {
+  readonly about?: GameAbout;
+}
+
 export interface ClassGames {
   readonly name: string | null;
   readonly rehearsal: boolean;
-  readonly games: readonly PlayedGame[];
+  readonly games: readonly ListedGame[];
 }
 
 /** `place`: where the asker played. */

@@ -22,17 +22,22 @@ function credentials(): readonly Credential[] {
 /** `isPartial`: a class couldn't be reached. One that is gone, or has withdrawn its key, simply has no games. */
 export async function listClassGames(
   protocols: RoomProtocols,
+  describe: 'latest' | 'all',
+  showsNames: boolean,
 ): Promise<{ readonly games: readonly Game[]; readonly isPartial: boolean }> {
   let isPartial = false;
   const lists = credentials().map(async ({ code, token }) => {
-    const reply = await post<ClassGames>(`/shares/games?home=${homeOf(code)}`, { code, token });
+    const reply = await post<ClassGames>(`/shares/games?home=${homeOf(code)}`, { code, token, describe });
     if (!reply.ok) isPartial ||= TEMPORARY.has(reply.code);
     if (!reply.ok) return [];
     const { name, rehearsal } = reply;
     return Promise.all(
-      reply.games.map(async (game): Promise<Game> => {
+      reply.games.map(async ({ about: described, ...game }): Promise<Game> => {
         const card = await cardOf(protocols, code, game.session, game);
-        return { ...card, savedAt: game.at ?? 0, listed: { ...game, code, name, rehearsal }, isRemote: true };
+        const { times = [], players = [], ...subject } = described ?? {};
+        const about = { codes: [game.room, code], times, rules: [], size: 0 };
+        const listed = { ...game, code, name, rehearsal, students: described && (showsNames ? players : []) };
+        return { ...card, ...subject, about, savedAt: game.at ?? 0, listed, isRemote: true };
       }),
     );
   });

@@ -2,17 +2,23 @@
 import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
-import type { ClassGames } from '../../../shared/wire/shares.ts';
+import type { ClassGames, GameAbout } from '../../../shared/wire/shares.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
+
+interface Listing extends PlayedGame, Pick<ClassGames, 'name' | 'rehearsal'> {
+  readonly code: string;
+  /** Undefined until the class has described the game. */
+  readonly students?: GameAbout['players'] | undefined;
+}
 
 /** A game's whole record if there is one, and otherwise a player's own log. */
 export interface Game extends SessionSummary {
   /** The own logs that the whole record stands for. They stay stored, because mistakes are retried from them. */
   readonly ownLogs?: readonly SessionSummary[];
   /** What its class says of it now. */
-  readonly listed?: PlayedGame & Pick<ClassGames, 'name' | 'rehearsal'> & { readonly code: string };
+  readonly listed?: Listing;
   /** Only its class has it. */
   readonly isRemote?: true;
 }

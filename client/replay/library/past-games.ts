@@ -1,6 +1,7 @@
 /** Lists, names and searches the games of Past games. None of it judges a game. */
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { countStars } from '../../../shared/engine/game/verdict.ts';
+import { plainKey } from '../../../shared/engine/room/names.ts';
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { language } from '../../platform/i18n/language.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -86,9 +87,12 @@ export function starsOf(games: Occasion): { readonly stars: number; readonly mos
   return { stars, most: STARS_A_NIGHT * (last.length - (last.first ?? 1) + 1) };
 }
 
-const searchable = (text: string): string => plainText(text).toLowerCase();
+const searchable = (text: string): string => plainKey(plainText(text));
 
-/** The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id. */
+/**
+ * The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id.
+ * Case and accents don't matter.
+ */
 export function search(protocols: readonly Offered[], games: Occasion, text: string): readonly Game[] {
   const words = searchable(text).split(/\s+/).filter(Boolean);
   if (words.length === 0) return games;
@@ -97,8 +101,10 @@ export function search(protocols: readonly Offered[], games: Occasion, text: str
     const { id, name, quadrant, players = [], about } = game;
     const { cast } = protocolIn(protocols, game);
     const told = [occasion, gameTitle(protocols, game), cast.title(), quadrant && cast.quadrant(quadrant)];
-    const kept = [id, name, about?.codes, about?.times, players.map((player) => player.name)];
-    const all = searchable([...told, ...kept.flat()].join(' '));
-    return words.every((word) => all.includes(word) || about?.rules.some((rule) => rule.toLowerCase() === word));
+    const headline = quadrant && game.protocol === undefined ? m.library_headline({ quadrant }) : '';
+    const students = game.listed?.students?.flatMap((one) => [one.name, one.typed]);
+    const kept = [id, name, about?.codes, about?.times, players.map((player) => player.name), students];
+    const all = searchable([...told, headline, ...kept.flat()].join(' '));
+    return words.every((word) => all.includes(word) || about?.rules.some((rule) => searchable(rule) === word));
   });
 }

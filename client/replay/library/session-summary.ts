@@ -1,11 +1,10 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
 import type { Extent } from '../../../shared/engine/judge/judge.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import { hasMove } from '../../../shared/engine/game/record.ts';
+import { hasMove, timesIn } from '../../../shared/engine/game/record.ts';
 import { armyOf } from '../../../shared/engine/game/seats.ts';
-import type { Named } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import { TRICKS } from '../../../shared/engine/room/battle-set.ts';
+import { subjectIn } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import type { Company, Glance, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
 
@@ -91,32 +90,9 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
 
 const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
 
-type Titled = Named & Pick<Glance, 'trick'> & { readonly story?: unknown; readonly ambush?: Pick<Glance, 'trick'> };
-
 /** Throws if the record's header is damaged. */
-export function glanceAt(body: StoredBody): Glance & Named {
+export function glanceAt(body: StoredBody): Glance {
   const text = body.kind === 'own' ? JSON.stringify(body.log.events) : body.text;
-  const header = (body.kind === 'own' ? body.log.header : JSON.parse(text.trimStart().split('\n', 1).join())) as Titled;
-  const { protocol, story, ambush, trick = ambush?.trick } = header;
-  return {
-    ...(protocol !== undefined && { protocol }),
-    hasMove: hasMove(text),
-    // A file may say anything here.
-    trick: TRICKS.find((one) => one === trick),
-    scene: typeof story === 'string' ? story : undefined,
-  };
-}
-
-const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
-const LOOKED_AT = 1 << 20;
-const TIMES = 12;
-
-/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
-export function timesIn(text: string): readonly string[] {
-  const times = new Set<string>();
-  for (const [, time = ''] of text.slice(0, LOOKED_AT).matchAll(VALUE)) {
-    times.add(time);
-    if (times.size === TIMES) break;
-  }
-  return [...times];
+  const header = body.kind === 'own' ? body.log.header : (JSON.parse(text.trimStart().split('\n', 1).join()) as object);
+  return { ...subjectIn(header), hasMove: hasMove(text) };
 }

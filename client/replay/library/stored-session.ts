@@ -3,7 +3,7 @@ import type { Progress, Quadrant, Stars } from '../../../shared/engine/game/verd
 import type { Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { Trick } from '../../../shared/engine/room/battle-set.ts';
+import type { Subject } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
 /** The source of a session. */
@@ -59,11 +59,8 @@ export interface Company {
 }
 
 /** What a game's text says without being judged. Older entries have none of it. */
-export interface Glance {
+export interface Glance extends Subject {
   readonly hasMove: boolean;
-  /** The battle's trick, or its scene of the story. */
-  readonly trick?: Trick | undefined;
-  readonly scene?: string | undefined;
 }
 
 /** The data that the list of sessions shows. */

@@ -6,6 +6,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
+  import { listed } from '../../ui/words/text.ts';
   import { countMistakes } from './story.ts';
   import { fetchClassGame } from '../library/class-games.ts';
   import type { Game } from '../library/games.ts';
@@ -43,11 +44,13 @@
     const count = countMistakes(story?.charges ?? []);
     const own = countMistakes(story?.charges.filter(({ isOwn }) => isOwn) ?? []);
     const as = seat === null ? m.library_as : m.library_as_only;
+    const students = card.listed?.students?.map(({ name }) => name) ?? [];
     return [
+      students.length > 0 && listed(students),
       night?.progress && m.fort_progress(night.progress),
       night?.replaced && m.campaign_replaced(),
       place === 'red' ? m.library_as_red() : place && as({ who: cast.label(place) }),
-      own > 0 ? m.library_mistakes_own({ count, own }) : count > 0 && m.verdict_mistakes({ count }),
+      count > 0 && (place ? m.library_mistakes_own({ count, own }) : m.verdict_mistakes({ count })),
       !ended && m.library_unended(),
     ].filter(Boolean);
   });
@@ -60,10 +63,10 @@
   });
 
   async function read(): Promise<void> {
-    const { id, seat, isRemote, listed } = card;
+    const { id, seat, isRemote, listed: inClass } = card;
     // The class may have released a game of which this browser has only one seat's view.
     const asking =
-      listed && (isRemote || seat !== null) ? fetchClassGame(protocols, listed.session, listed.code) : null;
+      inClass && (isRemote || seat !== null) ? fetchClassGame(protocols, inClass.session, inClass.code) : null;
     const given = await (isRemote ? asking : asking?.catch(() => null));
     if (isRemote && given?.card.hasMove !== true) return onempty?.();
     const best = isRemote || given?.body.kind === 'record' ? given : null;

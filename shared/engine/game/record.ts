@@ -142,6 +142,20 @@ function refuse(line: number, { code, params }: Fault): ReadResult {
 /** Whether anything was played in a record, or in the JSON of a seat's events. It doesn't parse them, so it is cheap. */
 export const hasMove = (text: string): boolean => /"type":\s*"(?:sent|delivered|wrote|claimed|ordered)"/.test(text);
 
+const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
+const LOOKED_AT = 1 << 20;
+const TIMES = 12;
+
+/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
+export function timesIn(text: string): readonly string[] {
+  const times = new Set<string>();
+  for (const [, time = ''] of text.slice(0, LOOKED_AT).matchAll(VALUE)) {
+    times.add(time);
+    if (times.size === TIMES) break;
+  }
+  return [...times];
+}
+
 /** For a shared game: replaces a player's pseudonym with the seat. Members of the room could map it to a name. */
 export function seatsOnly(event: RecordEvent): RecordEvent {
   const { type, seat, player } = event as RecordEvent & JsonObject;

@@ -95,3 +95,20 @@ export function scoreOf(battles: readonly { readonly winner: Winner }[]): Score 
 export function sumOf(scores: readonly Score[]): Score {
   return scores.reduce((sum, { blue, red }) => ({ blue: sum.blue + blue, red: sum.red + red }), { blue: 0, red: 0 });
 }
+
+/** What a game is listed as: its protocol, and its battle's trick or its scene of the story. */
+export interface Subject {
+  readonly protocol?: string;
+  readonly trick?: Trick | undefined;
+  readonly scene?: string | undefined;
+}
+
+/** Takes the header of a record or of a seat's log. A file may say anything there. */
+export function subjectIn(header: object): Subject {
+  const { protocol, story, ambush, trick = ambush?.trick } = header as Subject & { story?: unknown; ambush?: Subject };
+  return {
+    ...(protocol !== undefined && { protocol }),
+    trick: TRICKS.find((one) => one === trick),
+    scene: typeof story === 'string' ? story : undefined,
+  };
+}

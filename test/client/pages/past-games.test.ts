@@ -45,6 +45,7 @@ async function bring(...files: readonly (readonly [name: string, text: string])[
 }
 
 beforeEach(async () => {
+  history.replaceState(null, '');
   localStorage.clear();
   for (const { id } of await library.list()) await library.remove(id);
   vi.spyOn(worker, 'judgeInWorker').mockReturnValue(async (file) => judgeText(PROTOCOLS, await file.text()));
@@ -161,6 +162,36 @@ describe('a class', () => {
     expect(headings(3)).toContain('Room 2, battle 1');
     expect(await findWhole(OFFERED, 'g2')).toMatchObject({ body: { text: recordOf('g2') }, isFetched: true });
     expect(await library.list()).toEqual([]);
+  });
+
+  test('that is taught is searched by student, time, trick and result, and Back returns to the search', async () => {
+    rememberOwnClass(CLASS);
+    const about = {
+      trick: 'capture',
+      times: ['14:00'],
+      quadrant: 'fatal',
+      players: [{ name: 'Tomáš Ørn', typed: 'Tommy' }],
+    };
+    // The class describes its oldest game only when it is asked for all of them.
+    vi.spyOn(http, 'post').mockImplementation((_, { describe: which }) =>
+      Promise.resolve({
+        ok: true,
+        name: 'Systems',
+        games: [games[0], { ...games[1], ...(which === 'all' && { about }) }],
+      }),
+    );
+    inView(0);
+    await open();
+    for (const value of ['tomas ORN', 'tommy', '14:00', 'ambush', 'broken']) {
+      await fireEvent.input(await screen.findByLabelText('Search'), { target: { value } });
+      await waitFor(() => expect(links(), value).toEqual(['/replay/g2']));
+    }
+    expect(screen.getByRole('listitem').textContent).toContain('Tomáš Ørn');
+    expect(JSON.stringify([await library.list(), { ...localStorage }, { ...sessionStorage }])).not.toContain('Tom');
+
+    cleanup();
+    await open();
+    await waitFor(() => expect([screen.getByLabelText('Search').value, links()]).toEqual(['broken', ['/replay/g2']]));
   });
 
   test('that is attended adds no second card for a stored game, and drops one that it can’t show', async () => {

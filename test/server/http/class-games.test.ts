@@ -39,6 +39,29 @@ test('students get their own room’s finished games, and only their own seat du
   expect(JSON.stringify([all, await open(live.token, own[0])])).toMatch(/^(?!.*Student s).*"text"/);
 });
 
+test('a described game tells its trick, times and result, its players only to the team, and no more during a vote', async () => {
+  const live = await BattleClass.open('described', { sets: true });
+  const [ada] = await live.arrive(7);
+  await live.next();
+  await live.play(2);
+  const { code, server } = live;
+  const sharing = { protocols: PROTOCOLS, store: server.store, ...server.host, clock: { soon: setImmediate } };
+  const first = async (token: string, describe?: string) =>
+    (await listGames({ code, token, describe }, sharing)).games.find(({ roomNumber }) => roomNumber === 1);
+
+  expect(await first(live.token)).not.toHaveProperty('about');
+  const { about } = await first(live.token, 'all');
+  expect(about).toMatchObject({ trick: expect.any(String), quadrant: 'sound' });
+  expect(about.times).toContainEqual(expect.stringMatching(/^\d\d:00$/));
+  expect(about.players).toContainEqual({ name: expect.stringMatching(/^Student s/), typed: expect.any(String) });
+  expect((await first(ada.token, 'latest')).about).toEqual({ ...about, players: [] });
+
+  await live.next();
+  await live.pass(5);
+  await live.teach({ type: 'open-moment', ask: true });
+  expect((await first(ada.token, 'latest')).about).toMatchObject({ quadrant: null, players: [] });
+});
+
 test('an assistant gets only their sections’ games, and a withdrawn key gets none', async () => {
   const { term, owner, session, invite, team } = await teamClass();
   const open = async ({ token }) => (await post(term, '/shares/game', { code: term.code, token, session })).body;

@@ -160,7 +160,7 @@ describe('a player’s own game', () => {
   test('doesn’t call another’s mistake theirs', async () => {
     const game = finished('story-stubborn');
     const kept = keptOwn(perspectiveOf(game.index, 'A2'), { verdict: game.verdict }, [], SOURCE);
-    expect(await libraryCard(kept, game.story.headline.words)).toMatch(/mistakes?\s*Replay/);
+    expect(await libraryCard(kept, game.story.headline.words)).toMatch(/1 mistake, not yours/);
   });
 
   test('has something to practise only if it has a mistake', () => {
