@@ -13,6 +13,7 @@ const VISUAL_TESTS = [
   'tables-look',
   'class-look',
   'replay-look',
+  'replay-phone',
   'lessons-look',
   'raft-look',
   'debrief',

@@ -158,6 +158,7 @@
 <div
   class="seat"
   class:inset={isInset}
+  class:past={past !== null}
   class:laptop={grand}
   onpointerdowncapture={touch}
   onclickcapture={() => (wasTouched = true)}
@@ -368,6 +369,12 @@
   .laptop :is(.field, .desk) {
     --grow: clamp(0px, min((100vh - 34rem) / 16, (100vw - 52rem) / 28), 1.375rem);
     font-size: var(--text-3);
+  }
+  /* In a replay nothing can be pressed, and a phone needs the room for the table. */
+  @media (max-width: 36rem), (max-height: 500px) {
+    .past .controls :global([role='group']:is(:has(> .stamp), :not(:has(*)))) {
+      display: none;
+    }
   }
   @media (max-width: 36rem) {
     .tight > h2,

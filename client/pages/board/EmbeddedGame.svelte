@@ -8,7 +8,7 @@
   import { runShortcut, shortcutOf } from '../../replay/viewer/keys.ts';
   import Player from '../../replay/viewer/Player.svelte';
   import { Position } from '../../replay/viewer/position.svelte.ts';
-  import Picture, { type Shown } from '../../replay/viewer/Picture.svelte';
+  import Picture, { ROOM_FOR_BOTH, type Shown } from '../../replay/viewer/Picture.svelte';
   import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
@@ -39,7 +39,7 @@
   provideCast(() => game.setting);
   const cast = castHere();
   const position = new Position(() => ({ game, as, cast }));
-  const wide = new MediaQuery('(min-width: 62rem)');
+  const roomy = new MediaQuery(ROOM_FOR_BOTH);
   let shown = $state<Shown>('board');
 
   function press(event: KeyboardEvent): void {
@@ -61,7 +61,7 @@
 <div class="game">
   <Player {game} {as} led={hidesFuture}>
     {#snippet picture()}<Picture {position} {shown} veiled={hidesFuture} />{/snippet}
-    {#if as === 'all'}<PicturePicker bind:shown roomy={wide.current} />{/if}
+    {#if as === 'all'}<PicturePicker bind:shown roomy={roomy.current} />{/if}
   </Player>
 </div>
 

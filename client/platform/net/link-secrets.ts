@@ -1,4 +1,5 @@
 /** The secret of a personal or an instructor's link, from the address bar until the user has decided to use it. */
+import { COPY } from '../browser/game-copy.ts';
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import { tabMemory } from '../browser/storage.ts';
 import type { Refusal } from './retry-when-busy.ts';
@@ -42,9 +43,9 @@ const keyOf = (kind: 'class' | 'desk', code: string): string => `opened-link/${k
  */
 export function takeLink(kind: 'class' | 'desk', code: string): OpenedLink | null {
   const { hash } = location;
-  // `#content` is the target of the skip link, and `#~` begins a replay's side lines.
+  // `#content` is the target of the skip link, and a replay's fragment begins with its copy or its side lines.
   // Some sites add a fragment without any letters.
-  if (hash === '#content' || hash.startsWith('#~') || !/[a-z\d]/i.test(hash)) {
+  if (hash === '#content' || hash.startsWith('#~') || hash.startsWith(`#${COPY}`) || !/[a-z\d]/i.test(hash)) {
     const secret = tabMemory.recall(keyOf(kind, code));
     return secret === null ? null : { secret };
   }

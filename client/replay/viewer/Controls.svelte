@@ -5,16 +5,22 @@
   import type { Position } from './position.svelte.ts';
   import Timeline from './Timeline.svelte';
 
-  /** Back, play and next, and the timeline. `veiled`: nothing after the playhead is shown. */
-  let { position, veiled, children }: { position: Position; veiled: boolean; children?: Snippet | undefined } =
-    $props();
+  /** Back, play and next, and the timeline. */
+  interface Props {
+    position: Position;
+    /** Nothing after the playhead is shown. */
+    veiled: boolean;
+    /** More controls. Without them, a phone has room for the timeline between the buttons. */
+    children?: Snippet | undefined;
+  }
+  let { position, veiled, children }: Props = $props();
 
   const { head, move, moves, halts } = $derived(position);
 
   $effect(() => () => head.pause());
 </script>
 
-<div class="controls line-0 screen-only" role="group" aria-label={m.replay_transport()}>
+<div class={['controls line-0 screen-only', { alone: !children }]} role="group" aria-label={m.replay_transport()}>
   <button
     class="button square"
     aria-disabled={move === 0}
@@ -74,6 +80,17 @@
       flex-basis: 100%;
       order: -1;
       margin: 0;
+    }
+    .alone {
+      padding: var(--s-1) var(--s-2);
+    }
+    .alone .line {
+      --touch: 2.75rem;
+      flex-basis: 0;
+      order: 1;
+    }
+    .alone button + button {
+      order: 2;
     }
   }
 </style>

@@ -4,6 +4,7 @@
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import type { Letter } from '../../../shared/engine/game/message-log.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
   import type { Battle, Order } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
@@ -14,7 +15,7 @@
   import type { Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
 
-  /** The board without fog: every notebook under its name, every letter in its lane, and at dawn the battle. */
+  /** The board without fog: every notebook under its name, the newest letters in their lanes, and at dawn the battle. */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
     standing?: (seat: Seat) => Standing | null;
@@ -27,8 +28,12 @@
     lit?: readonly Seat[];
     /** Letters and armies walk to their places at a film's pace. */
     filmed?: boolean;
-    /** Hangs above the letters. It is given the height that it may take, and how much more before it scrolls. */
+    /** Hangs above the letters. It is given the height that it should keep to, and how much more it may take. */
     table?: Snippet<[room: number, slack: number]> | undefined;
+    /** The near camps appear only when they have news. */
+    brief?: boolean;
+    /** Shows all the letters, when the board has left some out. */
+    onmore?: (() => void) | undefined;
     /** Lets the reader pick a letter or a seat. The keyboard has the seats in a list beside the board. */
     hand?: { picked: string | undefined; onseat(seat: Seat): void; onletter(letter: RoadLetter): void } | undefined;
   }
@@ -42,17 +47,20 @@
     lit = [],
     filmed = false,
     table,
+    brief = false,
+    onmore,
     hand,
   }: Props = $props();
 
   /** In pixels: a letter's height, and that of the valley's floor during a charge. */
   const [SLIP, FLOOR] = [40, 76];
+  /** The most letters in a lane. */
+  const DEEPEST = 6;
 
   const cast = castHere();
   const ownSeat = ownSeatHere();
   /** A name tells the reader which seat is theirs, but a solo game has none. */
   const you = $derived(cast.names.size === 0 ? ownSeat() : null);
-  const phone = new MediaQuery('(max-width: 36rem)');
   const laptop = new MediaQuery('(min-width: 62rem)');
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
   const offstage = $derived(
@@ -65,14 +73,21 @@
     [to, from].find((seat) => sides.far.includes(seat)) ??
     sides.far.find((seat) => cast.army(seat) === cast.army(to)) ??
     sides.far[0];
-  /** Beside a table, a phone has room for one row of letters, and for the near camps only when they have news. */
-  const isTight = $derived(table !== undefined && phone.current);
-  const lanes = $derived(
-    isTight
-      ? onstage.map((one) => [one])
-      : sides.far.map((seat) => onstage.filter(({ letter }) => laneOf(letter) === seat)),
-  );
-  const depth = $derived(SLIP * Math.min(3, Math.max(0, ...lanes.map(({ length }) => length))));
+  const current = $derived(onstage.filter(({ isStale }) => isStale !== true));
+  const wanted = $derived(sides.far.map((seat) => current.filter(({ letter }) => laneOf(letter) === seat)));
+  const longest = $derived(Math.max(0, ...wanted.map(({ length }) => length)));
+
+  let box = $state<HTMLElement>();
+  let [width, height] = $state([0, 0]);
+  /** How many letters a lane shows. It shrinks until they all fit, because their words may wrap. */
+  let depth = $derived.by(() => (void [wanted, width, height], Math.min(DEEPEST, longest)));
+  const lanes = $derived(wanted.map((lane) => lane.slice(0, depth)));
+  const folded = $derived(onstage.length - lanes.flat().length);
+
+  $effect(() => {
+    void lanes;
+    if (!filmed && box && depth > 0 && box.scrollHeight > box.clientHeight + 1) depth -= 1;
+  });
 
   /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
@@ -96,9 +111,9 @@
 </script>
 
 {#snippet above(room: number, slack: number)}
-  <!-- Rows fold to leave room for a letter or for the charge, and cover what is free before they scroll. -->
-  {@const kept = battle === null ? Math.max(SLIP, depth) : FLOOR}
-  {@render table?.(room + SLIP / 2 - kept, kept - SLIP / 2 + slack - depth)}
+  <!-- Plain rows fold to leave room for letters or for the charge. Rows with a verdict may take most of it back. -->
+  {@const kept = battle === null ? (brief ? 0 : SLIP * Math.max(1, Math.min(2, longest))) : FLOOR}
+  {@render table?.(room - kept, onstage.length > 0 ? kept - SLIP : kept + slack)}
 {/snippet}
 
 <div
@@ -109,8 +124,7 @@
       movable: hand,
       tabled: table,
       over: battle,
-      tight: isTight,
-      calm: !battle && down.length + lit.length === 0,
+      calm: brief && !battle && down.length + lit.length === 0,
     },
   ]}
   role="presentation"
@@ -125,19 +139,26 @@
     {#snippet ground(layout)}
       {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} {charging} />{/if}
     {/snippet}
-    <div class="lanes">
-      {#each lanes as lane, i (i)}
-        <div>
-          {#each lane as one (keyOf(one))}
-            <LetterSlip
-              {...one}
-              isUp={sides.far.includes(one.letter.to)}
-              picked={hand?.picked === keyOf(one)}
-              onpress={hand && (() => hand.onletter(one))}
-            />
-          {/each}
-        </div>
-      {/each}
+    <div class="road" bind:this={box} bind:clientWidth={width} bind:clientHeight={height}>
+      <div class="lanes">
+        {#each lanes as lane, i (i)}
+          <div>
+            {#each lane as one (keyOf(one))}
+              <LetterSlip
+                {...one}
+                isUp={sides.far.includes(one.letter.to)}
+                picked={hand?.picked === keyOf(one)}
+                onpress={hand && (() => hand.onletter(one))}
+              />
+            {/each}
+          </div>
+        {/each}
+      </div>
+      {#if folded > 0 && !filmed}
+        <svelte:element this={onmore ? 'button' : 'p'} role={onmore && 'button'} class="more" onclick={onmore}>
+          {m.slip_more({ count: folded })}
+        </svelte:element>
+      {/if}
     </div>
   </Board>
 </div>
@@ -146,22 +167,54 @@
   .game {
     height: 100%;
   }
+  /* The letters stay between the hills. */
+  .road {
+    position: relative;
+    display: grid;
+    flex: 1 1 0;
+    align-content: safe center;
+    align-self: stretch;
+    min-height: 0;
+    margin-inline: calc(-1 * var(--s-2));
+    overflow: hidden;
+  }
+  .game :global(.notes) {
+    padding-bottom: calc(0.75 * var(--ridge));
+  }
+  .tabled .road {
+    align-content: start;
+  }
+  .tabled :global(.notes) {
+    padding-bottom: calc(1.3 * var(--ridge));
+  }
   .lanes {
     display: grid;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     gap: 3px;
-    align-self: stretch;
-    margin: auto calc(-1 * var(--s-2));
     padding: 3px 3px 3px var(--gutter);
-    overflow: hidden auto;
-    pointer-events: auto;
   }
-  .tabled .lanes {
-    margin-block: 0 auto;
+  .more {
+    --focus: var(--on-valley);
+    justify-self: center;
+    min-height: 1.5rem;
+    padding: 0 var(--s-1);
+    border: 0;
+    border-radius: var(--r-paper);
+    background: var(--valley);
+    color: var(--on-valley);
+    font: var(--text-1) / 1.1 var(--font-body);
+    outline-offset: -2px;
   }
-  .tabled :global(.notes) {
-    padding-bottom: 0;
+  button.more {
+    text-decoration: underline;
+    cursor: pointer;
+  }
+  .tabled .more {
+    position: absolute;
+    top: 3px;
+    left: 3px;
+    max-width: calc(var(--gutter) - 6px);
   }
   /* The valley needs the room more than it needs a steady height. */
   .tabled :global(.camps:first-child .note:empty),
@@ -190,19 +243,10 @@
     --t-charge: 1800ms;
     --t-walk: 1400ms;
   }
-  .filmed .lanes {
+  .filmed .road {
     overflow: visible;
   }
-  .tight .lanes {
-    grid-auto-columns: minmax(max-content, 7rem);
-    justify-content: safe center;
-    padding-left: 3px;
-    overflow: auto hidden;
-  }
-  .tight .lanes > div {
-    grid-template-columns: 1fr;
-  }
-  .tight.calm :global(.camps:last-child) {
+  .calm :global(.camps:last-child) {
     display: none;
   }
 </style>

@@ -1,9 +1,12 @@
 <script lang="ts" module>
   export const PICTURES = ['board', 'diagram', 'both'] as const;
   export type Shown = (typeof PICTURES)[number];
+  /** The media query of a screen on which both pictures fit side by side. */
+  export const ROOM_FOR_BOTH = '(min-width: 78rem)';
 </script>
 
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import Later from '../../ui/parts/Later.svelte';
   import type { Analysis } from './analysis.svelte.ts';
   import type { Position } from './position.svelte.ts';
@@ -16,19 +19,22 @@
     /** Nothing after the playhead is shown. */
     veiled: boolean;
     analysis?: Analysis | undefined;
+    only?: ComponentProps<typeof PositionBoard>['only'];
     /** The name of an exported diagram. Without it, there is no export. */
     name?: string;
     /** Set it to open that export. */
     exports?: boolean;
   }
-  let { position, shown, veiled, analysis, name, exports = $bindable(false) }: Props = $props();
+  let { position, shown, veiled, analysis, only, name, exports = $bindable(false) }: Props = $props();
 
   const { game, head, track } = $derived(position);
   const whole = $derived(game.session.kind === 'record' && track.log === null ? game.session : null);
 </script>
 
 <div class="pictures">
-  {#if shown !== 'diagram' || whole === null}<div class="field"><PositionBoard {position} {analysis} /></div>{/if}
+  {#if shown !== 'diagram' || whole === null}<div class="field">
+      <PositionBoard {position} {analysis} {only} />
+    </div>{/if}
   {#if shown !== 'board' && whole !== null}
     <div class="chart" class:veiled>
       <Later part={() => import('./DiagramPanel.svelte')}>

@@ -5,9 +5,11 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
   import { castHere, provideCast } from '../../ui/parts/cast.ts';
+  import Dialog from '../../ui/parts/Dialog.svelte';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import type { Analysis } from './analysis.svelte.ts';
   import GameBoard from './GameBoard.svelte';
+  import LetterList from './LetterList.svelte';
   import { keyOf, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
   import type { Position } from './position.svelte.ts';
   import SeatTable from './SeatTable.svelte';
@@ -16,10 +18,12 @@
   interface Props {
     position: Position;
     analysis?: Analysis | undefined;
-    /** Nothing on it can be pressed or scrolled, so it shows only the newest letters. */
+    /** Nothing on it can be pressed. */
     still?: boolean;
+    /** A phone shows one part of the board at a time. */
+    only?: 'table' | 'notebooks' | 'letters' | undefined;
   }
-  let { position, analysis, still = false }: Props = $props();
+  let { position, analysis, still = false, only }: Props = $props();
 
   const { game, head, track, lines, seq, last, story } = $derived(position);
   const index = $derived(game.session.kind === 'record' ? game.session.index : null);
@@ -55,7 +59,11 @@
     () => names,
   );
 
+  const hasTable = $derived(Table !== undefined && !game.isPlain(players) && only !== 'notebooks');
+  let listsLetters = $state(false);
+
   function onletter(one: RoadLetter): void {
+    listsLetters = false;
     if (analysis === undefined) return;
     head.pause();
     analysis.letter = analysis.letter && keyOf(analysis.letter) === keyOf(one) ? null : one;
@@ -85,15 +93,24 @@
 
 {#if track.log !== null}
   {#key track.log}<WithProtocol of={game.setting}><SeatTable log={track.log} seq={shown} /></WithProtocol>{/key}
+{:else if only === 'letters'}
+  <div class="pad-4"><LetterList letters={underWay} onpick={analysis && onletter} /></div>
 {:else if index !== null}
   <GameBoard
     setting={game.setting}
-    standing={(seat) => standings?.(seat, seq) ?? null}
-    letters={still ? underWay.slice(0, game.setting.armies) : underWay}
+    standing={(seat) => (only === 'table' ? null : (standings?.(seat, seq) ?? null))}
+    letters={only === undefined ? underWay : []}
+    brief={only === 'table'}
+    onmore={still ? undefined : () => (listsLetters = true)}
     {down}
-    {battle}
+    battle={only === 'notebooks' ? null : battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
-    table={Table && !game.isPlain(players) ? table : undefined}
+    table={hasTable ? table : undefined}
     hand={analysis && { picked: analysis.letter ? keyOf(analysis.letter) : undefined, onseat: ask, onletter }}
   />
+{/if}
+{#if listsLetters}
+  <Dialog title={m.replay_show_letters()} onclose={() => (listsLetters = false)} low>
+    <LetterList letters={underWay} onpick={analysis && onletter} />
+  </Dialog>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
@@ -22,16 +22,22 @@
   import MoveList from './MoveList.svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
   import { keepOwnLines, sideLinesOf } from './own-lines.ts';
-  import Picture, { PICTURES, type Shown } from './Picture.svelte';
+  import Picture, { PICTURES, ROOM_FOR_BOTH, type Shown } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
   import { Position } from './position.svelte.ts';
+  import Questions from './Questions.svelte';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
+  import { swipe } from './swipe.ts';
   import { keepAddress } from './sync-address.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import VerdictPanel from './VerdictPanel.svelte';
+  import ViewTabs, { type View } from './ViewTabs.svelte';
 
-  /** One screen for studying a game and its side lines: the result, one picture, its caption and the moves. */
+  /**
+   * One screen for studying a game and its side lines. A laptop shows the picture, the questions and the moves together. A
+   * smaller screen shows one of them at a time, between the result and the caption.
+   */
   interface Props {
     /** The game as played. Another game makes another component. */
     game: ReplayedGame;
@@ -103,7 +109,10 @@
   });
   const cast = castHere();
   const wide = new MediaQuery('(min-width: 62rem)');
+  const roomy = new MediaQuery(ROOM_FOR_BOTH);
+  const phone = new MediaQuery('(max-width: 36rem), (max-height: 500px)');
   const printed = new MediaQuery('print');
+  const isTabbed = $derived(!wide.current && !printed.current);
 
   const led = $derived(presenter?.follows === true);
   const veiled = $derived(led || analysis.hidesFuture);
@@ -119,12 +128,24 @@
   });
 
   let wanted = $state<Shown>(PICTURES.find((one) => one === recall('replay-picture')) ?? 'board');
-  const shown = $derived(wanted === 'both' && !wide.current && !printed.current ? 'board' : wanted);
+  const shown = $derived(wanted === 'both' && !roomy.current && !printed.current ? 'board' : wanted);
   const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
   const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
   let dialog = $state<'keys' | 'verdict' | null>(null);
   let exports = $state(false);
-  let panel = $state<HTMLElement>();
+  let commentary = $state<{ run: (act: () => unknown) => Promise<void> }>();
+
+  /** On a phone, the table takes the whole board, and the notebooks have a view of their own. */
+  const isTable = $derived(isTabbed && phone.current && whole !== null && !!replay?.Table && !game.isPlain(cast));
+  const views = $derived.by((): readonly View[] => {
+    if (whole === null) return ['board', 'moves'];
+    const asks = analyser !== undefined || (!led && game.side === null && !!game.account?.mistakes.length);
+    const all = ['board', isTable && 'notebooks', 'letters', asks && 'questions', 'moves', 'diagram'] as const;
+    return all.filter((one) => one !== false);
+  });
+  /** An answer is read in the picture, so another line brings the picture back. */
+  let tab = $derived.by((): View => (void game, shown === 'diagram' ? 'diagram' : 'board'));
+  const view = $derived(asking || analysis.letter !== null ? 'questions' : views.includes(tab) ? tab : 'board');
 
   offerGoTo((seq) => {
     dialog = null;
@@ -136,20 +157,25 @@
     remember('replay-picture', one);
   }
 
+  function openTab(to: View): void {
+    if (to === 'board' || to === 'diagram') show(to);
+    // A side line has no questions of its own, so it goes straight to the moves that can be made.
+    [tab, analysis.letter, analysis.isAsking] = [to, null, to === 'questions' && (game.side !== null || game.isOpen)];
+  }
+
   function openExport(): void {
-    if (shown === 'board') wanted = 'diagram';
+    if (isTabbed) openTab('diagram');
+    else if (shown === 'board') wanted = 'diagram';
     head.pause();
     exports = true;
   }
 
-  /** On a phone, the list lies below the board. */
   function ask(): void {
     analysis.isAsking = !asking;
-    if (asking && !wide.current) void tick().then(() => panel?.scrollIntoView({ block: 'end' }));
   }
 
   function press(event: KeyboardEvent): void {
-    const shortcut = shortcutOf(event, wide.current);
+    const shortcut = shortcutOf(event, true);
     if (shortcut === null) return;
     event.preventDefault();
     if (shortcut.type === 'keys') dialog = 'keys';
@@ -167,11 +193,43 @@
   {#if replay?.PlayLive && !played.followsPlan}<replay.PlayLive session={played.session} id={stored} />{/if}
 {/snippet}
 
+{#snippet picker()}<PicturePicker bind:shown={() => shown, show} roomy={roomy.current} />{/snippet}
+
+{#snippet questions()}
+  {#if !led}<Questions {position} {analysis} run={(act) => void commentary?.run(act)} />{/if}
+  {#if analyser !== undefined && !analysis.isEmptyBoard}
+    <button class="button plain other" aria-expanded={asking} onclick={ask}>{m.line_other()}</button>
+  {/if}
+{/snippet}
+
+{#snippet otherMoves(engine: NonNullable<typeof analyser>)}
+  <section class="panel screen-only" aria-label={m.line_other()}>
+    <Later part={async () => (await engine.load()).moves()}>
+      {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
+    </Later>
+  </section>
+{/snippet}
+
+{#snippet side()}
+  <div class="side">
+    {#if analyser !== undefined && asking}{@render otherMoves(analyser)}
+    {:else if facts !== undefined && whole !== null && pseudocode.shown}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+      <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
+        <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
+      </section>
+    {/if}
+    <div class="moves">
+      <Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon>
+    </div>
+  </div>
+{/snippet}
+
 {#if address?.isReading}
   <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
 {:else}
   <div
-    class={['desk', { one: whole === null, sideline: game.side !== null && !analysis.isEmptyBoard }]}
+    class={['desk', { sideline: game.side !== null && !analysis.isEmptyBoard }]}
     role="group"
     aria-label={m.replay_stage()}
     {@attach measureTop}
@@ -193,31 +251,43 @@
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture">
-      <Picture {position} {shown} {veiled} {name} bind:exports analysis={analyser && analysis} />
-    </div>
-    <div class="comment"><Commentary {position} {analysis} {led} onmoves={analyser && ask} /></div>
-    <div class="side">
-      {#if analyser !== undefined && asking}
-        <section class="panel screen-only" aria-label={m.line_other()} bind:this={panel}>
-          <Later part={async () => (await analyser.load()).moves()}>
-            {#snippet children(WhatIf)}<WhatIf {analysis} {position} />{/snippet}
-          </Later>
-        </section>
-      {:else if facts !== undefined && whole !== null && pseudocode.shown}
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-        <section class="panel screen-only" aria-label={m.replay_pseudocode()} tabindex="0">
-          <Later part={facts}>{#snippet children(Facts)}<Facts index={whole.index} seq={head.seq} />{/snippet}</Later>
-        </section>
+    <div class="picture" {@attach view !== 'diagram' && swipe((by) => position.step(by))}>
+      {#if isTabbed && view === 'moves'}{@render side()}
+      {:else if isTabbed && view === 'questions'}
+        {#if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}
+        {:else}
+          <div class="asked" role="group" aria-label={m.line_ask()}>
+            {@render questions()}
+            {#if analyser === undefined && !position.line?.fault}<p class="muted">{m.line_no_question()}</p>{/if}
+          </div>
+        {/if}
+      {:else}
+        {@const part = isTabbed && (view === 'notebooks' || view === 'letters') ? view : undefined}
+        <Picture
+          {position}
+          shown={part ? 'board' : shown}
+          only={part ?? (isTable ? 'table' : undefined)}
+          {veiled}
+          {name}
+          bind:exports
+          analysis={analyser && analysis}
+        />
       {/if}
-      <div class="moves">
-        <Soon now={printed.current}><MoveList {position} {analysis} {blocked} led={veiled} /></Soon>
-      </div>
     </div>
+    <div class="comment" {@attach swipe((by) => position.step(by))}>
+      <Commentary
+        bind:this={commentary}
+        {position}
+        {analysis}
+        {led}
+        canMove={analyser !== undefined}
+        children={isTabbed ? undefined : questions}
+      />
+    </div>
+    {#if !isTabbed}{@render side()}{/if}
     <div class="helm">
-      <Controls {position} {veiled}>
-        {#if whole !== null}<PicturePicker bind:shown={() => shown, show} roomy={wide.current} />{/if}
-      </Controls>
+      <Controls {position} {veiled} children={whole === null || isTabbed ? undefined : picker} />
+      {#if isTabbed}<ViewTabs {views} bind:view={() => view, openTab} {isTable} />{/if}
     </div>
     {#if printed.current && isJudged}<div class="pad-4 stack-3"><VerdictPanel {game} /></div>{/if}
   </div>
@@ -261,32 +331,61 @@
     grid-area: helm;
     background: var(--paper);
   }
-  .comment,
-  .helm {
+  .comment {
     border-top: 1px solid var(--edge);
   }
+  .comment,
+  .picture,
+  .picture :global(:is(.field, .board, .rounds, .box, .panel, .asked)) {
+    touch-action: pan-y pinch-zoom;
+  }
+  .other {
+    flex: none;
+    padding: 0 var(--s-2);
+    font-size: var(--text-2);
+  }
+  .asked {
+    display: grid;
+    align-content: start;
+    gap: var(--s-2);
+    height: 100%;
+    padding: var(--s-3);
+    overflow: auto;
+  }
   @media screen {
+    /* Most captions fit the least height, so the picture seldom changes its size. */
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
-      --board: clamp(20rem, var(--screen) - 18rem, 36rem);
       display: grid;
       grid-template:
-        'result' minmax(3.25rem, auto) 'picture' var(--board) 'comment' auto 'side' auto
+        'result' minmax(3.25rem, auto) 'picture' minmax(14rem, 1fr) 'comment' minmax(4.75rem, auto)
         'helm' auto / minmax(0, 1fr);
+      min-height: var(--screen);
+    }
+    .picture,
+    .side {
+      /* A change inside one part doesn't lay out the whole grid again. */
+      contain: strict;
+    }
+    .side {
+      display: flex;
+      flex-direction: column-reverse;
+      height: 100%;
+    }
+    .moves {
+      flex: 2 1 0;
+      min-height: 0;
     }
     .panel {
       position: relative;
-      border-block: 1px solid var(--edge);
+      flex: 3 1 0;
+      height: 100%;
+      overflow: auto;
       background: var(--paper);
-      scroll-margin-bottom: 6rem;
     }
-    .moves {
-      height: max(12rem, 100svh - var(--board) - var(--foot, 0px) - 5.75rem);
-    }
-    .helm {
-      position: sticky;
-      z-index: 2;
-      bottom: var(--foot, 0);
+    .side .panel {
+      height: auto;
+      border-top: 1px solid var(--edge);
     }
   }
   @media not all and (min-width: 62rem) {
@@ -300,30 +399,12 @@
       padding: 0;
       font-size: 0;
     }
-    /* The moves scroll under the board, so that each is seen as it is made. A lower window would leave them no room. */
-    @media screen and (min-height: 620px) {
-      .desk:not(.one) .picture {
-        position: sticky;
-        z-index: 2;
-        top: var(--pinned, 0);
-      }
-      .desk :is(.comment, .panel) :global(:is(button, select, input)) {
-        scroll-margin-block: calc(var(--pinned, 0px) + var(--board)) 6rem;
-      }
-    }
   }
-  /* A phone held sideways keeps the board in place, and scrolls the rest beside it. */
+  /* A phone held sideways has the picture beside the rest. */
   @media screen and (max-height: 500px) {
     @media not all and (max-width: 36rem) {
       .desk {
-        grid-template:
-          'picture result' auto 'picture comment' auto 'picture side' auto 'picture helm' auto / minmax(0, 1fr)
-          20rem;
-      }
-      .picture {
-        position: sticky;
-        top: 0;
-        height: max(19rem, var(--screen));
+        grid-template: 'picture result' auto 'picture comment' 1fr 'picture helm' auto / minmax(0, 1fr) 21.5rem;
       }
     }
   }
@@ -335,28 +416,17 @@
       /* Below the least height, the board no longer fits and the page scrolls. */
       height: max(38rem, var(--screen));
     }
-    .picture {
-      position: static;
-      height: auto;
-    }
     .side {
-      display: flex;
-      flex-direction: column-reverse;
       border-left: 1px solid var(--edge);
     }
-    .picture,
-    .side {
-      /* A change inside one part doesn't lay out the whole grid again. */
-      contain: strict;
+    .helm {
+      position: sticky;
+      z-index: 2;
+      bottom: var(--foot, 0);
+      border-top: 1px solid var(--edge);
     }
-    .moves {
-      flex: 2 1 0;
-      min-height: 0;
-    }
-    .panel {
-      flex: 3 1 0;
-      overflow: auto;
-      border-bottom: 0;
+    .other {
+      margin-left: auto;
     }
   }
   @media (min-width: 62rem) and (pointer: fine) {

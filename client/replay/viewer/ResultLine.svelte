@@ -11,15 +11,15 @@
   const cast = castHere();
   const { game, story, track } = $derived(position);
   const side = $derived(isEmptyBoard ? null : game.side);
-  const isBroken = $derived(story?.upset === 'broken');
+  const isBroken = $derived(story?.upset === 'broken' && (side === null || !game.isOpen));
 
   /** What else a reader should know, to trust the answer. */
   const aside = $derived.by(() => {
-    if (side === null) return '';
+    if (side === null || game.isOpen) return '';
     const { played, line } = side;
     const first = game.firstChange?.first ?? 0;
-    const mends = !line.corrects && !game.isOpen && played.account?.mistakes.some(({ seq }) => seq > first);
-    const isSame = !game.isOpen && played.result(cast) === game.result(cast);
+    const mends = !line.corrects && played.account?.mistakes.some(({ seq }) => seq > first);
+    const isSame = played.result(cast) === game.result(cast);
     const before = isSame ? m.why_same_result() : m.why_played_result({ result: played.result(cast) });
     return sentences([line.more ? m.line_more() : mends && m.line_mends(), before]);
   });

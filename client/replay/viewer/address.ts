@@ -1,6 +1,7 @@
 /** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1&line=2#~PACKED-LINES`. */
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { repairGameFragment } from '../../../shared/wire/altered-links.ts';
+import { COPY } from '../../platform/browser/game-copy.ts';
 import { seatsIn, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
 
@@ -40,9 +41,10 @@ const partsOf = (hash: string): readonly string[] => repairGameFragment(hash).sl
 
 export const linesIn = (hash: string): string => partsOf(hash)[1] ?? '';
 
-/** Keeps what the fragment has before its side lines, such as a link's game. */
-export function hashWith(hash: string, lines: string): string {
-  const text = (partsOf(hash)[0] ?? '') + (lines && `~${lines}`);
+/** Keeps a link's game or grant, which stands before the side lines. An address without one takes the `copy`. */
+export function hashWith(hash: string, lines: string, copy = ''): string {
+  const [first = ''] = partsOf(hash);
+  const text = (first === '' || first.startsWith(COPY) ? copy : first) + (lines && `~${lines}`);
   return text && `#${text}`;
 }
 

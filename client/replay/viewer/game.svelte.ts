@@ -115,12 +115,17 @@ export class ReplayedGame<S extends Session = Session> {
     return [...shared, ...stops.filter(({ seq }) => seq > side.line.from)];
   }
 
-  /** The result in a few words, or how an open line stands. Empty until the game is judged. */
+  /**
+   * The result in a few words. Empty until the game is judged. An unfinished line has none, because its letters may still
+   * break agreement. Only the empty board, which has no game to compare with, says how it stands so far.
+   */
   result(cast: NamedCast): string {
     const story = this.story(cast);
     if (story === null) return '';
-    if (!this.isOpen || story.upset === 'broken') return story.headline.words;
-    return this.verdict?.outcome === 'undecided' ? m.line_undecided() : story.outcome;
+    if (!this.isOpen) return story.headline.words;
+    if (this.side?.played.isOpen === false) return m.line_unfinished();
+    if (this.verdict?.outcome === 'undecided') return m.line_undecided();
+    return story.upset === 'broken' ? story.headline.words : m.line_so_far({ result: story.outcome });
   }
 
   /** Null until the game is judged. */

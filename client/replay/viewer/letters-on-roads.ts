@@ -10,9 +10,14 @@ export interface RoadLetter {
   readonly fate: 'walking' | 'held' | 'captured';
   /** How many copies of it share that fate. */
   readonly copies?: number;
+  /** The red army holds it, and a higher round has begun. */
+  readonly isStale?: boolean;
 }
 
 const STRAYS = 40;
+
+/** 0 for a letter without a number. */
+const roundOf = (letter: Letter): number => ('n' in letter ? Number(letter.n) : 0);
 
 /** Looks up what is under way after the event `seq`, and what was captured from the event `since` on. */
 export function lettersOnRoads(index: SessionIndex): (seq: number, since: number) => readonly RoadLetter[] {
@@ -21,15 +26,21 @@ export function lettersOnRoads(index: SessionIndex): (seq: number, since: number
   // A record without messengers says nothing more of a letter that never arrives.
   const mentioned = new Set(index.events.map((event) => 'letter' in event && event.letter));
   const strays = [...index.drawing.posted.values()].filter(({ letter }) => !mentioned.has(letter.id)).slice(-STRAYS);
+  /** Each letter that began a higher round. */
+  const rounds: { readonly seq: number; readonly n: number }[] = [];
+  for (const { seq, letter } of index.drawing.posted.values())
+    if (roundOf(letter) > (rounds.at(-1)?.n ?? 0)) rounds.push({ seq, n: roundOf(letter) });
   return (seq, since) => {
     const letters = new Map<string, RoadLetter>();
+    const highest = rounds[binarySearch(rounds, (round) => round.seq > seq) - 1]?.n ?? 0;
     function add(letter: Letter, fate: RoadLetter['fate']): void {
       const key = keyOf({ letter, fate });
-      letters.set(key, { letter, fate, copies: (letters.get(key)?.copies ?? 0) + 1 });
+      const isStale = fate === 'held' && roundOf(letter) > 0 && roundOf(letter) < highest;
+      letters.set(key, { letter, fate, isStale, copies: (letters.get(key)?.copies ?? 0) + 1 });
     }
     for (const one of done.slice(endedBy(since - 1), endedBy(seq)))
       if (one.fate === 'captured') add(one.letter, 'captured');
-    // The newest come first, because a lane may have to scroll.
+    // The newest come first, because a lane may have no room for the others.
     for (const one of [...valueAt(index.walkers, seq)].reverse())
       add(one.letter, isHeld(one) && !isWaitingItsTurn(one, index.header as object) ? 'held' : 'walking');
     for (const one of strays) if (one.seq <= seq) add(one.letter, 'walking');

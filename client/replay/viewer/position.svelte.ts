@@ -58,7 +58,9 @@ export class Position {
 
   readonly caption = $derived.by(() => {
     const [{ game, as, cast }, { here, line }] = [this.#source, this];
-    if (here.length > 0) return sentences(here.map((stop) => cast.sentence(stop.words(cast))));
+    // A seat's plain move is told as in the list, where letters that leave together are one move.
+    if (here.some(({ icon }) => icon !== undefined || this.track.log === null))
+      return sentences(here.map((stop) => cast.sentence(stop.words(cast))));
     if (this.#told === 0) return m.replay_before();
     return line === null ? cast.sentence(this.track.words(this.#told, cast)) : game.words(line, as, cast);
   });

@@ -17,7 +17,7 @@ export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
   readonly seq: number;
   /** Those of the move on screen. */
   readonly events: readonly GameEvent[];
-  /** The height that it may take, and how much more before it scrolls, in pixels. */
+  /** The height that it may take, and how much more before it folds rows with a verdict, in pixels. */
   readonly room: number;
   readonly slack: number;
   /** Goes to an event. */

@@ -1,6 +1,6 @@
 /**
  * Keeps a replay's side lines and position in the address, so that a reload or a link returns to them. The lines that this
- * browser has saved for the game follow those of the address.
+ * browser has saved for the game follow those of the address. A copy of the game lets the address open in another browser.
  */
 import { untrack } from 'svelte';
 import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
@@ -15,6 +15,8 @@ import type { Viewpoint } from './track.ts';
 /** On each URL change, the browser looks up the page's icon again. It also refuses too many changes. */
 const STANDS_MS = 300;
 const MOVES_MS = 2000;
+/** A game of more events wouldn't fit in an address, so it isn't packed to find that out. */
+const MOST_COPIED = 2000;
 
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
 export function keepAddress(
@@ -57,8 +59,28 @@ export function keepAddress(
     else if (query.has('at')) analysis.head.go(seq);
   }
 
+  const { session } = played;
+  const isCopied =
+    session.kind === 'record' &&
+    !played.isOpen &&
+    session.record.events.length <= MOST_COPIED &&
+    hashWith(location.hash, '') === '';
+  let copier = $state.raw<typeof import('../library/share/lasting-link.ts')>();
+  const copy = $derived(
+    session.kind === 'record'
+      ? copier?.copyOf(session.protocol, { played: session.record, line: analysis.game.side?.line ?? null })
+      : undefined,
+  );
+
+  /** The copy follows the rest of the address, which mustn't wait for it. */
+  async function addCopy(): Promise<void> {
+    copier = await import('../library/share/lasting-link.ts');
+    await write();
+  }
+
   async function write(): Promise<void> {
     timer = null;
+    if (isCopied && copier === undefined) addCopy().catch(() => undefined);
     if (analysis.lines.length > 0 && packing.value === undefined) await packing.load();
     const { lines, game, head, hidesFuture } = analysis;
     if (status.isReading || lines === standIns || !isHere()) return;
@@ -69,7 +91,7 @@ export function keepAddress(
       if (typeof packed !== 'string') continue;
       const { pathname, search, hash } = location;
       const place = { seq: head.seq, as: viewpoint(), line: some.indexOf(game) + 1, hidesFuture };
-      const wanted = searchWith(search, place) + hashWith(hash, packed);
+      const wanted = searchWith(search, place) + hashWith(hash, packed, copy);
       if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
       return;
     }

@@ -69,6 +69,8 @@
   let placed = $state(false);
   let rough = $state(false);
   let isAtEnd = true;
+  /** The zoom at which `top` was last right. */
+  let followedZoom = 0;
 
   const isLive = $derived(seq === Infinity);
   const part = $derived(diagramOf(protocol, here.names));
@@ -101,6 +103,9 @@
   });
 
   function follow(): void {
+    // A box that changes its width keeps its scroll position in pixels, which is then another place in the game.
+    if (zoom !== followedZoom) jump(top);
+    followedZoom = zoom;
     const room = visible - sheet.edge;
     const where = (playhead - top - sheet.edge) / room;
     if (isLive) {

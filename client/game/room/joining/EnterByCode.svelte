@@ -4,6 +4,7 @@
   import type { ClassCard, OpenHomework } from '../../../../shared/wire/class-view.ts';
   import type { RoomCard } from '../../../../shared/wire/room-view.ts';
   import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
+  import { openCopy } from '../../../platform/browser/game-copy.ts';
   import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { recallName, formatCode, type OwnPlace } from '../../../platform/net/credentials.ts';
@@ -121,7 +122,8 @@
     return seats === undefined ? '' : m.join_waiting({ free, seats });
   }
 
-  onMount(() => void look());
+  // Somebody who was sent a replay's address wants the replay, and not a seat.
+  onMount(() => void (openCopy() || look()));
 
   $effect(() => {
     if (looked?.ok === true) untrack(() => onform?.());

@@ -22,9 +22,9 @@
     mini?: boolean;
     /** Its rows are as low on a laptop as on a phone. */
     low?: boolean;
-    /** The height that it may take, in pixels. To fit, it folds rows that don't matter, and then scrolls. */
+    /** The height that it may take, in pixels. To fit, it folds rows that don't matter. */
     room?: number;
-    /** How much more it may cover before it scrolls. */
+    /** How much more it may cover before it folds rows with a verdict or a mistake. */
     slack?: number;
     matters?: (row: Row) => boolean;
     /** The number whose row the desk is speaking of. */
@@ -57,23 +57,31 @@
   let scroller = $state<HTMLElement>();
   let isUnfolded = $state(false);
 
+  /** Promises matter again after a choice, because they are how a later round hears of it. */
+  const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
+  /** This row stays in sight, however little room there is. */
+  const focus = $derived.by(() => {
+    const shown = table.slice(0, turned);
+    const row =
+      firstChoice < Infinity ? (shown.findLast(matters) ?? shown.find(({ n }) => n === firstChoice)) : undefined;
+    return pointed ?? (row ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
+  });
   const rowHeight = $derived(laptop.current && !low ? 62 : 50);
+  /** How many more rows are folded than the estimate asks for, because the table was seen not to fit. */
+  let more = $derived.by(() => (void [table, room, slack, pointed, turned, isUnfolded], 0));
   const lines = $derived(
-    fold(table, isUnfolded ? Infinity : room / rowHeight, (row) => row.n === pointed || matters(row)),
+    fold(table, isUnfolded ? Infinity : room / rowHeight, matters, more, focus ?? table.at(-1)?.n),
   );
   /** On a laptop the rows grow into the room that they have. Up to four, they keep their height as more are added. */
   const cellHeight = $derived.by(() => {
     if (!laptop.current || low || headed || room === Infinity) return undefined;
     return `${Math.round(Math.min(96, Math.max(56, room / Math.max(4, heightOf(lines)) - 8)))}px`;
   });
-  /** Promises matter again after a choice, because they are how a later round hears of it. */
-  const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
-  /** If the table has to scroll, this row stays in sight. */
-  const focus = $derived.by(() => {
-    const shown = table.slice(0, turned);
-    const row =
-      firstChoice < Infinity ? (shown.findLast(matters) ?? shown.find(({ n }) => n === firstChoice)) : undefined;
-    return pointed ?? (row ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
+
+  $effect(() => {
+    void lines;
+    if (isUnfolded || room === Infinity || more >= table.length || !scroller) return;
+    if (scroller.scrollHeight > scroller.clientHeight + 1) more += 1;
   });
 
   const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
@@ -334,7 +342,8 @@
     .tag {
       font-size: var(--text-2);
     }
-    th b {
+    :global(.grand) th b,
+    .headed th b {
       font-size: var(--text-5);
     }
   }

@@ -1,6 +1,7 @@
 /** A link that carries its game in the fragment (docs/reference/links.md). Published links must stay readable. */
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { isObject } from '../../../../shared/engine/game/record-validation.ts';
+import { COPY } from '../../../platform/browser/game-copy.ts';
 import type { OnScreen } from '../on-screen.ts';
 import { pack, packLines, unpack, type Unpacked } from '../packing.ts';
 import { anonymise } from './anonymise.ts';
@@ -16,11 +17,23 @@ export type Linked = Pick<OnScreen, 'played' | 'line'> &
 export function linkTo(protocol: Protocol, game: Linked): string | null {
   const { line } = game;
   const all = game.lines ?? (line === null ? [] : [line]);
-  const { played, lines } = anonymise(protocol, { played: game.played, lines: all });
+  const parts = packGame(protocol, game.played, all);
+  return addressEnd({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
+}
+
+/** The copy that a replay's own address carries. Empty if the game is too long. */
+export function copyOf(protocol: Protocol, { played, line }: Linked): string {
+  const parts = packGame(protocol, played, line === null ? [] : [line]);
+  const copy = COPY + parts.join('.');
+  return parts.includes(null) || copy.length > LONGEST_FRAGMENT ? '' : copy;
+}
+
+/** Without names: the game, and then its side lines if it has any. A part is null if it is too large. */
+function packGame(protocol: Protocol, record: Linked['played'], all: OnScreen['lines']): readonly (string | null)[] {
+  const { played, lines } = anonymise(protocol, { played: record, lines: all });
   // Seqs compress badly, and follow from the order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
-  const parts = lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
-  return addressEnd({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
+  return lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
 }
 
 /** `line` counts the link's side lines from 1. */

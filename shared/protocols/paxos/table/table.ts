@@ -101,19 +101,32 @@ export type Line = { readonly row: Row } | { readonly folded: Table };
 
 /** A fold's line and a row's verdict, in heights of a row. */
 const [FOLD, VERDICT] = [0.55, 0.4];
+/** The least weight of a row that has a verdict or a mistake. */
+const MARKED = 2;
 
 /**
- * Folds rows until the table is no more than `room` rows high, or only those that matter are left. Rounds in which nobody
- * is known to have accepted go first, and lower numbers before higher ones.
+ * Folds plain rows until the table is no more than `room` rows high. Rounds in which nobody is known to have accepted go
+ * first, and lower numbers before higher ones. A caller that still lacks room can fold some `more`: then the marked rows
+ * follow, the choices after them, and last those that matter or in which a letter waits. The round `kept` never folds.
  */
-export function fold(table: Table, room: number, matters: (row: Row) => boolean): readonly Line[] {
-  const isMarked = ({ verdict, broke, cells }: Row): boolean =>
-    (verdict ?? broke) !== undefined || cells.some((cell) => cell.isLink === true || (cell.broke ?? cell.request));
-  const spare = table.filter((row) => !isMarked(row) && !matters(row));
-  const order = [0, 1].flatMap((some) => spare.filter((row) => Math.sign(countIn(row, 'accepted')) === some));
+export function fold(
+  table: Table,
+  room: number,
+  matters: (row: Row) => boolean,
+  more = 0,
+  kept?: number,
+): readonly Line[] {
+  const firstChoice = table.find(({ verdict }) => verdict === 'chosen');
+  function weightOf(row: Row): number {
+    if (matters(row) || row.cells.some(({ request }) => request)) return MARKED + 3;
+    if (row === firstChoice || row.verdict === 'clash') return MARKED + 2;
+    if (row.broke !== undefined || row.cells.some((cell) => cell.isLink === true || cell.broke)) return MARKED + 1;
+    return row.verdict === undefined ? Math.sign(countIn(row, 'accepted')) : MARKED;
+  }
+  const order = table.filter(({ n }) => n !== kept).sort((a, b) => weightOf(a) - weightOf(b));
   const hidden = new Set<Row>();
-  for (const row of order) if (heightOf(linesOf(table, hidden)) > room) hidden.add(row);
-  return linesOf(table, hidden);
+  for (const row of order) if (weightOf(row) < MARKED && heightOf(linesOf(table, hidden)) > room) hidden.add(row);
+  return linesOf(table, new Set(order.slice(0, hidden.size + more)));
 }
 
 function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly Line[] {

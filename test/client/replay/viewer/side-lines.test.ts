@@ -6,9 +6,11 @@ import { pack } from '../../../../client/replay/library/packing.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
+import { letterSentBy } from '../../../../shared/engine/game/events.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
 import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { prngOf } from '../../../support/prng.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
@@ -44,7 +46,7 @@ describe('a side line', () => {
   test('has its own result, is finished in one press, and stays in the list of the game as played', async () => {
     const { head } = openDesk(crossing, { at: 27 });
     await loseProposal();
-    expect([title(), result(), where()]).toEqual([LOST, 'Nothing is chosen yet.', 'Move 13 of 13']);
+    expect([title(), result(), where()]).toEqual([LOST, 'This line isn’t finished.', 'Move 13 of 13']);
     expect(branches()).toEqual(['As played']);
     await press('Let correct players finish');
     expect(result()).toBe('Consensus reached: 07:00.');
@@ -70,7 +72,7 @@ describe('a side line', () => {
     expect(branches()).toEqual(['As played', expect.stringContaining('twice')]);
     await press('Previous move');
     expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-    for (const name of ['Delete this line', /twice\? Nothing/, 'Delete this line']) await press(name);
+    for (const name of ['Delete this line', /twice\? This line/, 'Delete this line']) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
@@ -125,7 +127,7 @@ describe('the address', () => {
     cleanup();
     history.replaceState(null, '', '/replay/some');
     open();
-    await press(/general 3\? Nothing/);
+    await press(/general 3\? This line/);
     expect([result(), where(), caption()]).toEqual(before);
     await press('Undo');
     expect([result(), where(), branches()]).toEqual(['Consensus reached: 07:00', 'Move 12 of 25', []]);
@@ -163,6 +165,36 @@ test.each(seedsFrom(1, 100))('each correction of a random game opens, and so doe
     const told = side.stops('all').map(({ words, reason }) => `${words(cast)} ${reason?.(cast) ?? ''}`);
     expect([side.result(cast), ...told].join()).not.toMatch(/undefined|NaN|\{/);
   }
+});
+
+test.each(seedsFrom(1, 60))(
+  'a line made by hand states no result but the judge’s for the finished line: seed %i',
+  (seed) => {
+    const chance = prngOf(seed);
+    const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });
+    const game = gameOf(sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events })));
+    const { record, protocol } = game.session;
+    const cast = namedCast(protocol.words.cast);
+    const from = chance.pick(game.lines('all').slice(1)).last;
+    let made = { ...record, events: record.events.slice(0, from) };
+    for (let moves = chance.between(1, 4); moves > 0; moves -= 1) {
+      const { id: letter } = chance.pick(made.events.flatMap((event) => letterSentBy(event) ?? []).slice(-4));
+      const type = chance.pick(['capture', 'capture', 'copy', 'deliver', 'deliver-all', 'answer-all']);
+      const after = playOn(made, made.events.length, { type, letter });
+      if (Array.isArray(after)) made = { ...record, events: after };
+    }
+    const ended = playOn(made, made.events.length, { type: 'finish', like: { events, from } });
+    const [open, finished] = [made.events, ended].map((one) => game.along(sideLineOf(record, one)));
+    if (open.side.line.events.at(-1)?.type !== 'ended') expect(open.result(cast)).toBe('This line isn’t finished');
+    expect(finished.result(cast)).toBe(gameOf(sessionOf(writeRecord({ ...record, events: ended }))).result(cast));
+  },
+);
+
+test('an unfinished line of a broken game isn’t compared with the game as played', async () => {
+  openDesk(stubborn, { at: 48 });
+  await press('Another move…');
+  await press('Lose', await row(/^accept #3.*to general 1/));
+  expect(document.querySelector('.result p').textContent.trim()).toBe('This line isn’t finished.');
 });
 
 test('a lecturer can hide what comes next', async () => {

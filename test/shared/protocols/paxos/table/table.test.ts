@@ -230,6 +230,19 @@ describe('a whole game’s table', () => {
     }
   });
 
+  test('when asked for more, folds one more row at a time, the first choice late and the kept round never', () => {
+    for (const { id, game, account } of GAMES) {
+      const table = wholeTable(game, account.mistakes);
+      if (new Set(table.map(({ n }) => n)).size < table.length) continue;
+      const shown = (more) => fold(table, Infinity, () => false, more, table[0]?.n).flatMap(({ row }) => row ?? []);
+      for (let more = 0; more < table.length; more += 1) expect(shown(more), id).toHaveLength(table.length - more);
+      expect(shown(99), id).toEqual(table.filter(({ n }) => n === table[0].n));
+      const choice = table.find(({ verdict }) => verdict === 'chosen');
+      if (choice && table.every(({ verdict }) => verdict !== 'clash') && table.length > 1)
+        expect(shown(table.length - 2), id).toContain(choice);
+    }
+  });
+
   test('folds only rows that don’t matter, and only while it is too high', () => {
     let folds = 0;
     for (const { id, game, account } of GAMES) {

@@ -1,0 +1,71 @@
+<script lang="ts">
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { viewerProtocol } from '../../protocol.ts';
+  import Badge from '../../ui/parts/Badge.svelte';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import { partiesTo } from '../../ui/words/vanguard.ts';
+  import { keyOf, type RoadLetter } from './letters-on-roads.ts';
+
+  /** Every letter that is under way, including those for which the board has no room. */
+  let { letters, onpick }: { letters: readonly RoadLetter[]; onpick: ((letter: RoadLetter) => void) | undefined } =
+    $props();
+
+  const cast = castHere();
+  const { words } = viewerProtocol();
+</script>
+
+{#if letters.length === 0}<p class="muted">{m.replay_no_letters()}</p>
+{:else}
+  <ul class="stack-1" aria-label={m.replay_show_letters()}>
+    {#each letters as one (keyOf(one))}
+      {@const { letter, fate, copies = 1 } = one}
+      <li>
+        <svelte:element
+          this={onpick ? 'button' : 'p'}
+          role={onpick && 'button'}
+          class={['slip', `a${cast.army(letter.from)}`, fate]}
+          onclick={onpick && (() => onpick(one))}
+        >
+          <Badge seat={letter.from} />
+          <span class="breaks">
+            <b>{words.letter(letter)}{copies > 1 ? ` ×${copies}` : ''}</b>
+            <small>{m.letter_way(partiesTo(letter, words, cast))}</small>
+          </span>
+          {#if fate !== 'walking'}<i>{fate === 'held' ? m.slip_held() : m.slip_captured()}</i>{/if}
+        </svelte:element>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .slip {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    width: 100%;
+    min-height: var(--touch);
+    padding: 2px var(--s-2);
+    border: 1px solid var(--edge);
+    border-left: 4px solid;
+    font: var(--text-2) / 1.2 var(--font-body);
+    text-align: start;
+  }
+  button {
+    cursor: pointer;
+  }
+  span {
+    display: grid;
+    flex: 1;
+    color: var(--ink);
+  }
+  .held,
+  .captured {
+    background: var(--violation-soft);
+  }
+  i {
+    color: var(--violation);
+    font-style: normal;
+    font-weight: 600;
+  }
+</style>

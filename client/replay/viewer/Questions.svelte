@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
+  import { m } from '../../platform/i18n/generated/messages.js';
+  import { castHere } from '../../ui/parts/cast.ts';
+  import type { Analysis } from './analysis.svelte.ts';
+  import type { Position } from './position.svelte.ts';
+  import { letterQuestion, questionOf, type Fate } from './questions.ts';
+  import { Suggester } from './suggester.ts';
+
+  /** The questions that lead into a side line: about the letter that the reader has pressed, or else about the move on screen. */
+  interface Props {
+    position: Position;
+    analysis: Analysis;
+    /** Runs what a button does, and then moves the focus, since the button goes away. */
+    run: (act: () => unknown) => void;
+  }
+  let { position, analysis, run }: Props = $props();
+
+  /** How long the playhead rests before questions are looked for, in milliseconds. */
+  const REST = 80;
+  const FATES = { deliver: m.line_deliver, capture: m.line_lose, copy: m.line_copy };
+
+  const cast = castHere();
+  const { game, head, move, track } = $derived(position);
+  const { letter, hidesFuture } = $derived(analysis);
+  const { played, analyser } = untrack(() => analysis);
+  const record = played.session.kind === 'record' ? played.session.record : null;
+  const suggester = record && !played.isOpen ? new Suggester(played, record, analyser) : null;
+  const suggests = $derived(game === played && track.log === null && played.verdict !== null);
+  const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['deliver', 'capture', 'copy']);
+
+  /** Emptied at once when the reader moves on, so that no button changes its meaning under a finger. */
+  let lines = $derived.by((): readonly SideLine[] => (void [suggests, move, hidesFuture], []));
+
+  $effect(() => {
+    if (!suggests || head.playing || head.dragged || suggester === null) return;
+    const [asked, veiled] = [move, hidesFuture];
+    let isStale = false;
+    async function look(): Promise<void> {
+      for await (const found of suggester?.suggest(asked, veiled, cast) ?? []) {
+        if (isStale) return;
+        lines = found;
+      }
+    }
+    const timer = setTimeout(() => void look(), REST);
+    return () => {
+      isStale = true;
+      clearTimeout(timer);
+    };
+  });
+</script>
+
+{#if letter !== null}
+  {#each fates as type (type)}
+    {@const action = { type, letter: letter.letter.id }}
+    {#if game.isOpen}<button class="button" onclick={() => run(() => analysis.play(action))}>{FATES[type]()}</button>
+    {:else}<button class="button question" onclick={() => run(() => analysis.ask(action))}>
+        {letterQuestion(type, letter.letter, game, cast)}
+      </button>{/if}
+  {/each}
+{:else}
+  {#each lines as line (line)}
+    <button class="button question" onclick={() => run(() => analysis.add(line))}>
+      {questionOf({ played, line }, cast)}
+    </button>
+  {/each}
+{/if}
+
+<style>
+  .button {
+    padding: 0 var(--s-2);
+    font-size: var(--text-2);
+    line-height: 1.15;
+  }
+  .question {
+    justify-content: start;
+    text-align: start;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,148 @@
+/** The replay's layouts: nothing is clipped at any moment, and a phone reaches everything in one press. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { playBattle } from '../../bench/support/battle-table.ts';
+import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
+import { writeRecord } from '../../shared/engine/game/record.ts';
+import { randomGame } from '../support/random-game.ts';
+import { expect, test } from './fixtures.ts';
+import { clippedAtEachMove } from './table/clipped.ts';
+import { LAPTOP, look } from './table/look.ts';
+import { picture } from './table/picture.ts';
+
+const PHONE = { width: 390, height: 664 };
+const SIZES = [{ width: 360, height: 640 }, PHONE, LAPTOP];
+
+test.use({ viewport: PHONE, locale: 'en-US', colorScheme: 'light', hasTouch: true, reducedMotion: 'reduce' });
+
+const exampleText = (name: string) => readFileSync(new URL(`../../examples/${name}.jsonl`, import.meta.url), 'utf8');
+
+/** Three impatient officers, whose old letters the red army holds. */
+const longBattle = async () =>
+  writeRecord(await playBattle({ seed: 'long', seats: ['P1', 'P2', 'P3', 'A1', 'A2'], sets: true, patience: 6000 }));
+
+function sloppyGame(armies: 3 | 5): string {
+  const { header, events } = randomGame(7, { armies, slips: 0.12, length: 160 });
+  return writeRecord({ header: { format: RECORD_FORMAT, ...header }, events });
+}
+
+async function open(page: Page, text: string): Promise<void> {
+  await page.goto('/replay');
+  await page.setInputFiles('input[type=file]', {
+    name: 'game.jsonl',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(text),
+  });
+  await page.locator('li.game a').first().click();
+  await expect(page.getByRole('slider')).toBeVisible();
+}
+
+const tab = (page: Page, name: string) => page.locator('.tabs').getByRole('button', { name, exact: true });
+
+async function swipe(page: Page, from: number, to: number): Promise<void> {
+  const touches = await page.context().newCDPSession(page);
+  const touch = (type, x?: number) =>
+    touches.send('Input.dispatchTouchEvent', { type, touchPoints: x === undefined ? [] : [{ x, y: 230 }] });
+  await touch('touchStart', from);
+  for (const part of [0.3, 0.6, 1]) await touch('touchMove', from + part * (to - from));
+  await touch('touchEnd');
+}
+
+test('a phone shows the table, the caption and the timeline whole, and the rest after one press @picture @ci', async ({
+  page,
+}) => {
+  await page.goto('/replay/story-stubborn');
+  await expect(page.getByText('Move 20 of 24')).toBeAttached();
+  for (const part of ['.result', '.rounds', '.caption', '.timeline', '.tabs'])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
+  await picture('replay-phone', page);
+
+  await swipe(page, 300, 120);
+  await expect(page.getByText('Move 21 of 24')).toBeAttached();
+  await swipe(page, 120, 300);
+  await expect(page.getByText('Move 20 of 24')).toBeAttached();
+
+  for (const [name, sight] of [
+    ['Table', '[data-round="3"]'],
+    ['Notebooks', '[data-seat=A2] .page'],
+    ['Letters', '.slip >> nth=0'],
+    ['Moves', '.moves [aria-current]'],
+    ['Diagram', '.diagram'],
+    ['Table', '.rounds'],
+    ['What if?', '.question >> nth=0'],
+  ]) {
+    await tab(page, name).tap();
+    await expect(page.locator(sight)).toBeInViewport({ ratio: 0.99 });
+    await look(page, `replay-${name.toLowerCase().replaceAll(/\W/g, '')}`, 'phone');
+  }
+  await page.locator('.question').first().tap();
+  await expect(page.locator('.result')).toContainText('Consensus reached: 07:00.');
+  await expect(page.locator('.rounds')).toBeInViewport();
+  await look(page, 'replay-answer', 'phone');
+
+  await page.getByRole('button', { name: 'Back to the game as played' }).tap();
+  await tab(page, 'What if?').tap();
+  await page.getByRole('button', { name: 'Another move…' }).tap();
+  await page.getByRole('button', { name: 'Lose' }).first().tap();
+  await expect(page.locator('.result')).toContainText('This line isn’t finished.');
+  await look(page, 'replay-unfinished', 'phone');
+  await page.getByRole('button', { name: 'Let correct players finish' }).tap();
+  await expect(page.locator('.result')).toContainText(/Agreement broken|Consensus reached/);
+  await expect(page.locator('.rounds')).toBeInViewport();
+});
+
+test('the address bar opens the same moment and side line in a friend’s browser @ci', async ({ page, browser }) => {
+  await open(page, exampleText('story-stubborn').replace(/"id":"[^"]+"/, '"id":"ours"'));
+  await tab(page, 'What if?').tap();
+  await page.locator('.question').first().tap();
+  await page.getByRole('button', { name: 'Next move' }).tap();
+  await expect(page).toHaveURL(/\/replay\/ours\?at=52&line=1#copy-/);
+
+  const friend = await (await browser.newContext({ locale: 'en-US' })).newPage();
+  await friend.goto(page.url());
+  for (const part of ['.result h2', '.caption'])
+    await expect(friend.locator(part)).toHaveText(await page.locator(part).textContent());
+  await friend.context().close();
+});
+
+test('both pictures show the current move after the diagram changes its width @ci', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, await longBattle());
+  await page.getByRole('slider').fill('26');
+  for (const name of ['Diagram', 'Both', 'Diagram', 'Both']) {
+    await page.getByRole('button', { name, exact: true }).click();
+    await expect(page.locator('.diagram .cursor')).toBeInViewport();
+  }
+  await look(page, 'replay-both', 'laptop');
+});
+
+test('the board clips nothing beside the diagram', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, await longBattle());
+  await page.getByRole('button', { name: 'Both' }).click();
+  expect(await clippedAtEachMove(page)).toEqual([]);
+});
+
+for (const [name, text, tag] of [
+  ['a battle', longBattle, ''],
+  ['a game full of mistakes', () => sloppyGame(3), '@ci'],
+  ['a game of five armies', () => sloppyGame(5), ''],
+  ['two-phase commit', () => exampleText('two-phase-commit/ask-a-neighbour'), ''],
+] as const)
+  test(`no time, letter or row is clipped or covered at any move of ${name}, from any seat ${tag}`, async ({
+    page,
+  }) => {
+    test.slow();
+    await open(page, await text());
+    const seats = await page
+      .locator('.result select option[value]')
+      .evaluateAll((options) => options.map(({ value }) => value).filter((value) => /^(all|[AP]\d)$/.test(value)));
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      for (const seat of seats) {
+        await page.getByLabel('View as').selectOption(seat, { force: true });
+        expect.soft(await clippedAtEachMove(page), `${size.width} px, as ${seat}`).toEqual([]);
+      }
+    }
+  });
