@@ -12,7 +12,6 @@
     copied: string;
     /** Others may see the screen, so the link is shown only if copying fails. */
     isSecret?: boolean;
-    /** Further buttons. */
     children?: Snippet;
   }
   let { link, label, copied, isSecret = false, children }: Props = $props();

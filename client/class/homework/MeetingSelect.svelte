@@ -5,7 +5,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { meetingTitle } from '../meetings/meeting-list.ts';
 
-  /** Chooses the meeting that a homework follows. */
   interface Props {
     view: DeskView;
     value: MeetingKey | null;

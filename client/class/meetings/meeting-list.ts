@@ -1,4 +1,3 @@
-/** What the dashboard derives from a class's list of meetings. */
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';

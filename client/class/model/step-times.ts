@@ -1,4 +1,3 @@
-/** Start times and remaining time for the plan's steps. */
 import type { Agenda, Step } from '../../../shared/class/model/plan.ts';
 
 type Timed = Pick<Agenda, 'at' | 'elapsed'> & { readonly steps: readonly Pick<Step, 'minutes'>[] };

@@ -15,7 +15,6 @@
 
   /** The one list of who needs help. Pressing an entry shows what that student sees. */
   interface Props extends DeskProps {
-    /** Opens the room with this code. */
     onroom: (code: string) => void;
     /** Given by a step that knows more about its students than the class's view does. */
     people?: readonly Person[];

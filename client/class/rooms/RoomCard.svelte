@@ -25,7 +25,6 @@
     size: CardSize;
     /** The cards fit in one row, so the valley can be deeper. */
     isTall: boolean;
-    /** The room's students. */
     people: readonly Person[];
     /** Undefined outside missions. */
     progress: RoomProgress | undefined;

@@ -3,7 +3,6 @@
   import { STARS_A_NIGHT, totalStars } from '../../game/room/campaign/score.ts';
   import type { RoomProgress } from './mission-progress.ts';
 
-  /** The stars of a room's finished nights. */
   let { nights }: Pick<RoomProgress, 'nights'> = $props();
 
   const score = $derived({ stars: totalStars(nights), most: nights.length * STARS_A_NIGHT });

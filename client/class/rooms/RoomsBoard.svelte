@@ -24,7 +24,6 @@
     progress?: readonly RoomProgress[];
     /** Each room starts its next game by itself, and seats latecomers then. */
     goesOn?: boolean;
-    /** Opens the room with this code. */
     onroom: (code: string) => void;
     /** The line above the cards, while this step's games are on. */
     children?: Snippet;

@@ -2,7 +2,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { ClassModel } from '../model/class-model.svelte.ts';
 
-  /** A numbered button for each slide of the current step. */
   interface Props {
     model: ClassModel;
     label: string;

@@ -82,7 +82,6 @@ export interface StepInfo<Kind extends StepKind> {
   readonly showsCode?: true;
 }
 
-/** The exports of a step's module. */
 export interface StepModule<Kind extends StepKind> {
   readonly info: StepInfo<Kind>;
   /** The module's own component is the step's view on the dashboard. */
@@ -90,6 +89,5 @@ export interface StepModule<Kind extends StepKind> {
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
   /** What the step unfolds to show in a plan that is read, if that isn't its `material`. */
   readonly contents?: Snippet<[Omit<AtStep<Kind>, 'model'>]>;
-  /** The step's own fields in the plan editor.  */
   readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

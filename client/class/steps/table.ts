@@ -60,7 +60,6 @@ export function notesOf(step: Step, lecture: Lecture, view: DeskView): readonly 
   return [whole(given.notesFor?.(step) ?? given.notes[step.kind] ?? notes?.(given, view) ?? null)];
 }
 
-/** The notes of the step that the class is at, and of its slide. */
 export function currentNotes(view: DeskView, lecture: Lecture): readonly StepNotes[] {
   const { steps, at, slide } = view.agenda;
   return steps[at] ? notesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];

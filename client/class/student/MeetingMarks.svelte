@@ -5,7 +5,6 @@
   import { provideRoomReplays } from '../model/replays.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
 
-  /** Fetches and shows a student's marks in the current meeting. */
   let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: StudentView } = $props();
 
   provideRoomReplays(() => (view.place === null ? undefined : model.rooms.get(view.place.room)));

@@ -20,7 +20,6 @@
   import EvidenceList from '../results/EvidenceList.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** One column of a student's term. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     view: StudentView;

@@ -38,7 +38,6 @@ export class WatchedScripts {
     return (this.#parts.get(seat)?.cues.length ?? 0) > 0;
   }
 
-  /** The scripted act that is due for this seat, if any. */
   due(seat: Seat): { readonly isAnswer: boolean; readonly since: number } | null {
     const part = this.#parts.get(seat);
     const cue = part === undefined ? null : dueCue(part);

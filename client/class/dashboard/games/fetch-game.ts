@@ -1,4 +1,3 @@
-/** Fetches a finished game of the class. */
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import type { PlayedGame } from '../../../../shared/wire/class-view.ts';

@@ -1,4 +1,3 @@
-/** Summarizes an assignment's attempts: each student's best attempt. */
 import { isBetter } from '../../../../shared/learning/lessons/result.ts';
 import type { AttemptView } from '../../../../shared/wire/class-view.ts';
 import type { Students } from './students.ts';

@@ -83,12 +83,10 @@ export interface Roster {
   readonly flagged: readonly FlaggedRows[];
   /** The students of the flagged rows that are left out. Another row may still put one of them in `students`. */
   readonly leftOut: readonly RosterEntry[];
-  /** The rows that were skipped. */
   readonly remarks: readonly RosterRemark<Skip>[];
   readonly doubts: readonly RosterRemark<Doubt>[];
   /** There are more students than a roster can have. */
   readonly tooMany: boolean;
-  /** The role of each column. */
   readonly roles: readonly Role[];
   /** The column headings; null if there are none. */
   readonly head: Cells | null;

@@ -4,7 +4,6 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
 
-  /** How long the class's games are stored. */
   let { model, view }: DeskProps = $props();
 
   /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */

@@ -5,7 +5,6 @@
   import ColleagueDialog from './ColleagueDialog.svelte';
   import { positionWords, teacherName } from './team-words.ts';
 
-  /** The owner's list of colleagues. */
   let { model, view }: DeskProps = $props();
 
   const uid = $props.id();

@@ -1,4 +1,3 @@
-/** The names and roles of a teaching team, in the reader's language. */
 import { OWNER, type Teacher, type TeacherId, type TeamRole } from '../../../../shared/class/model/team.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
