@@ -105,7 +105,6 @@
   }
   table {
     padding: 0 var(--s-2) var(--s-1) 0;
-    border-collapse: separate;
     border-spacing: 0;
     font-size: min(var(--text-2), 0.75 * var(--row));
     line-height: 1.15;

@@ -25,14 +25,14 @@
 <div class="paper breaks" class:paired={hasPosition}>
   {#if discussion !== null}
     {@const { question, outcome, stage } = discussion}
-    <header>
+    <header class="full-row">
       <p class="muted">{sourceWords(discussion)}</p>
       <h1>{questionWords(protocols, question)}</h1>
     </header>
     {#if outcome?.table}<Fitted reflows><WholeGame {question} whole={outcome.table} /></Fitted>
     {:else if hasPosition}<Fitted reflows><PositionView {question} onRoad={discussion.onRoad} /></Fitted>{/if}
     <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
-    <div class="below" role="status">
+    <div class="below full-row" role="status">
       {#if outcome === null}
         <p class="stage on-valley">
           <b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}
@@ -62,10 +62,6 @@
   }
   .paired {
     grid-template-columns: minmax(0, 4fr) minmax(0, 3fr);
-  }
-  header,
-  .below {
-    grid-column: 1 / -1;
   }
   .below {
     --picture-height: 20vh;

@@ -84,7 +84,6 @@
     min-width: 1.6rem;
     min-height: 1.6rem;
     padding: 0;
-    color: inherit;
     text-align: start;
   }
   /* The whole tile is the button. */
