@@ -60,7 +60,6 @@
   const name = $derived(row.name ?? m.room_nameless());
   const hasNamesake = $derived(book.rows.some((one) => one.record !== row.record && one.name === row.name));
   const isUngraded = $derived(traitsOf(column).isUngraded || row.ungraded?.includes(column.id) === true);
-  const isLegacy = $derived(part === 'legacy');
 
   const adjustment = $derived(row.adjusted?.[column.id]?.adjustment);
   const figures = $derived.by((): readonly (readonly [string, string])[] => {
@@ -97,7 +96,7 @@
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
     {#if isUngraded}<p>{m.book_cell_ungraded_why({ seconds: SHORTEST_ACTIVITY_MS / 1000 })}</p>{/if}
-    {#if concept === undefined && !isLegacy}
+    {#if concept === undefined && part !== 'legacy'}
       <ActivityList activities={work.answer?.activities} onexcuse={model.may('marker') ? excuse : undefined} />
       <Fault of={excuseRefusal} />
     {/if}

@@ -40,11 +40,10 @@
     const [meeting, replaces] = [currentKey(view), digestOf(steps)];
     function replace(): void {
       asked = null;
-      const fresh = plan.map((step) => ({ ...step, id: newId() }));
       void model.teach({
         type: 'set-steps',
         meeting,
-        steps: fresh,
+        steps: plan.map((step) => ({ ...step, id: newId() })),
         replaces,
         ...(id !== protocol && { protocol: id }),
       });

@@ -47,8 +47,7 @@
 
   const { assignment: number, until, records, attempts, scored, deadlines = [] } = $derived(assignment);
   const { sections = [] } = $derived(view);
-  const home = $derived(inviteAddress(view.lan));
-  const link = $derived(`${joinLink(home, view.code)}/assignment/${number}`);
+  const link = $derived(`${joinLink(inviteAddress(view.lan), view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= clock.now));
   const taking = $derived(isOpen(assignment, clock.now));
   const summary = $derived([
