@@ -1,4 +1,3 @@
-/** Paxos in the space-time diagram. */
 import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
 import { notation, type Mark, type SpaceTime } from '../../../shared/protocols/paxos/notation.ts';
 import type { DiagramPart } from '../../ui/diagram/diagram-part.ts';

@@ -1,4 +1,3 @@
-/** All that Paxos supplies to the page. */
 import { paxos } from '../../../shared/compat/paxos/index.ts';
 import { definePage } from '../../protocol.ts';
 import { faultWords } from '../../learning/puzzles/fault-words.ts';

@@ -1,4 +1,3 @@
-/** A player's game with Paxos's types. */
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
 import type { Submission as AnySubmission } from '../../game/seat/submission.svelte.ts';

@@ -1,4 +1,3 @@
-/** What a page needs to play Paxos's puzzles. */
 import { definePuzzles } from '../../protocol.ts';
 import puzzleKit from './puzzles/kit.ts';
 

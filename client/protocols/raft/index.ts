@@ -1,4 +1,3 @@
-/** All that Raft supplies to the page. */
 import { raft } from '../../../shared/protocols/raft/index.ts';
 import { defineBasePage } from '../../protocol.ts';
 import { lecture } from './class/lecture.ts';

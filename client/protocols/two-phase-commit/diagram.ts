@@ -1,4 +1,3 @@
-/** Two-phase commit in the space-time diagram. */
 import type { SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import { notation, type Mark } from '../../../shared/protocols/two-phase-commit/notation.ts';
 import type { DiagramPart } from '../../ui/diagram/diagram-part.ts';

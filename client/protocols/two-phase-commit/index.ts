@@ -1,4 +1,3 @@
-/** All that two-phase commit supplies to the page. */
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { definePage } from '../../protocol.ts';
 import dashboard from './class/dashboard.ts';

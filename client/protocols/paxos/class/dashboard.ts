@@ -1,4 +1,3 @@
-/** Paxos on the instructor's dashboard. */
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

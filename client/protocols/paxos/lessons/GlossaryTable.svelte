@@ -1,8 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { TERMS } from '../words/glossary.ts';
-
-  /** The glossary: each term's game name, Paxos name, symbol and meaning. */
 </script>
 
 <dl>

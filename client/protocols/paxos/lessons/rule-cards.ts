@@ -129,7 +129,6 @@ export function rulesOf({ seat, header }: Pick<PlayerView, 'seat' | 'header'>): 
   return [...(isAcceptor(seat) ? OF_GENERALS : OF_OFFICERS), ANNOUNCE, ORDER];
 }
 
-/** The rules that the player has met so far. */
 export const rulesMet = (view: PlayerView): readonly CardRule[] => rulesOf(view).filter(({ isMet }) => isMet(view));
 
 /** Names the rules that the card hasn't shown yet. Undefined if there are none. */

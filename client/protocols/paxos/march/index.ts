@@ -1,4 +1,3 @@
-/** All that the march supplies to the page. */
 import { march } from '../../../../shared/compat/march/index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { definePage } from '../../../protocol.ts';

@@ -1,4 +1,3 @@
-/** How the page shows Paxos's puzzles. */
 import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import type { Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
 import { puzzles, type Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';

@@ -1,4 +1,3 @@
-/** The text of Paxos's generated questions, in the reader's language. */
 import { acceptorOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import type { PosedQuestion, Question, Reason } from '../../../../shared/protocols/paxos/questions/question.ts';

@@ -173,7 +173,6 @@ function designLines(plan: Plan): readonly PlanLine[] {
   ].filter((line) => line !== false);
 }
 
-/** The heading of a role's lines, and the textbook's word for the role. */
 export function roleWords(role: PlanRole): { readonly name: string; readonly term: string } {
   return {
     proposer: { name: m.pseudocode_role_officer(), term: m.terms_proposer() },

@@ -1,4 +1,3 @@
-/** How the page shows Paxos's workshop. */
 import { decisiveIn, LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
 import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';

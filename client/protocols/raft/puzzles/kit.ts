@@ -1,4 +1,3 @@
-/** How the page shows Raft's puzzles. */
 import {
   GENERALS,
   NAMES,

@@ -1,4 +1,3 @@
-/** Puts Raft's questions into words. */
 import type { Misconception } from '../../../../shared/protocols/raft/concepts.ts';
 import { NAMES, termAt } from '../../../../shared/protocols/raft/position.ts';
 import {

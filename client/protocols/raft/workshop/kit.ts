@@ -1,4 +1,3 @@
-/** How the page shows Raft's workshop. */
 import type { Design as AnyDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { BOUND } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, type Design } from '../../../../shared/protocols/raft/design.ts';

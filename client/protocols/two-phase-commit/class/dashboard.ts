@@ -1,4 +1,3 @@
-/** Two-phase commit on the instructor's dashboard. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

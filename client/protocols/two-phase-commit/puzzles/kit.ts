@@ -1,4 +1,3 @@
-/** How the page shows two-phase commit's puzzles. */
 import { puzzles, type Types } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { puzzleWordsIn, type Kit } from '../../../learning/puzzles/kit.ts';

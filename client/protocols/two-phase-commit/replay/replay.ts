@@ -1,4 +1,3 @@
-/** Two-phase commit in the replay. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { CheckpointedFold } from '../../../../shared/engine/replay/checkpointed-fold.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';

@@ -3,7 +3,6 @@
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import type { TextRange } from '../../../../learning/lessons/json-text.ts';
 
-  /** Edits the whole lesson as JSON text. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const uid = $props.id();

@@ -14,7 +14,6 @@
   import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
   import TicksField from '../../../../learning/lessons/form/TicksField.svelte';
 
-  /** Edits one step of a scene. */
   let { editing, path, name }: { editing: EditedLesson; path: string; name: string } = $props();
 
   const armies = $derived(editing.settings.armies);

@@ -26,7 +26,6 @@ export class EditedLesson implements EditableSettings {
   });
   readonly #settings = $derived.by(() => this.#readSettings());
 
-  /** `text` reads the current text, and `write` replaces it. */
   constructor(text: () => string, write: (text: string) => void) {
     this.#text = text;
     this.#write = write;
@@ -98,7 +97,6 @@ export class EditedLesson implements EditableSettings {
     return words.filter((one, i) => words.indexOf(one) === i);
   }
 
-  /** The position of a fault in the text. */
   placeOf({ code, path, params }: LessonFault): TextRange {
     if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : placeOf(this.text, path);
     const from = offsetOf(this.text, Number(params['line']), Number(params['column']));

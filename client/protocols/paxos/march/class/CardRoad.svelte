@@ -5,7 +5,6 @@
   import Road from '../Road.svelte';
   import type { Reading } from './room-reader.ts';
 
-  /** A room's road on its card. */
   let { reading }: { reading: Reading } = $props();
 
   const { statuses, attackers } = $derived(reading);

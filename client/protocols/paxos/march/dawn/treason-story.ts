@@ -1,4 +1,3 @@
-/** The turncoat's unmasking, in words. */
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
 import { TRICKS, type Treason, type Trick } from '../../../../../shared/protocols/paxos/march/treason.ts';
