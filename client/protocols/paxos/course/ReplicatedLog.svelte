@@ -199,7 +199,7 @@
   {/if}
   {#snippet action()}
     {#if step === 'first' || step === 'second' || step === 'lead'}
-      <div class="choices" role="group" aria-label={m.log_orders()}>
+      <div class="choices equal-columns" role="group" aria-label={m.log_orders()}>
         {#each ['march', 'scout', 'camp'] as order (order)}{@render choice(nameOf(order), () => send(order))}{/each}
       </div>
     {:else if step === 'rival'}{@render button(m.log_outbid_button({ n: 4 }), () => outbid(4, 2, 'duel'))}
@@ -207,20 +207,20 @@
         outbid(5, 4, 'elect'),
       )}
     {:else if step === 'elect' || step === 'higher' || step === 'pause'}
-      <div class="choices" role="group" aria-label={m.log_remedies()}>
+      <div class="choices equal-columns" role="group" aria-label={m.log_remedies()}>
         {#each FALSE_REMEDIES.filter(([remedy]) => !tried.includes(remedy)) as [remedy, label] (remedy)}
           {@render choice(label(), () => prolong(remedy))}
         {/each}
         {@render choice(m.log_chance_button(), waitAtRandom)}
       </div>
     {:else if step === 'chance' || step === 'always' || step === 'never'}
-      <div class="choices" role="group" aria-label={m.log_takeovers()}>
+      <div class="choices equal-columns" role="group" aria-label={m.log_takeovers()}>
         {@render choice(m.log_always_button(), () => (step = 'always'))}
         {@render choice(m.log_silence_button(), () => (step = 'ahead'))}
         {@render choice(m.log_never_button(), () => (step = 'never'))}
       </div>
     {:else if step === 'ahead' || step === 'early'}
-      <div class="choices">
+      <div class="choices equal-columns">
         {@render choice(kindWords('accept'), () => (step = 'early'))}
         {@render choice(kindWords('prepare'), prepareAhead)}
       </div>
@@ -239,9 +239,6 @@
 
 <style>
   .choices {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     gap: var(--s-2);
   }
   .choices .button {

@@ -31,7 +31,7 @@
 
 <Stage heading={m.raft_figure_heading()} line={panel.words()}>
   <RaftBoard view={{ servers }} />
-  <div role="group" aria-label={m.raft_figure_heading()}>
+  <div class="equal-columns" role="group" aria-label={m.raft_figure_heading()}>
     {#each PANELS as { name }, index (name)}
       <button
         class={['button', { plain: index !== shown }]}
@@ -51,9 +51,6 @@
 
 <style>
   div {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
     gap: var(--s-1);
     padding: var(--s-1) var(--s-3);
   }

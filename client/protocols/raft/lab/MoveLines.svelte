@@ -39,7 +39,7 @@
 <dl class="small">
   {#each lines.filter(([, text]) => text) as [label, text] (label)}
     <dt class="bold">{label}</dt>
-    <dd translate="no">{text}</dd>
+    <dd class="breaks" translate="no">{text}</dd>
   {/each}
 </dl>
 
@@ -48,6 +48,5 @@
     margin: 0 0 var(--s-2);
     font: var(--text-1) / 1.4 var(--font-mono);
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

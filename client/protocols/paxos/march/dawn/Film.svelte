@@ -56,7 +56,7 @@
   {onend}
 >
   <div class="picture" class:long={tiles.length > 4} aria-hidden="true">
-    <div class="sky" class:unmasking>
+    <div class="sky stack-3 one-column" class:unmasking>
       {#if treason && unmasking}
         <div class={['suspects', scene]}>
           {#each proposersOf(story.armies) as seat, i (seat)}
@@ -94,10 +94,7 @@
   }
   .sky {
     position: relative;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: space-evenly;
-    gap: var(--s-3);
     padding: var(--s-3) 0;
     overflow: hidden;
     background: linear-gradient(var(--valley-deep), var(--valley) 35%, #6b5262);
