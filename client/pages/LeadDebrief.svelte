@@ -14,7 +14,6 @@
     debrief: DebriefFollow;
     /** The game's id. */
     session: string;
-    /** The game's display name. */
     name: string;
     isNameless?: boolean;
     onleave: () => void;

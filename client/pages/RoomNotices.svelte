@@ -19,7 +19,6 @@
 
   interface Props {
     model: RoomModel;
-    /** Additional notices. */
     children?: Snippet | undefined;
   }
   let { model, children }: Props = $props();

@@ -1,4 +1,3 @@
-/** Which page each address shows, and which protocols load with it. */
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { BASE, HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';

@@ -6,7 +6,6 @@
 
   /** What every dawn's film has: a bar with its progress, a stage from which the fog lifts, and a caption. */
   interface Props {
-    /** How many steps the bar shows. */
     steps: number;
     /** The current one, from 0. The fog lifts at -1. */
     step: number;

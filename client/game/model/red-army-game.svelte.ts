@@ -1,4 +1,3 @@
-/** What the commander of the red army sees of the game. */
 import type { RedEvent } from '../../../shared/engine/game/redact.ts';
 import { InPlace } from './in-place.svelte.ts';
 import { followRedView, newRedView, type RedView } from './red-army-view.ts';

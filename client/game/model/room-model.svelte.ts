@@ -79,7 +79,6 @@ export class RoomModel {
   dawnAt: number | null = null;
   /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
   replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
-  /** The debrief of this room. */
   readonly debrief: DebriefFollow;
   /** Saves this room's games in the library. */
   readonly games: RoomGames;

@@ -1,4 +1,3 @@
-/** What a room's view says about its lesson and its people. */
 import { lessonItem, type Item } from '../../../shared/learning/course/course.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';

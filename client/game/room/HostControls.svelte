@@ -9,7 +9,6 @@
   import PersonName from './PersonName.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
 
-  /** The host's controls during a game. */
   let { model, view }: RoomProps = $props();
 
   const cast = castHere();

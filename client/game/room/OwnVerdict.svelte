@@ -6,7 +6,6 @@
   import Fold from '../../ui/parts/Fold.svelte';
   import { countMistakes, type Story } from '../../replay/viewer/story.ts';
 
-  /** The player's own part of the verdict. */
   interface Props {
     story: Story;
     seat: Seat;

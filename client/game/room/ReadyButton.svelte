@@ -3,7 +3,6 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
 
-  /** Says that this member is ready for the next battle, or takes that back. */
   let { model, isReady }: { model: RoomModel; isReady: boolean } = $props();
 
   /** The second half of a double tap would take Ready back. */

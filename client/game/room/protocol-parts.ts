@@ -42,7 +42,6 @@ export interface StateProps<R = Referee> {
 export interface EndingProps<V = Verdict> {
   model: RoomModel;
   view: RoomView;
-  /** The lesson that was played. */
   lesson: LessonForPlayers;
   session: string;
   verdict: V;

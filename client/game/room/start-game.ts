@@ -1,4 +1,3 @@
-/** How a host goes on to the next game. */
 import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';

@@ -41,7 +41,6 @@
   interface Props {
     model: RoomModel;
     view: RoomView;
-    /** The lesson that was played. */
     lesson: LessonForPlayers;
     verdict: Verdict;
     session: string;

@@ -5,7 +5,6 @@
   interface Props {
     heading: string;
     words: string;
-    /** The picture. */
     children: Snippet;
     /** Buttons, for a move that isn't made in the picture. */
     action: Snippet;

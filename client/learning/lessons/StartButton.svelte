@@ -8,7 +8,6 @@
   import { playableProtocols } from '../../protocol.ts';
   import PlayButton from './PlayButton.svelte';
 
-  /** Starts a lesson among bots. */
   interface Props {
     lesson: Lesson;
     /** Null selects the recommended role. */

@@ -7,7 +7,6 @@ export interface Note {
   readonly right: boolean;
 }
 
-/** The number of games kept. */
 const GAMES = 12;
 
 export class GameNotes<One extends Note> {

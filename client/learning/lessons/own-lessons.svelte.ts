@@ -89,7 +89,6 @@ export class OwnLessons {
   }
 }
 
-/** The custom lessons of this browser. */
 export const ownLessons = new OwnLessons(browserMemory);
 
 function bodyKey(key: string): string {

@@ -1,4 +1,3 @@
-/** Which rule a learner should practise. */
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Playable } from '../../protocol.ts';
 import type { Progress } from '../progress/stored-progress.ts';

@@ -41,7 +41,6 @@ const TRACK_KEY = 'track';
 /** After this many correct commands in a row, a player needs no more help with that kind. */
 export const ENOUGH = 2;
 
-/** The result of one game of a lesson. */
 export interface Result {
   readonly lesson: string;
   readonly session: string;
@@ -168,7 +167,6 @@ export class LearnerProgress {
     });
   }
 
-  /** Records the answer to a generated question. */
   answered(concept: Concept, right: boolean): void {
     this.#change((kept) => {
       const { asked = 0, recent = [] } = kept.concepts?.[concept] ?? {};

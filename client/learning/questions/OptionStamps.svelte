@@ -10,7 +10,6 @@
   import AnswerText from './AnswerText.svelte';
   import { hasFormula } from '../../ui/words/formulas.ts';
 
-  /** A question's options, as the stamps of a desk. */
   interface Props {
     question: PosedClassQuestion;
     picked?: string | null;

@@ -9,7 +9,6 @@
     own?: boolean;
     onRoad?: boolean | undefined;
     fillsPage: boolean;
-    /** The options. */
     children: Snippet;
   }
   let { question, own = false, onRoad, fillsPage, children }: Props = $props();

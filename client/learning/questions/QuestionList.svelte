@@ -7,7 +7,6 @@
   import { BLANK_QUESTION } from './question-draft.ts';
   import QuestionForm from './QuestionForm.svelte';
 
-  /** Edits the instructor's questions in an exit ticket or homework. */
   interface Props {
     questions: readonly OwnQuestion[];
     of: Named;

@@ -1,4 +1,3 @@
-/** A student's work on one task, and the form in which the browser stores it. */
 import * as v from 'valibot';
 import { hasChoice, type Choices, type Design } from '../../../shared/learning/puzzles/workshop.ts';
 

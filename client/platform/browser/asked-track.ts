@@ -1,6 +1,5 @@
 import { trackWith, type Track } from '../../../shared/learning/course/course.ts';
 
-/** The track that the address names. */
 export function askedTrack(): Track | undefined {
   return trackWith(new URLSearchParams(location.search).get('track'));
 }

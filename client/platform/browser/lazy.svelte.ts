@@ -1,6 +1,5 @@
 import { untrack } from 'svelte';
 
-/** Code that is downloaded when it is first needed. */
 export class Lazy<Value> {
   /** Reactive. Undefined until `load` has succeeded. */
   value = $state.raw<Value | undefined>();

@@ -1,7 +1,6 @@
 import { BASE, IS_EMBEDDED } from './base.ts';
 import { unsaved, type Rescue } from './unsaved.svelte.ts';
 
-/** A key-value store. */
 export interface Memory {
   readonly recall: (key: string) => string | null;
   /** Returns false if the value could not be stored. `rescue` is then offered to the user. */

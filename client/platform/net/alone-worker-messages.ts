@@ -1,4 +1,3 @@
-/** Messages between a page and the worker that runs its local games. */
 import type { ServerFrames } from './socket-interface.ts';
 
 export interface WorkerRequest {

@@ -1,4 +1,3 @@
-/** The result of a request: the server's response, or `offline`. */
 import type { RecordErrorCode } from '../../../shared/engine/game/record-error.ts';
 import type { WireRefusal } from '../../../shared/wire/refusal.ts';
 import type { RequestName } from '../../../shared/wire/schemas.ts';

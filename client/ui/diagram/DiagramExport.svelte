@@ -20,7 +20,6 @@
     inView: () => Viewport | undefined;
     filter: Filter;
   }
-  /** Exports the diagram as SVG, PNG or Mermaid text. */
   let { index, name, inView, filter }: Props = $props();
 
   /** The name without the record's file extension. */

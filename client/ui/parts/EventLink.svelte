@@ -1,7 +1,6 @@
 <script lang="ts">
   import { goToOffered } from './event-target.ts';
 
-  /** Text that refers to an event. */
   let { seq, words }: { seq: number; words: string } = $props();
 
   const goTo = goToOffered();

@@ -9,7 +9,6 @@
     part: () => Promise<{ readonly default: Part }>;
     /** The page can be used without this part, so nothing stands in for it while it loads. */
     quiet?: boolean;
-    /** Called once the component is shown. */
     onshown?: () => void;
     children?: Snippet<[Part]>;
   }

@@ -1,4 +1,3 @@
-/** The names of the course's chapters and items, in the reader's language. */
 import { chapterOfLesson, type Chapter, type Item, type Track } from '../../../shared/learning/course/course.ts';
 import { outlineOf } from '../../../shared/learning/course/lesson-outlines.ts';
 import type { Path } from '../../../shared/learning/course/paths.ts';

@@ -25,7 +25,6 @@ export function deadlineWords(at: number): string {
   });
 }
 
-/** The name of the reader's time zone. */
 export function zoneWords(): string {
   const parts = new Intl.DateTimeFormat(language.regional, { timeZoneName: 'longGeneric' }).formatToParts();
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? '';

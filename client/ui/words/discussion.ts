@@ -1,4 +1,3 @@
-/** The text of a class discussion. */
 import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
 import type { DiscussionStage, Origin } from '../../../shared/class/model/discussion.ts';
 import type { DiscussionView } from '../../../shared/class/questions/discussion-views.ts';
@@ -21,7 +20,6 @@ export function optionLetter(question: PosedClassQuestion, option: string, names
   return (free ?? '123456').charAt(options.findIndex(({ id }) => id === option));
 }
 
-/** Where the question comes from. */
 export function sourceWords({ question, played }: Pick<DiscussionView, 'question' | 'played'>): string {
   if (isOwn(question)) return m.own_question_source();
   return played ? m.discuss_played() : m.discuss_generated();

@@ -1,4 +1,3 @@
-/** Names the gradebook's columns and the states of its cells. */
 import type { Cell, GradebookColumn } from '../../../shared/class/marks/gradebook.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { dayWords } from './dates.ts';

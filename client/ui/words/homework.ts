@@ -1,4 +1,3 @@
-/** Names an assignment. */
 import type { Task } from '../../../shared/class/model/homework.ts';
 import { CHAPTERS } from '../../../shared/learning/course/course.ts';
 import type { HomeworkSummary } from '../../../shared/wire/class-view.ts';

@@ -1,4 +1,3 @@
-/** A lesson's roles and goals, in the reader's language. */
 import type { Role } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { m } from '../../platform/i18n/generated/messages.js';

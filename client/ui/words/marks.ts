@@ -1,4 +1,3 @@
-/** Words for the attempts behind a mark. */
 import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
 import type { MarkKind, Schemed } from '../../../shared/class/model/marks.ts';
 import { m } from '../../platform/i18n/generated/messages.js';

@@ -1,4 +1,3 @@
-/** Puts the players' names into a protocol's cast. */
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';

@@ -47,7 +47,6 @@ export interface Cast {
   readonly isPlain?: (header: PlayerHeader) => boolean;
   /** The seats that have no part in the scene of this lesson or header, and so no camp on its board. */
   readonly offstage: (setting: Setting) => readonly Seat[];
-  /** What the red army tries to do. */
   readonly redGoal: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. Watchers read it too. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
@@ -55,7 +54,6 @@ export interface Cast {
   readonly firstEditionNights?: Cast['nights'];
   /** Loads the drawing of each night's idea. */
   readonly nightPicture?: () => Promise<{ readonly default: Component<{ night: string }> }>;
-  /** What earns a night's three stars. */
   readonly starRules: () => string;
   /** How a seat plays, for a player who is about to take that role for the first time. */
   readonly job?: (seat: Seat) => string;
@@ -98,7 +96,6 @@ export interface Words {
   readonly cast: Cast;
   readonly letter: (letter: Letter) => string;
   readonly face: (letter: Letter) => Face;
-  /** Names a kind of letter. */
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;
   /** Describes an event that the usual words would put down to the wrong player. Null for any other. */

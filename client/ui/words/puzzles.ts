@@ -1,4 +1,3 @@
-/** The words that all puzzles share, in the reader's language. */
 import { m } from '../../platform/i18n/generated/messages.js';
 
 export function scoreWords(count: number, par: number | undefined, isAided: boolean): string {

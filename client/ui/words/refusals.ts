@@ -1,4 +1,3 @@
-/** Why a request was not carried out, in the reader's language. */
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { m } from '../../platform/i18n/generated/messages.js';

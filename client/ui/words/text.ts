@@ -1,4 +1,3 @@
-/** Joining and capitalising phrases, in the reader's language. */
 import { m } from '../../platform/i18n/generated/messages.js';
 import { language } from '../../platform/i18n/language.svelte.ts';
 

@@ -1,4 +1,3 @@
-/** A campaign's score, and the team's rank. */
 import { countStars } from '../../../../shared/engine/game/verdict.ts';
 import type { NightView } from '../../../../shared/wire/room-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

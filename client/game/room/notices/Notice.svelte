@@ -9,7 +9,6 @@
     /** `first`: it should be answered before any move, so a seat shows it even if that hides part of the board. */
     kind?: 'bad' | 'first' | 'dawn' | null;
     children: Snippet;
-    /** A control for acting on the notice. */
     action?: Snippet;
     /** Adds a button that dismisses the notice. */
     onclose?: () => void;

@@ -3,7 +3,6 @@
   import TextField from '../../../ui/parts/TextField.svelte';
   import type { LessonForm } from './form.ts';
 
-  /** Edits a short text or a number in a lesson. */
   interface Props {
     editing: LessonForm;
     path: string;

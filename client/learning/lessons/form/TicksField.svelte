@@ -1,7 +1,6 @@
 <script lang="ts" generics="Value extends string">
   import type { LessonForm } from './form.ts';
 
-  /** Edits a list in a lesson with one checkbox for each option. */
   interface Props {
     editing: LessonForm;
     path: string;
