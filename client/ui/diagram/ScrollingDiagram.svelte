@@ -206,7 +206,6 @@
 <style>
   figure {
     height: 100%;
-    margin: 0;
     /* A scroll bar that came and went would change the width, and with it the height. */
     overflow: auto scroll;
     overflow-anchor: none;
