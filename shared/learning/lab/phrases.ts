@@ -1,5 +1,3 @@
-/** How `check` writes values and lists. */
-
 export const cut = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length)}…` : text;
 

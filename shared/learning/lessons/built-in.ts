@@ -1,4 +1,3 @@
-/** Finds lessons among several protocols. */
 import { inCourseOrder } from '../course/course.ts';
 import { protocolOfLesson } from '../course/lesson-outlines.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
@@ -10,7 +9,6 @@ export function lessonWith(protocols: readonly WithLessons[], id: string): Lesso
   return findProtocol(protocols, protocolOfLesson(id))?.lessons?.builtIn.find((lesson) => lesson.id === id) ?? null;
 }
 
-/** In the order of the course. */
 export function builtInLessons(protocols: readonly WithLessons[]): readonly Lesson[] {
   return inCourseOrder(protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []));
 }

@@ -1,4 +1,3 @@
-/** What a protocol supplies for lessons. */
 import type { Move } from '../../engine/game/commands.ts';
 import type { RecordEvent } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -33,7 +32,6 @@ export interface Lessons {
   readonly builtIn: readonly Lesson[];
   /** The concept that each kind of decision tests. */
   readonly concepts: Readonly<Record<string, string>>;
-  /** Every move of a player in these events. */
   movesIn(events: readonly RecordEvent[]): readonly Moved[];
   /** Null for a move that cannot be a decision. */
   actIn(move: Move, view: PlayerView): Act | null;

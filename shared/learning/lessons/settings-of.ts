@@ -1,4 +1,3 @@
-/** Converts a lesson to the settings of a room that plays it. */
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { forPlayers } from './for-players.ts';
 import type { Lesson } from './lesson.ts';

@@ -21,7 +21,6 @@ interface Rules<Setup, Position, Move> {
 export interface Game<Setup, Position, Move> extends Rules<Setup, Position, Move> {
   /** Every position of a game, from the first to the last. */
   readonly positionsOf: (setup: Setup, moves: readonly Move[], from?: Position) => readonly Position[];
-  /** The legal move with this name, if there is one. */
   readonly legalMove: (setup: Setup, position: Position, id: string) => Move | undefined;
   /** The moves with these names, up to the first that isn't legal. */
   readonly movesNamed: (setup: Setup, ids: readonly string[], from?: Position) => readonly Move[];

@@ -11,7 +11,6 @@ export type PuzzleSources = readonly { readonly outline: Outline; readonly puzzl
 export const allPuzzles = (protocols: Outlined): readonly PuzzleId[] =>
   protocols.flatMap(({ outline }) => outline.puzzles ?? []);
 
-/** The puzzles that a class can set. */
 export const classPuzzlesOf = (outline: Outline): readonly PuzzleId[] => outline.classPuzzles ?? [];
 
 export const allClassPuzzles = (protocols: Outlined): readonly PuzzleId[] =>

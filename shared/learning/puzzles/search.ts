@@ -56,7 +56,6 @@ export function* search<T extends Types>(
   return { kind: 'none', searched: seen.size };
 }
 
-/** Runs a search to its end. */
 export function finish<Result>(steps: Generator<Progress, Result>): Result {
   for (;;) {
     const step = steps.next();

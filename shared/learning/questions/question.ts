@@ -1,4 +1,3 @@
-/** Generated questions of any protocol. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { protocolOfTopic, type Concept, type Misconception, type Topic } from './concepts.ts';
 import type { Posed, Questions, Solution } from './part.ts';

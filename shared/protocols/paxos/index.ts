@@ -1,4 +1,3 @@
-/** Basic Paxos, with all its parts. */
 import { defineFullProtocol } from '../../full-protocol.ts';
 import { teaching } from './class/teaching.ts';
 import { hosted } from './hosted.ts';

@@ -1,4 +1,3 @@
-/** Basic Paxos, as the engine takes it. */
 import { addToLog } from '../../engine/game/message-log.ts';
 import { defineProtocol, type ProtocolDefinition } from '../../engine/game/protocol.ts';
 import { judgeRecord, starsOf } from './judge/judge.ts';

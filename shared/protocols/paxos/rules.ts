@@ -4,7 +4,6 @@
  */
 import type { Severity } from '../../engine/game/verdict.ts';
 
-/** Who can break a rule. */
 export type Breaker = 'general' | 'officer' | 'anyone';
 
 /**

@@ -1,4 +1,3 @@
-/** Paxos's own room settings. */
 import { MAX_ARMIES } from '../../engine/game/seats.ts';
 import type { SettingsOf, SettingTable } from '../../engine/game/setting-table.ts';
 

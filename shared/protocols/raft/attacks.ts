@@ -1,4 +1,3 @@
-/** The red army's attacks on a design. */
 import { RAFT, type Design } from './design.ts';
 import { game } from './moves.ts';
 import { partingOf, type Challenge, type Move } from './position.ts';

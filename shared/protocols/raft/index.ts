@@ -1,4 +1,3 @@
-/** Raft, with all its parts. */
 import { defineBaseProtocol } from '../../full-protocol.ts';
 import { outline } from './outline.ts';
 import { puzzles } from './puzzles.ts';

@@ -1,4 +1,3 @@
-/** Raft's workshop. */
 import { changedLines, hasChoice, type Workshop } from '../../learning/puzzles/workshop.ts';
 import { attackOn, storedAttack, tryAttack } from './attacks.ts';
 import { CHOICES, RAFT, type Design } from './design.ts';

@@ -1,4 +1,3 @@
-/** Two-phase commit, with all its parts. */
 import { defineFullProtocol } from '../../full-protocol.ts';
 import { hosted } from './hosted.ts';
 import { puzzles } from './puzzles/model.ts';

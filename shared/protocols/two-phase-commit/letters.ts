@@ -26,7 +26,6 @@ export function kindsSentBy(seat: Seat): readonly SentKind[] {
   return isProposer(seat) ? ['prepare', 'commit', 'abort'] : ['ask'];
 }
 
-/** The kinds of reply that fit each kind of letter. */
 export const REPLIES: Readonly<Record<LetterKind, readonly ReplyKind[]>> = {
   prepare: ['yes', 'no'],
   ask: ['commit', 'abort', 'unsure'],
@@ -56,7 +55,6 @@ export function statesOf(seat: Seat): readonly NotebookState[] {
   return isProposer(seat) ? ['working', 'committed', 'aborted'] : NOTEBOOK_STATES;
 }
 
-/** The notebook state that records each decision. */
 export const STATE_OF = { commit: 'committed', abort: 'aborted' } as const;
 
 export function decisionIn(state: NotebookState): Decision | null {

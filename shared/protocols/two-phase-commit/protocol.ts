@@ -1,4 +1,3 @@
-/** Two-phase commit, as the engine takes it. */
 import { defineProtocol } from '../../engine/game/protocol.ts';
 import type { Act, GameEvent, PlayerCommand, PlayerEvent } from './events.ts';
 import { playerHeader, type GameHeader, type PlayerHeader } from './header.ts';

@@ -26,7 +26,6 @@ export interface Duty {
 
 /** What a set of letters shows. */
 export interface Evidence {
-  /** The generals who said yes. */
   readonly yes: Set<Seat>;
   readonly decisions: Set<Decision>;
 }

@@ -1,4 +1,3 @@
-/** Paxos in a class. */
 import type { Columns, Playing } from '../../../class/part.ts';
 import { isAcceptor } from '../../../engine/game/seats.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';

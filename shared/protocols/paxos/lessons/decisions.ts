@@ -53,7 +53,6 @@ export function isSound(hints: readonly Pick<Hint, 'severity' | 'certain'>[]): b
   return hints.every(({ severity, certain }) => severity === 'odd' || !certain);
 }
 
-/** Whether a player did anything at all, by its own view. */
 export function hasPlayed({ sent, received, claims, order, notebook }: PlayerView): boolean {
   const answered = [...received.values()].some((one) => one.answered);
   return answered || sent.length + claims.length + notebook.promised > 0 || order !== undefined;

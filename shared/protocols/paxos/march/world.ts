@@ -26,7 +26,6 @@ export interface MarchState extends GameState {
   readonly views: ReadonlyMap<Seat, MarchView>;
   /** The letters that arrived at the time of the last event. The world reacts to them at once. */
   arrived: { readonly at: number; readonly letters: string[] };
-  /** The seats in which people play. */
   readonly people: Set<Seat>;
 }
 

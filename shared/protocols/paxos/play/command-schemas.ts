@@ -1,4 +1,3 @@
-/** Strict schemas for the fields of a game of Paxos. */
 import * as v from 'valibot';
 import { networkSchemas, number, numberOrNone } from '../../../engine/game/schemas.ts';
 import { TIME } from '../settings.ts';

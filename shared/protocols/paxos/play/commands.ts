@@ -1,4 +1,3 @@
-/** The moves that a player can make in Paxos. */
 import type { ReplyDraft } from '../answer.ts';
 import { pairOf } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';

@@ -1,4 +1,3 @@
-/** The events of a game of Paxos. */
 import { letterSentBy as anyLetterSentBy, type Unstamped, type WorldEvent } from '../../../engine/game/events.ts';
 import type { Answered, Claimed, Ordered, Sent, Wrote } from '../events.ts';
 import type { Letter } from '../letters.ts';

@@ -1,4 +1,3 @@
-/** The headers of a game of Paxos. */
 import * as Engine from '../../../engine/game/header.ts';
 import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import type { DrawnSet, Trick } from '../../../engine/room/battle-set.ts';

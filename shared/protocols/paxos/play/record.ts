@@ -1,4 +1,3 @@
-/** Which lines a record of Paxos may have. */
 import { recordFormat } from '../../../engine/game/record-format.ts';
 import {
   anySeat,

@@ -1,4 +1,3 @@
-/** The state of a game of Paxos. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import type * as Engine from '../../../engine/game/state.ts';
 import type { Referee } from '../referee.ts';

@@ -1,4 +1,3 @@
-/** Which rules a failed game is reported under. */
 import type { RuleId } from '../rules.ts';
 import { stallOf } from './stall.ts';
 import type { Trial } from './trial.ts';

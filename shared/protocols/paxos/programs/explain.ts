@@ -119,7 +119,6 @@ export function explainBreakdown(trial: Trial): string {
   return [gameHeading(trial), ...exchanges.flatMap(describe), ...last, ...ignoredIn(trial)].join('\n');
 }
 
-/** Explains a broken rule or a lack of progress. */
 export function explainFailure(trial: Trial): string {
   const { setup, exchanges, stalledAt } = trial;
   const game = gameHeading(trial);

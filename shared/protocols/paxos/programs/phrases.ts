@@ -1,4 +1,3 @@
-/** How `check` writes a proposal. */
 import type { Pair } from '../letters.ts';
 import { json } from '../../../learning/lab/phrases.ts';
 

@@ -211,7 +211,6 @@ export const HEAD_STARTS: Readonly<Partial<Record<string, readonly string[]>>> =
   'memory-only': ['s10', 'd11', 'd12', 'd11', 'd12'],
 };
 
-/** The challenge of breaking a puzzle's plan after this repair. */
 export function repaired({ plan, cast, goal }: Challenge, repair: RepairId): Challenge {
   const change: Change = REPAIRS[repair];
   return { plan: { ...plan, ...change.plan }, cast: { ...cast, ...change.cast }, goal: change.goal ?? goal };

@@ -1,4 +1,3 @@
-/** Plays a student's attack again, against a repaired plan. */
 import { armiesOf } from '../../../engine/game/seats.ts';
 import type { Rematch } from '../../../learning/puzzles/part.ts';
 import { isWon, wayToAgree, type Challenge } from './challenge.ts';

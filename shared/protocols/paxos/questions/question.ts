@@ -18,7 +18,6 @@ export interface Position {
   readonly notebook: Notebook | null;
 }
 
-/** What is asked. */
 export type Prompt =
   | { readonly form: 'promises-needed' | 'overlap' | 'notebook-before-promise' | 'report'; readonly n: number }
   | { readonly form: 'allowed-times'; readonly n: number; readonly wish: string }
@@ -29,7 +28,6 @@ export type Prompt =
   | { readonly form: 'duel-two-times' | 'duel-forever' | 'duel-must-end' | 'duel-recovers' }
   | { readonly form: 'is-chosen' | 'is-open' | 'two-generals' };
 
-/** What an option says. */
 export type Choice =
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   | { readonly kind: 'count'; readonly count: number }
@@ -79,5 +77,4 @@ export interface Ballot {
 export type Witness = readonly Ballot[];
 export type Witnesses = readonly [yes: Witness, no: Witness];
 
-/** The attack times that questions use. */
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00'] as const;

@@ -24,7 +24,6 @@ export interface PlayerLog {
 export interface Mistake {
   /** How many events of the player's own log came before it. */
   readonly count: number;
-  /** The player's command. */
   readonly command: PlayerCommand;
   /** What made the command a mistake. */
   readonly remarks: readonly Hint[];

@@ -1,4 +1,3 @@
-/** Validates the settings of a room that plays Paxos. */
 import * as v from 'valibot';
 import { isTooBig } from '../lessons/files/check.ts';
 import { sceneFaults } from '../lessons/files/scene-faults.ts';

@@ -1,4 +1,3 @@
-/** The settings of a room that plays Paxos. */
 import type * as Room from '../../../engine/room/settings.ts';
 import { defaultSettings } from '../../../engine/room/settings.ts';
 import { outline } from '../outline.ts';

@@ -12,13 +12,11 @@ export function positionAfter(moves: readonly string[]): Position {
   return game.positionsOf(SOUND, game.movesNamed(SOUND, moves)).at(-1) ?? game.opening(SOUND);
 }
 
-/** What is asked. */
 export type Prompt =
   | { readonly form: 'vote' | 'standing' | 'append'; readonly letter: Delivery }
   | { readonly form: 'electable' }
   | { readonly form: 'committed'; readonly leader: Id };
 
-/** What an option says. */
 export type Choice =
   | { readonly kind: 'reply'; readonly reply: Exclude<Refusal, 'mismatch'> | 'granted' }
   | ({ readonly kind: 'standing' } & Pick<General, 'role' | 'term'>)

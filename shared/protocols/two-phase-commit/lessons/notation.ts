@@ -1,4 +1,3 @@
-/** Shorthand for writing the lessons. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import { outlineOf, type LessonId } from '../../../learning/course/lesson-outlines.ts';
 import {

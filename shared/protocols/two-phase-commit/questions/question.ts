@@ -23,7 +23,6 @@ export interface Position {
   readonly down: readonly Seat[];
 }
 
-/** What is asked. */
 export type Prompt =
   | { readonly form: 'officer-may' | 'general-may' | 'survivors-may' | 'which-protocol' }
   | { readonly form: 'answer-prepare' | 'answer-ask' | 'after-raid' }
@@ -34,7 +33,6 @@ export type Statement =
   | { readonly form: 'all-agreed' | 'officer-committed' }
   | { readonly form: 'general-committed'; readonly general: Seat };
 
-/** What an option says. */
 export type Choice =
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   /** Exactly these decisions are allowed. */

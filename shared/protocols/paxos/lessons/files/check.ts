@@ -70,7 +70,6 @@ function tooBig(got: number): LessonFault {
   return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
 }
 
-/** Keeps only the first fault for each path. */
 function onePerPlace(faults: readonly LessonFault[]): readonly LessonFault[] {
   const places = new Map<string, LessonFault>();
   for (const fault of faults) if (!places.has(fault.path)) places.set(fault.path, fault);
