@@ -1,4 +1,3 @@
-/** The `backup` and `restore` commands. */
 import path from 'node:path';
 import * as store from '../store/backup.ts';
 import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';

@@ -1,4 +1,3 @@
-/** The `recover` command. */
 import { existsSync } from 'node:fs';
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { DamagedStream, type Store } from '../../shared/host/base/store.ts';

@@ -119,7 +119,6 @@ export class Session implements RoomReader {
     return this.#socket.connected;
   }
 
-  /** The client's wire version. */
   get version(): number {
     return Number(this.#socket.handshake.auth['version']);
   }

@@ -62,7 +62,6 @@ export interface Turn<Command = Move> {
   readonly seq: number;
   readonly seat: Seat;
   readonly move: Command;
-  /** The rule that the move broke. */
   readonly rule: RuleId | null;
   /** Orders the turns of one kind. */
   readonly interest: number;

@@ -11,19 +11,16 @@ export type WireRefusal =
   | 'old-version'
   /** The student's client doesn't know the game that is running in that room. */
   | 'older-client'
-  /** No such request. */
   | 'unknown-request'
   /** The request has no acknowledgement callback. */
   | 'no-answer'
   /** This socket has entered no room yet. */
   | 'not-entered'
-  /** No room has this code. */
   | 'unknown-room'
   /** The token belongs to no member of this room. */
   | 'bad-token'
   /** A name needs at least one letter or digit, and at most 60 characters. */
   | 'bad-name'
-  /** Somebody in the room has this name. */
   | 'name-taken'
   /** Joining needs the host's approval during a game, and after the host has removed somebody. `claim` requests it. */
   | 'ask-host'
@@ -53,7 +50,6 @@ export type WireRefusal =
   | 'bot-plays'
   /** Only the host may have the record until it is released. There is no record before the game ends. */
   | 'record-closed'
-  /** No class has this code. */
   | 'unknown-class'
   /** Only the instructor may. */
   | 'not-instructor'
@@ -71,11 +67,9 @@ export type WireRefusal =
   | 'not-student'
   /** This server requires its password to open a class. */
   | 'wrong-password'
-  /** This is not the passphrase of the class. */
   | 'wrong-passphrase'
   /** A passphrase needs at least `least` characters. */
   | 'short-passphrase'
-  /** This name is not on the class's roster. */
   | 'not-on-roster'
   /** Several students on the roster have this name: send an `identifier`. */
   | 'which-student'
@@ -89,7 +83,6 @@ export type WireRefusal =
   | 'bad-personal-link'
   /** The instructor requires personal links. */
   | 'link-required'
-  /** This server has no campus sign-in. */
   | 'no-sign-in'
   /** The provider of campus sign-in doesn't answer. */
   | 'provider-down'

@@ -12,7 +12,6 @@ import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../questions
 import { markedWork, withMissed } from '../state/turnout.ts';
 import { traitsAt } from '../steps/traits.ts';
 
-/** Everyone's marks in a scope. */
 export function marksIn(
   protocols: Outlined,
   state: ClassState,

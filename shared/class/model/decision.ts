@@ -44,7 +44,6 @@ export type ClassRefusal =
   | 'changed-meanwhile'
   /** Not in this class. */
   | 'unknown-student'
-  /** The class has no section of this name. */
   | 'unknown-section'
   /** The class has the maximum number of sections. */
   | 'too-many-sections'
@@ -61,9 +60,7 @@ export type ClassRefusal =
   | 'place-taken'
   /** A partner can only join a seat that has a player. */
   | 'nobody-to-pair'
-  /** These rooms have no such seat. */
   | 'no-such-seat'
-  /** Nobody waits for a seat. */
   | 'nobody-waits'
   /** A game is running in one of the affected rooms. */
   | 'game-on'
@@ -73,9 +70,7 @@ export type ClassRefusal =
   | 'not-solved'
   /** The current step is not a discussion. */
   | 'no-discussion'
-  /** This question accepts no votes at the moment. */
   | 'vote-closed'
-  /** The question has no such option. */
   | 'no-such-option'
   /** A replay could give away the answer to the open question. */
   | 'answer-hidden'
@@ -87,11 +82,9 @@ export type ClassRefusal =
   | 'no-battles'
   /** A step names a puzzle of another protocol. */
   | 'other-puzzle'
-  /** The plan has no such step. */
   | 'unknown-step'
   /** The new plan lacks the step that the class is at. */
   | 'current-step'
-  /** The class has no such lesson. */
   | 'unknown-lesson'
   /** The class has the maximum number of lessons. */
   | 'too-many-lessons'
@@ -108,5 +101,4 @@ export type ClassRefusal =
   | 'daily-limit'
   /** Requests came faster than a person can act, or read an explanation. Retry in `seconds`. */
   | 'too-fast'
-  /** The limit on attempts is reached. */
   | 'attempts-used';

@@ -24,7 +24,6 @@ export interface MoveSource {
   readonly command: Move;
   /** The letter that the move answered. */
   readonly letter?: Letter;
-  /** The rule that the move broke. */
   readonly rule: RuleId | null;
   /** The referee stopped the move, so it is not in the game's record. */
   readonly stopped: boolean;
@@ -154,7 +153,6 @@ export function answerEvidence(question: Question, topic: Topic, seed: string, o
   };
 }
 
-/** Everyone's work in a scope. */
 export function workIn(portfolio: Portfolio, scope: Scope): ReadonlyMap<string, Work> {
   return portfolio.get(scopeKey(scope)) ?? new Map();
 }

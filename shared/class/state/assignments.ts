@@ -116,7 +116,6 @@ function findPeople(state: Assigning): ReadonlySet<Person> {
   return seen;
 }
 
-/** The attempt whose token has this hash. */
 export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt | null {
   for (const attempt of attempts.values()) if (attempt.token === tokenHash) return attempt;
   return null;
@@ -187,7 +186,6 @@ export function worksheetsAt({ worksheets }: ClassState, assignment: number): re
   return [...(worksheets.get(assignment)?.values() ?? [])];
 }
 
-/** The worksheet that the token with this hash opens. */
 export function worksheetWith(state: ClassState, assignment: number, tokenHash: string): Worksheet | null {
   return worksheetsAt(state, assignment).find(({ tokens }) => tokens.includes(tokenHash)) ?? null;
 }

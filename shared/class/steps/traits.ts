@@ -51,7 +51,6 @@ export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): Traits {
   return (step && (TRAITS as Partial<Record<string, Traits>>)[step.kind]) ?? TALK;
 }
 
-/** The traits of the step that the class is at. */
 export const traitsAt = ({ steps, at }: Pick<Plan, 'steps' | 'at'>): Traits => traitsOf(steps[at]);
 
 /** The games that are running or paused. */

@@ -40,7 +40,6 @@ export interface Spacing {
   readonly silentGap: number;
 }
 
-/** Every seat's lane. */
 export function lanesOf(state: SpaceTime, { start, gap, silentGap }: Spacing): readonly Lane[] {
   let at = start - gap;
   return rowsOf(state).map((row, i) => {

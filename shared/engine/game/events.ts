@@ -177,7 +177,6 @@ export function seatChangedBy(event: GameEvent): Seat | null {
   return 'by' in event ? event.by : null;
 }
 
-/** The letter that an event sends. */
 export function letterSentBy(event: UnstampedEvent): Letter | null {
   return event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
 }

@@ -63,7 +63,6 @@ export interface GameHeader extends Header {
   readonly seed: string;
   readonly valley: NetworkSettings;
   readonly level: HelpLevel;
-  /** The lesson that this game belongs to. */
   readonly lesson?: string;
   readonly scene?: Scene;
   /** When dawn is called automatically, and how long after it the game ends. Both in milliseconds of game time. */

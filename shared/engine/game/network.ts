@@ -82,7 +82,6 @@ export function staysInCamp(valley: NetworkSettings, { from, to }: Letter): bool
   return valley.ownCampAtOnce && armyOf(from) === armyOf(to);
 }
 
-/** The progress of one script line. */
 export interface ScriptProgress {
   /** The number of letters that have matched the line. */
   met: number;

@@ -69,7 +69,6 @@ function within(value: JsonObject, field: string, fields: Shape, table: Table): 
   return { ...fault, params: { ...fault.params, field: `${field}.${fault.params['field']}` } };
 }
 
-/** Checks for an object with these fields. */
 export function nested(fields: Shape, want: Want): Check {
   return (value, field, table) =>
     isObject(value) ? within(value, field, fields, table) : { code: 'bad-field', params: { field, want } };

@@ -9,7 +9,6 @@ export interface Refusal {
 export type RefusalCode =
   /** The act belongs to another role: an officer cannot answer, a player cannot pause. */
   | 'not-your-act'
-  /** The game is paused. */
   | 'paused'
   /** The command resumes a game that is not paused. */
   | 'not-paused'

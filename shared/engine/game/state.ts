@@ -35,7 +35,6 @@ export interface GameState {
   readonly copies: Map<string, number>;
   /** The letter count per sender and addressee, keyed by `wayOf`. It determines the next letter's random numbers. */
   readonly written: Map<string, number>;
-  /** The progress of each line of the valley's script. */
   readonly script: readonly ScriptProgress[];
   /** The game time at which each raided seat recovers by itself. */
   readonly recoveries: Map<Seat, number>;
@@ -45,11 +44,9 @@ export interface GameState {
   readonly scene: SceneState | null;
 }
 
-/** The progress of a scene. */
 export interface SceneState {
   readonly scene: Scene;
   readonly views: ReadonlyMap<Seat, PlayerView>;
-  /** The seats in which a person plays. */
   readonly people: Set<Seat>;
   /** -1 before the first step. */
   index: number;

@@ -68,11 +68,9 @@ export type RoomRefusal =
   | 'not-host'
   /** Somebody else sits there. */
   | 'seat-taken'
-  /** No seat is free. */
   | 'no-free-seat'
   /** This room has no such seat. */
   | 'unknown-seat'
-  /** Not while a game is on. */
   | 'game-on'
   /** A member who has seen more than this seat may see cannot take it during the game. */
   | 'seen-too-much'
@@ -88,7 +86,6 @@ export type RoomRefusal =
   | 'class-seats'
   /** The game is paused for a question of the class. */
   | 'frozen'
-  /** The host cannot be removed. */
   | 'host-stays'
   /** The host is connected, or has only just left. */
   | 'host-here'

@@ -1,4 +1,3 @@
-/** The nights that a room has played. */
 import type { Outline } from '../game/outline.ts';
 import { isProposer } from '../game/seats.ts';
 import { nightOf } from './campaign.ts';

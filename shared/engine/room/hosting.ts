@@ -34,7 +34,6 @@ export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'deal
 export interface NightTable {
   readonly id: string;
   readonly armies: number;
-  /** The seats in which people play. */
   readonly people: readonly Seat[];
   readonly settings: RoomSettings;
   /** The wire versions of the host and the players. Undefined for one who hasn't connected since the room was loaded. */
@@ -99,7 +98,6 @@ export interface HostedGame<T extends Types = ErasedTypes> {
 /** What a bot knows besides its view. It affects only the bot's timing. */
 export interface BotTable<View> {
   readonly settings: Pick<RoomSettings, 'valley' | 'pace'>;
-  /** The seats in which people play at the moment. */
   readonly people: () => readonly Seat[];
   /** The view of a general who plays alone, if the bots wait for that person's answers. */
   readonly soloView: () => View | null;

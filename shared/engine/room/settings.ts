@@ -73,7 +73,6 @@ export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 const defaultsOf = (table: SettingTable): object => eachSetting(table, (row) => row.default);
 export const COMMON_DEFAULTS = defaultsOf(COMMON_SETTINGS) as CommonSettings;
 
-/** The settings of a new room that plays this protocol. */
 export function defaultSettings(outline: Outline): RoomSettings {
   return { ...protocolField({ protocol: outline.id }), ...defaultsOf(tableOf(outline)) } as RoomSettings;
 }

@@ -193,7 +193,6 @@ export function sightsIn(room: RoomState): ReadonlyMap<Member, Sight> {
   );
 }
 
-/** The member whose token has this hash. */
 export function memberWith({ members }: RoomState, tokenHash: string): Member | null {
   for (const [member, hash] of members) if (hash === tokenHash) return member;
   return null;

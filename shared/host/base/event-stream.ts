@@ -10,7 +10,6 @@ export interface HeldStream {
 }
 
 export interface StreamOptions<State, Event, Shown> {
-  /** The stream's name in the store. */
   readonly name: string;
   /** The state folded from the stored lines, and the number of those lines. */
   readonly state: State;

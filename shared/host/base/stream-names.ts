@@ -1,4 +1,3 @@
-/** The names of the store's streams. */
 export const sessionStream = (session: string): string => `session/${session}`;
 export const roomStream = (code: string): string => `room/${code}`;
 export const classStream = (code: string): string => `class/${code}`;

@@ -60,7 +60,6 @@ export interface AttemptRequest {
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
   readonly tokenHash: string;
-  /** The client's wire version. */
   readonly version: number;
 }
 

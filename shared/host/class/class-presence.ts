@@ -19,7 +19,6 @@ export interface ClassViewer {
   /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
   readonly teacher?: TeacherId | undefined;
   readonly atServer: boolean;
-  /** The client's wire version. */
   readonly version: number;
 }
 

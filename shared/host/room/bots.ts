@@ -31,7 +31,6 @@ export class Bots {
   readonly #all = new Map<Seat, Bot>();
   /** The bots that have read their log. */
   readonly #ready = new Map<Seat, { readonly bot: Bot; readonly view: PlayerView }>();
-  /** The seats in which people play. */
   #people: readonly Seat[] = [];
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
   #solo: PlayerView | null = null;

@@ -54,7 +54,6 @@ export class ClassControl {
     if (member !== null) this.#room.rename(member, name);
   }
 
-  /** Replaces the host's token. */
   rekeyHost(tokenHash: string): void {
     const { host } = this.#pending.state;
     if (host !== null) this.rekey(host, tokenHash);

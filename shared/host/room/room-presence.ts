@@ -90,7 +90,6 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     return this.#absence?.host === host && this.#absence.isLong;
   }
 
-  /** The wire versions of the member's tabs. */
   versionsOf(member: Member): readonly number[] {
     return [...this.sent.keys()].flatMap((one) => (one.member === member ? (one.version ?? []) : []));
   }
@@ -142,7 +141,6 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     return sent === undefined ? null : nextFrame(sent);
   }
 
-  /** Sends each subscriber the new events of its log. */
   sendEvents(): void {
     for (const [subscriber, sent] of this.sent) {
       const frame = nextFrame(sent);
@@ -158,7 +156,6 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     }
   }
 
-  /** Dismisses all subscribers of this member. */
   dismissMember(member: Member, elsewhere = false): void {
     this.dismiss(elsewhere ? 'elsewhere' : 'removed', (subscriber) => subscriber.member === member);
   }

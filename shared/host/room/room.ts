@@ -330,7 +330,6 @@ export class Room implements Running {
     return viewFor(this.#deps, viewed, viewer);
   }
 
-  /** The member whose token has this hash. */
   memberWith(tokenHash: string): Member | null {
     return memberWith(this.state, tokenHash);
   }

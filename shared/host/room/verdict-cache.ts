@@ -100,7 +100,6 @@ export class VerdictCache {
     return splitId(session).instance !== null && (await this.record(session)) === '';
   }
 
-  /** Whether this session has ended. */
   async isOver(session: string): Promise<boolean> {
     if (await this.lacksInstance(session)) return false;
     const last = (await this.#store.read(sessionStream(splitId(session).game), -1)).at(-1)?.lines.at(-1);
