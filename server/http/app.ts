@@ -1,9 +1,8 @@
-import type { Request, RequestHandler } from 'express';
 import { readFile, readdir } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import path from 'node:path';
 import compression from 'compression';
-import express, { type Express, type Router } from 'express';
+import express, { type Express, type Request, type RequestHandler, type Router } from 'express';
 import helmet from 'helmet';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
