@@ -1,7 +1,12 @@
 /** Reads the OIDC_ variables. A fault in them turns sign-in off with a message, but never stops the server. */
 import { IDENTIFIERS, type Identifiers } from '../../shared/class/students/roster.ts';
 import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
-import type { SiteAddress } from '../http/public-url.ts';
+
+/** Where the page is served: BASE and PUBLIC_URL. */
+interface Site {
+  readonly base: string;
+  readonly publicUrl: string | null;
+}
 
 /** Holds if this claim has this value, or is a list that contains it. */
 export interface Condition {
@@ -50,7 +55,7 @@ const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
 
 /** Undefined unless OIDC_ISSUER is set. */
-export function signInFrom(env: NodeJS.ProcessEnv, site: SiteAddress): SignInSettings | undefined {
+export function signInFrom(env: NodeJS.ProcessEnv, site: Site): SignInSettings | undefined {
   const read = (name: Variable): string | null => env[`OIDC_${name}`]?.trim() || null;
   if (read('ISSUER') === null) return undefined;
   const limitsClasses = read('INSTRUCTORS') !== null;
@@ -85,7 +90,7 @@ export function signInReport(env: NodeJS.ProcessEnv, settings: SignInSettings | 
   ];
 }
 
-function providerFrom(read: (name: Variable) => string | null, { base, publicUrl }: SiteAddress): ProviderSettings {
+function providerFrom(read: (name: Variable) => string | null, { base, publicUrl }: Site): ProviderSettings {
   const required = (name: Variable): string => read(name) ?? fail(`OIDC_${name} is not set.`);
   const address = (variable: string, text: string): URL => {
     const url = URL.canParse(text) ? new URL(text) : null;

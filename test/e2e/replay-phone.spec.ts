@@ -66,10 +66,9 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   for (const [name, sight] of [
     ['Table', '[data-round="3"]'],
     ['Notebooks', '[data-seat=A2] .page'],
-    ['Letters', '.slip >> nth=0'],
+    ['Letters', 'li .slip >> nth=0'],
     ['Moves', '.moves [aria-current]'],
     ['Diagram', '.diagram'],
-    ['Table', '.rounds'],
     ['What if?', '.question >> nth=0'],
   ]) {
     await tab(page, name).tap();
@@ -85,7 +84,8 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await tab(page, 'What if?').tap();
   await page.getByRole('button', { name: 'Another move…' }).tap();
   await page.getByRole('button', { name: 'Lose' }).first().tap();
-  await expect(page.locator('.result')).toContainText('This line isn’t finished.');
+  await expect(page.locator('.result')).toContainText('No result yet.');
+  await expect(page.locator('.rounds')).toBeInViewport();
   await look(page, 'replay-unfinished', 'phone');
   await page.getByRole('button', { name: 'Let correct players finish' }).tap();
   await expect(page.locator('.result')).toContainText(/Agreement broken|Consensus reached/);

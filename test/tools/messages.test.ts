@@ -137,6 +137,7 @@ const REFUSAL_PARAMS: Partial<Record<OwnRefusal, readonly string[]>> = {
   'unknown-request': ['request'],
   'no-answer': ['request'],
   'unknown-room': ['code'],
+  'daily-limit': ['hours'],
   'name-taken': ['name'],
   'which-student': ['name'],
   'roster-full': ['most'],

@@ -4,6 +4,7 @@
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
+  import { sentences } from '../../ui/words/text.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -64,7 +65,7 @@
         <ConceptCells name={row.name ?? ''} marks={marksOf(row)} {concepts} {onpress} />
       {/snippet}
     </MarksGrid>
-    <p class="small muted">{m.marks_cells()} {m.concepts_waiting()}</p>
+    <p class="small muted">{sentences([m.marks_cells(), m.concepts_waiting()])}</p>
   {/if}
 </section>
 {#if opened !== null && student !== undefined}

@@ -70,7 +70,8 @@
   }
 
   function ask(seat: Seat): void {
-    if (analysis === undefined) return;
+    // On a phone, the seat's form would replace the board that the reader has just touched.
+    if (analysis === undefined || only !== undefined) return;
     head.pause();
     [analysis.isAsking, analysis.seat] = [true, analysis.seat === seat ? null : seat];
   }
@@ -99,7 +100,7 @@
   <GameBoard
     setting={game.setting}
     standing={(seat) => (only === 'table' ? null : (standings?.(seat, seq) ?? null))}
-    letters={only === undefined ? underWay : []}
+    letters={only === 'table' ? [] : underWay}
     brief={only === 'table'}
     onmore={still ? undefined : () => (listsLetters = true)}
     {down}

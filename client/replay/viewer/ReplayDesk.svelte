@@ -143,9 +143,9 @@
     const all = ['board', isTable && 'notebooks', 'letters', asks && 'questions', 'moves', 'diagram'] as const;
     return all.filter((one) => one !== false);
   });
-  /** An answer is read in the picture, so another line brings the picture back. */
-  let tab = $derived.by((): View => (void game, shown === 'diagram' ? 'diagram' : 'board'));
-  const view = $derived(asking || analysis.letter !== null ? 'questions' : views.includes(tab) ? tab : 'board');
+  /** Each change is seen on the board, so another line brings the board back. An empty one has nothing to show yet. */
+  let tab = $derived.by((): View => (game.isOpen && game.side === null ? 'questions' : 'board'));
+  const view = $derived((analysis.letter ?? analysis.seat) ? 'questions' : views.includes(tab) ? tab : 'board');
 
   offerGoTo((seq) => {
     dialog = null;
@@ -158,9 +158,9 @@
   }
 
   function openTab(to: View): void {
-    if (to === 'board' || to === 'diagram') show(to);
+    [tab, analysis.letter, analysis.seat] = [to, null, null];
     // A side line has no questions of its own, so it goes straight to the moves that can be made.
-    [tab, analysis.letter, analysis.isAsking] = [to, null, to === 'questions' && (game.side !== null || game.isOpen)];
+    analysis.isAsking = to === 'questions' && (game.side !== null || game.isOpen);
   }
 
   function openExport(): void {
@@ -171,7 +171,7 @@
   }
 
   function ask(): void {
-    analysis.isAsking = !asking;
+    [tab, analysis.isAsking] = ['questions', !asking];
   }
 
   function press(event: KeyboardEvent): void {
@@ -251,7 +251,7 @@
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture" {@attach view !== 'diagram' && swipe((by) => position.step(by))}>
+    <div class="picture" {@attach swipe((by) => position.step(by))}>
       {#if isTabbed && view === 'moves'}{@render side()}
       {:else if isTabbed && view === 'questions'}
         {#if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}
@@ -265,7 +265,7 @@
         {@const part = isTabbed && (view === 'notebooks' || view === 'letters') ? view : undefined}
         <Picture
           {position}
-          shown={part ? 'board' : shown}
+          shown={!isTabbed ? shown : view === 'diagram' ? 'diagram' : 'board'}
           only={part ?? (isTable ? 'table' : undefined)}
           {veiled}
           {name}
@@ -336,7 +336,7 @@
   }
   .comment,
   .picture,
-  .picture :global(:is(.field, .board, .rounds, .box, .panel, .asked)) {
+  .picture :global(:is(.field, .board, .rounds, .road, .box, .panel, .asked)) {
     touch-action: pan-y pinch-zoom;
   }
   .other {

@@ -69,7 +69,7 @@
   {#if game.session.kind === 'record'}
     <label class="spread screen-only">
       {m.replay_as()}
-      <select class="select" bind:value={as}>
+      <select class="select" bind:value={as} onchange={() => (open = false)}>
         <option value="all">{m.replay_as_all()}</option>
         {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
           <option value={seat}>

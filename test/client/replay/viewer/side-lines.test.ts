@@ -46,7 +46,7 @@ describe('a side line', () => {
   test('has its own result, is finished in one press, and stays in the list of the game as played', async () => {
     const { head } = openDesk(crossing, { at: 27 });
     await loseProposal();
-    expect([title(), result(), where()]).toEqual([LOST, 'This line isn’t finished.', 'Move 13 of 13']);
+    expect([title(), result(), where()]).toEqual([LOST, 'No result yet.', 'Move 13 of 13']);
     expect(branches()).toEqual(['As played']);
     await press('Let correct players finish');
     expect(result()).toBe('Consensus reached: 07:00.');
@@ -72,7 +72,7 @@ describe('a side line', () => {
     expect(branches()).toEqual(['As played', expect.stringContaining('twice')]);
     await press('Previous move');
     expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-    for (const name of ['Delete this line', /twice\? This line/, 'Delete this line']) await press(name);
+    for (const name of ['Delete this line', /twice\? No result/, 'Delete this line']) await press(name);
     expect([result(), branches()]).toEqual(['Consensus reached: 07:00', []]);
   });
 
@@ -127,7 +127,7 @@ describe('the address', () => {
     cleanup();
     history.replaceState(null, '', '/replay/some');
     open();
-    await press(/general 3\? This line/);
+    await press(/general 3\? No result/);
     expect([result(), where(), caption()]).toEqual(before);
     await press('Undo');
     expect([result(), where(), branches()]).toEqual(['Consensus reached: 07:00', 'Move 12 of 25', []]);
@@ -185,7 +185,7 @@ test.each(seedsFrom(1, 60))(
     }
     const ended = playOn(made, made.events.length, { type: 'finish', like: { events, from } });
     const [open, finished] = [made.events, ended].map((one) => game.along(sideLineOf(record, one)));
-    if (open.side.line.events.at(-1)?.type !== 'ended') expect(open.result(cast)).toBe('This line isn’t finished');
+    if (open.side.line.events.at(-1)?.type !== 'ended') expect(open.result(cast)).toBe('No result yet');
     expect(finished.result(cast)).toBe(gameOf(sessionOf(writeRecord({ ...record, events: ended }))).result(cast));
   },
 );
@@ -194,7 +194,7 @@ test('an unfinished line of a broken game isn’t compared with the game as play
   openDesk(stubborn, { at: 48 });
   await press('Another move…');
   await press('Lose', await row(/^accept #3.*to general 1/));
-  expect(document.querySelector('.result p').textContent.trim()).toBe('This line isn’t finished.');
+  expect(document.querySelector('.result p').textContent.trim()).toBe('No result yet.');
 });
 
 test('a lecturer can hide what comes next', async () => {
