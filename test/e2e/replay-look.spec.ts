@@ -24,11 +24,12 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
 
-  await expect(page.locator('.question').nth(2)).toBeVisible();
   await lookAround(page, 'replay');
   await page.getByRole('button', { name: /^(Diagram|时空图)$/ }).click();
   await lookAround(page, 'replay-diagram');
-  await page.getByRole('button', { name: /^(Board|战场)$/ }).click();
+  await page.getByRole('button', { name: /^(What if\?|假如)/ }).click();
+  await expect(page.locator('.question').nth(2)).toBeVisible();
+  await lookAround(page, 'replay-questions');
   await page.locator('.question').first().click();
   await lookAround(page, 'replay-corrected');
   const address = new URL(page.url());

@@ -4,7 +4,6 @@
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { sentences } from '../../ui/words/text.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -52,6 +51,8 @@
   <Fault of={fetched.refusal} />
   {#if fetched.answer === null}
     {#if fetched.refusal === null}<p class="muted" role="status">{m.keep_coming()}</p>{/if}
+  {:else if rows.every((row) => Object.keys(marksOf(row)?.byConcept ?? {}).length === 0)}
+    <p class="large">{m.concepts_waiting()}</p>
   {:else}
     <MarksGrid
       label={m.concepts_open()}
@@ -65,7 +66,7 @@
         <ConceptCells name={row.name ?? ''} marks={marksOf(row)} {concepts} {onpress} />
       {/snippet}
     </MarksGrid>
-    <p class="small muted">{sentences([m.marks_cells(), m.concepts_waiting()])}</p>
+    <p class="small muted">{m.marks_cells()}</p>
   {/if}
 </section>
 {#if opened !== null && student !== undefined}

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { ConceptCount, Marks } from '../../../shared/class/model/marks.ts';
+  import type { Marks } from '../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -27,7 +27,8 @@
       },
       summary(rows) {
         const met = rows.flatMap((row) => isShown(marksOf(row), concept) ?? []);
-        return met.length === 0 ? '–' : m.concepts_shown_by({ count: met.filter(Boolean).length, all: met.length });
+        const words = rows.some((row) => marksOf(row)?.mastered) ? m.concepts_mastered_by : m.concepts_shown_by;
+        return met.length === 0 ? '–' : words({ count: met.filter(Boolean).length, all: met.length });
       },
     }));
   }
@@ -43,8 +44,8 @@
   }
   let { name, marks, concepts, onpress }: Props = $props();
 
-  const countWords = (count: ConceptCount): string =>
-    marks?.mastered ? m.concepts_tries({ count: count.asked }) : `${count.right}/${count.asked}`;
+  /** A miss is highlighted if less than this share of the attempts was right. Above it, it was probably a slip. */
+  const SLIPPED = 0.8;
 </script>
 
 {#each concepts as concept (concept)}
@@ -55,8 +56,11 @@
     {:else}
       {@const said = { ...count, name, concept: conceptWords(concept) }}
       {@const label = marks?.mastered ? (shown ? m.concepts_mastered : m.concepts_unmastered) : m.marks_cell}
-      <button tabindex="-1" class:low={!shown} aria-label={label(said)} onclick={() => onpress(concept)}>
-        <Icon name={shown ? 'check' : 'close'} />{countWords(count)}
+      {@const isLow = !shown && count.right < SLIPPED * count.asked}
+      <button tabindex="-1" class:low={isLow} class:shown aria-label={label(said)} onclick={() => onpress(concept)}>
+        <!-- A concept that is still being practised has no sign, unless it is going badly. -->
+        {#if shown || isLow || !marks?.mastered}<Icon name={shown ? 'check' : 'close'} />{/if}
+        {shown && marks?.mastered ? m.concepts_tries({ count: count.asked }) : `${count.right}/${count.asked}`}
       </button>
     {/if}
   </td>
@@ -70,10 +74,9 @@
     display: inline;
     width: 1em;
     height: 1em;
-    margin-right: 0.25em;
     vertical-align: -0.15em;
   }
-  button:not(.low) :global(.icon) {
+  .shown :global(.icon) {
     color: var(--army-3);
   }
 </style>
