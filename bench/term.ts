@@ -18,7 +18,15 @@ const scaled = (students: number): number => Math.max(1, Math.round((students * 
  * Part of any game: a move came just after the game ended, the messenger arrived, the general was raided or the officer turned,
  * or a seat was still being stored.
  */
-const RACES = ['act after-end', 'act no-messenger', 'act seat-down', 'act not-your-act', 'enter moved'];
+const RACES = [
+  'act after-end',
+  'act no-messenger',
+  'act seat-down',
+  'act not-your-act',
+  'enter moved',
+  // Unlike the page, a simulated student doesn't count down the wait after a wrong answer, and asks until it is over.
+  'worksheet too-fast',
+];
 
 const OPENINGS = 11;
 

@@ -81,7 +81,9 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await look(page, 'replay-answer', 'phone');
 
   await page.getByRole('button', { name: 'Back to the game as played' }).tap();
-  await tab(page, 'What if?').tap();
+  await tab(page, 'Letters').tap();
+  await page.locator('li .slip').first().tap();
+  await expect(page.locator('.question')).toHaveCount(3);
   await page.getByRole('button', { name: 'Another move…' }).tap();
   await page.getByRole('button', { name: 'Lose' }).first().tap();
   await expect(page.locator('.result')).toContainText('No result yet.');

@@ -171,7 +171,8 @@
   }
 
   function ask(): void {
-    [tab, analysis.isAsking] = ['questions', !asking];
+    analysis.isAsking = !asking || analysis.letter !== null;
+    [tab, analysis.letter] = ['questions', null];
   }
 
   function press(event: KeyboardEvent): void {

@@ -15,8 +15,9 @@
 
   /** What else a reader should know, to trust the answer. */
   const aside = $derived.by(() => {
-    if (side === null || game.isOpen) return '';
+    if (side === null) return '';
     const { played, line } = side;
+    if (game.isOpen) return line.more ? m.line_more() : '';
     const first = game.firstChange?.first ?? 0;
     const mends = !line.corrects && played.account?.mistakes.some(({ seq }) => seq > first);
     const isSame = played.result(cast) === game.result(cast);
