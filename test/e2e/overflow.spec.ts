@@ -61,9 +61,10 @@ test('the judge, the library and a replay', async ({ page }) => {
   await expect(opened).toBeVisible();
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
-  await expect(page.locator('.question').first()).toBeVisible();
   await fits(page, 'replay');
-  for (const control of ['.question', '.choices .plain', '.helm [aria-pressed=false]']) {
+  const tab = (place: number) => `.tabs button:nth-child(${place})`;
+  // Every tab, ending with the questions, and then an answer and the moves that can follow it.
+  for (const control of [...[2, 3, 5, 6, 4].map(tab), '.question', tab(4)]) {
     await page.locator(control).first().click();
     await expect(page.locator('.waiting-note')).toHaveCount(0);
     await fits(page, `replay, ${control}`);
