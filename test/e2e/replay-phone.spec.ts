@@ -126,6 +126,17 @@ test('the board clips nothing beside the diagram', async ({ page }) => {
   expect(await clippedAtEachMove(page)).toEqual([]);
 });
 
+test('an embedded board clips nothing on a phone, or with the projector’s large type', async ({ page }) => {
+  await open(page, await longBattle());
+  await page.waitForURL(/#copy-/);
+  await page.goto(`/embed#${page.url().split('#copy-')[1]}`);
+  await expect(page.getByRole('slider')).toBeVisible();
+  expect.soft(await clippedAtEachMove(page), 'phone').toEqual([]);
+  await page.setViewportSize({ width: 760, height: 720 });
+  await page.locator('.player').evaluate(({ style }) => (style.cssText = '--text-1: 17px; --text-2: 20px'));
+  expect.soft(await clippedAtEachMove(page), 'large type').toEqual([]);
+});
+
 for (const [name, text, tag] of [
   ['a battle', longBattle, ''],
   ['a game full of mistakes', () => sloppyGame(3), '@ci'],

@@ -55,7 +55,7 @@
       {#if mayEdit}<PlanChoice {model} {view} />{:else}<p class="small muted">{m.teach_assistant()}</p>{/if}
       {#if next !== null}
         <button class="button main-button breaks" class:primary={!mayEdit || isPrepared} onclick={begin}>
-          {next.name === steps[1]?.title ? m.teach_start({ step: next.name }) : next.name}
+          {next.about && next.name === titleOf(next.about) ? m.teach_start({ step: next.name }) : next.name}
         </button>
       {/if}
       <p class="wrap-0-3 muted">
