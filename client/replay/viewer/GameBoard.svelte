@@ -10,6 +10,7 @@
   import Charge from '../../ui/board/Charge.svelte';
   import { fieldOf, sidesOf } from '../../ui/board/layout.ts';
   import { castHere, ownSeatHere } from '../../ui/parts/cast.ts';
+  import Icon from '../../ui/parts/Icon.svelte';
   import { keyOf, type RoadLetter } from './letters-on-roads.ts';
   import LetterSlip from './LetterSlip.svelte';
   import type { Standing } from './replay-part.ts';
@@ -156,7 +157,9 @@
       </div>
       {#if folded > 0 && !filmed}
         <svelte:element this={onmore ? 'button' : 'p'} role={onmore && 'button'} class="more" onclick={onmore}>
-          {m.slip_more({ count: folded })}
+          <Icon name="letters" /><span aria-hidden="true">+{folded}</span><span class="hidden">
+            {m.slip_more({ count: folded })}
+          </span>
         </svelte:element>
       {/if}
     </div>
@@ -196,6 +199,8 @@
   }
   .more {
     --focus: var(--on-valley);
+    display: flex;
+    align-items: center;
     justify-self: center;
     min-height: 1.5rem;
     padding: 0 var(--s-1);
@@ -207,14 +212,13 @@
     outline-offset: -2px;
   }
   button.more {
-    text-decoration: underline;
+    box-shadow: inset 0 0 0 1px var(--on-valley-2);
     cursor: pointer;
   }
   .tabled .more {
     position: absolute;
     top: 3px;
     left: 3px;
-    max-width: calc(var(--gutter) - 6px);
   }
   /* The valley needs the room more than it needs a steady height. */
   .tabled :global(.camps:first-child .note:empty),
