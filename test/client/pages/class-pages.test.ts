@@ -361,7 +361,8 @@ describe('while a game is on', () => {
     expect(screen.queryByText('A hint from your instructor')).toBeNull();
     await show(seatedView(ROOM, { hint: 7 }));
     expect(prompt()).toMatch(/^A hint from your instructor.*1, 4, 7/);
-    expect(line().asked).toEqual([]);
+    // The page only reports its screen, for the instructor's view of it.
+    expect(new Set(line().asked)).toEqual(new Set(['stuck']));
     await tap('Ask with #1');
     await flush();
     expect(screen.queryByText('A hint from your instructor')).toBeNull();

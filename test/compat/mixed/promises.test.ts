@@ -62,7 +62,7 @@ describe('reading and writing back loses nothing', () => {
       async ({ view, ask, teach }) => {
         const [{ id }] = (await view()).drafts;
         const { title, until, task } = (await ask('draft', { draft: id })).homework;
-        const { inARow: _, ...known } = task;
+        const known = Object.fromEntries(Object.entries(task).filter(([field]) => field !== 'inARow'));
         await teach({ type: 'save-draft', homework: { title, until, task: known }, replaces: id });
       },
     ],

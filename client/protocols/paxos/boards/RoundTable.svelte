@@ -26,6 +26,8 @@
     room?: number;
     /** How much more it may cover before it folds rows with a verdict or a mistake. */
     slack?: number;
+    /** A player may need any of those rows for their next move, so the table scrolls instead. */
+    scrolls?: boolean;
     matters?: (row: Row) => boolean;
     /** The number whose row the desk is speaking of. */
     pointed?: number | null;
@@ -44,6 +46,7 @@
     low = false,
     room = Infinity,
     slack = 0,
+    scrolls = false,
     matters = () => false,
     pointed = null,
     turned = Infinity,
@@ -80,7 +83,7 @@
 
   $effect(() => {
     void lines;
-    if (isUnfolded || room === Infinity || more >= table.length || !scroller) return;
+    if (scrolls || isUnfolded || room === Infinity || more >= table.length || !scroller) return;
     if (scroller.scrollHeight > scroller.clientHeight + 1) more += 1;
   });
 

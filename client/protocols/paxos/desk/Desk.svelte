@@ -237,7 +237,18 @@
   {@const { objection } = submission}
   {@const hinted = isHinting ? play.view.notebook.promised || play.view.proposer.highest : 0}
   {@const pointed = objection === null ? hinted || (letter?.n ?? null) : roundWarnedOf(objection)}
-  <RoundTable table={asides.table} {generals} you={seat} room={height} {slack} {matters} {pointed} live {press} />
+  <RoundTable
+    table={asides.table}
+    {generals}
+    you={seat}
+    room={height}
+    {slack}
+    scrolls={past === null}
+    {matters}
+    {pointed}
+    live
+    {press}
+  />
 {/snippet}
 
 {#snippet scenery()}
