@@ -64,8 +64,8 @@ test('a phone shows the table, the caption and the timeline whole, and the rest 
   await expect(page.getByText('Move 20 of 24')).toBeAttached();
 
   for (const [name, sight] of [
-    ['Table', '[data-round="3"]'],
     ['Notebooks', '[data-seat=A2] .page'],
+    ['Table', '[data-round="3"]'],
     ['Letters', 'li .slip >> nth=0'],
     ['Moves', '.moves [aria-current]'],
     ['Diagram', '.diagram'],

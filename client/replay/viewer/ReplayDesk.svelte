@@ -252,7 +252,7 @@
         onkeys={() => (dialog = 'keys')}
       />
     </div>
-    <div class="picture" {@attach swipe((by) => position.step(by))}>
+    <div class="picture" {@attach view !== 'diagram' && swipe((by) => position.step(by))}>
       {#if isTabbed && view === 'moves'}{@render side()}
       {:else if isTabbed && view === 'questions'}
         {#if analyser !== undefined && asking && analysis.letter === null}{@render otherMoves(analyser)}

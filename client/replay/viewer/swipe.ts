@@ -17,8 +17,15 @@ export function swipe(onswipe: (by: 1 | -1) => void): Attachment<HTMLElement> {
       start = null;
       if (Math.abs(across) > Math.max(SHORTEST, 2 * Math.abs(down))) onswipe(across < 0 ? 1 : -1);
     }
+    /** Chrome would go on to an invisible fling, and take the next tap as the wish to stop it. */
+    function claim(event: TouchEvent): void {
+      const [touch] = event.touches;
+      if (start === null || touch === undefined || !event.cancelable) return;
+      if (Math.abs(touch.clientX - start.clientX) > 2 * Math.abs(touch.clientY - start.clientY)) event.preventDefault();
+    }
     const listening = new AbortController();
     element.addEventListener('pointerdown', begin, { signal: listening.signal });
+    element.addEventListener('touchmove', claim, { signal: listening.signal, passive: false });
     element.addEventListener('pointerup', end, { signal: listening.signal });
     return () => listening.abort();
   };
