@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { buildIfStale } from '../tools/build.ts';
 import { longGames, memoryPerConnection } from './support/measures.ts';
 import { NAME, ours } from './support/our-board.ts';
-import { socketIoRelay, wsRelay } from './support/relay-boards.ts';
+import { DURABLE, durableRelay, socketIoRelay, wsRelay } from './support/relay-boards.ts';
 import { importFrom, serverCore } from './support/server-process.ts';
 import { mediansOf, ratioOf, rounded, speedsOf, STEADY, steadyP99, type Speed } from './support/speed.ts';
 import { temporaryFolders } from './support/temporary-folders.ts';
@@ -31,7 +31,8 @@ await buildIfStale();
 const newFolder = temporaryFolders('bench-room-');
 
 const speeds = await speedsOf(
-  () => [wsRelay, ...servers.map((server) => server(newFolder())), socketIoRelay],
+  // A server that has just become idle collects garbage for a while, which would add to a later relay's latency.
+  () => [wsRelay, socketIoRelay, durableRelay(newFolder()), ...servers.map((server) => server(newFolder()))],
   PLAN.trials,
 );
 console.error('… memory of connections');
@@ -40,11 +41,13 @@ const bareMemory = await memoryPerConnection(socketIoRelay, CONNECTIONS);
 console.error('… long games');
 const long = await longGames(ours(newFolder()), PLAN.games);
 
-const [own, other, socketIo] = [NAME, BESIDE, socketIoRelay.name].map((name) => speeds.get(name));
+const [own, other, socketIo, durable] = [NAME, BESIDE, socketIoRelay.name, DURABLE].map((name) => speeds.get(name));
 const spread = {
   perRelay: ratioOf('perSecond', own, speeds.get(wsRelay.name)),
   perSocketIo: ratioOf('perSecond', own, socketIo),
+  perDurable: ratioOf('perSecond', own, durable),
   p99At3000: steadyP99(own),
+  durableP99At3000: steadyP99(durable),
   ...(other && {
     besidePerSocketIo: ratioOf('perSecond', other, socketIo),
     perBeside: ratioOf('perSecond', own, other),
@@ -54,6 +57,7 @@ const spread = {
 const medians = Object.fromEntries(Object.entries(spread).map(([name, { median }]) => [name, median]));
 const costs = {
   p99PerSocketIo: rounded(spread.p99At3000.median / steadyP99(socketIo).median),
+  p99PerDurable: rounded(spread.p99At3000.median / spread.durableP99At3000.median),
   memoryKiB: rounded(memory),
   memoryPerSocketIo: rounded(memory / bareMemory),
   firstThousand: rounded(long.first),

@@ -52,6 +52,13 @@ export const socketIoRelay: Contender = {
   },
 };
 
+export const DURABLE = 'durable relay';
+
+/** `data` is the folder of its database. */
+export function durableRelay(data: string): Contender {
+  return { ...socketIoRelay, name: DURABLE, command: ['bench/support/relay.ts', 'durable', data] };
+}
+
 /** The id of a command ends with the number of its letter, or of the letter that it answers. */
 function arrive(text: string, seat: number, listener: BoardListener): void {
   const id = between(text, '"id":"', '"');
