@@ -30,6 +30,8 @@ function figuresOf(students: readonly StudentResult[]) {
   const planted = students.filter(({ habit }) => CONCEPTS.some((concept) => concept === habit));
   const diagnosed = (when: keyof StudentResult['weakest']): number =>
     rounded(mean(planted.map(({ habit, weakest }) => Number(weakest[when].join() === habit))), 2);
+  const shown = (of: 'wasTempted' | 'erred'): number =>
+    rounded(mean(planted.filter((one) => one[of]).map(({ missed, habit }) => Number(missed.includes(habit)))), 2);
   const totals = (habits: readonly Behaviour[]): readonly number[] =>
     students.filter(({ habit }) => habits.includes(habit)).map((one) => one.understanding + one.homework);
   const pairs = totals(['slips']).flatMap((own) => totals(outline.syllabus.core).map((other) => Number(own > other)));
@@ -57,10 +59,8 @@ function figuresOf(students: readonly StudentResult[]) {
     leaversIncomplete: rounded(mean(leavers.map(({ incomplete }) => Number(incomplete))), 2),
     diagnosed: diagnosed('afterHomework'),
     diagnosedAfterHour: diagnosed('afterHour'),
-    missShown: rounded(
-      mean(planted.filter((one) => one.wasTempted).map((one) => Number(one.missed.includes(one.habit)))),
-      2,
-    ),
+    missShown: shown('wasTempted'),
+    missShownIfErred: shown('erred'),
     missShownIfCorrect: correct.filter(({ missed }) => missed.length > 0).length,
     questionsIfCorrect: Math.max(...correct.map(({ questions }) => questions)),
     listedLost: listed(['guesser', 'cannot-tell', 'help-only', 'idle']),

@@ -45,8 +45,10 @@ export interface StudentResult {
   /** The mark that the first answers of the homework would earn as one attempt, and how many it took in all. */
   readonly homework: number;
   readonly questions: number;
-  /** After the battles: whether their misconception concerned a move of theirs, and the concepts in which the grid shows a miss. */
+  /** After the battles: whether their misconception concerned a move of theirs, and whether it led to a wrong one. */
   readonly wasTempted: boolean;
+  readonly erred: boolean;
+  /** The concepts in which the grid then shows a miss. */
   readonly missed: readonly Concept[];
   readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
   /** The place in the dashboard's list of who needs help, from 0, as each kind of step ends. -1 if not listed. */
@@ -66,17 +68,28 @@ class Stretch {
   }
 }
 
-/** The protocols, with a note of each concept whose rules the student could have broken in a move that they made. */
-function noting(concepts: Set<Concept>): ClassProtocols {
+/** The concepts whose rules a student could have broken in a move that they made, and those whose rules they did break. */
+interface MoveNotes {
+  readonly tempted: Set<Concept>;
+  readonly broken: Set<Concept>;
+  /** The wrong forms of the move that they are about to make, as JSON. */
+  wrong: { readonly concept: Concept; readonly moves: readonly string[] } | null;
+}
+
+/** The protocols, which now note the wrong moves that a student considers. */
+function noting(notes: MoveNotes): ClassProtocols {
   return ALL_PROTOCOLS.filter(isTeachable).map((protocol) => {
     if (!isPlayed(protocol)) return protocol;
     const { playing } = protocol.teaching;
     const variantsOf: typeof playing.variantsOf = (view, move) => {
       const variants = playing.variantsOf(view, move);
       const tested = protocol.teaching.splitting ? undefined : protocol.teaching.marking.testOf(view, move)?.concept;
-      const rules = variants.flatMap((one) => playing.warningOn(view, one) ?? []);
-      if (tested !== undefined && rules.some((rule) => conceptOfRule([protocol], rule) === tested))
-        concepts.add(tested);
+      const wrong = variants.filter((one) => {
+        const rule = playing.warningOn(view, one);
+        return rule !== null && conceptOfRule([protocol], rule) === tested;
+      });
+      notes.wrong = tested === undefined ? null : { concept: tested, moves: wrong.map((one) => JSON.stringify(one)) };
+      if (tested !== undefined && wrong.length > 0) notes.tempted.add(tested);
       return variants;
     };
     return { ...protocol, teaching: { ...protocol.teaching, playing: { ...playing, variantsOf } } };
@@ -164,13 +177,17 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
       pace: () => PACE,
     } as const;
     const socket = connect();
-    const temptations = new Set<Concept>();
+    const notes: MoveNotes = { tempted: new Set(), broken: new Set(), wrong: null };
+    socket.onAnyOutgoing((_name: string, request: object) => {
+      const { wrong } = notes;
+      if (wrong?.moves.some((move) => JSON.stringify(request).includes(move))) notes.broken.add(wrong.concept);
+    });
     return {
-      temptations,
+      notes,
       name,
       habit,
       socket,
-      student: new SimulatedStudent(noting(temptations), socket as StudentSocket, options),
+      student: new SimulatedStudent(noting(notes), socket as StudentSocket, options),
       idle: new Stretch(),
       moveless: new Stretch(),
     };
@@ -232,14 +249,19 @@ export async function teachClass(
     new Map(names.map(([who, name]) => [name, marks[who]]));
 
   const helpLists = new Map<StepKind, readonly (string | null)[]>();
-  const grid = new Map<string | null, { readonly wasTempted: boolean; readonly missed: readonly Concept[] }>();
+  const grid = new Map<string | null, Pick<StudentResult, 'wasTempted' | 'erred' | 'missed'>>();
   await followPlan(async (kind) => {
     // The discussion has ended the last battles, and its votes are left out.
     for (const { student: who, name } of kind === 'discuss' ? (await view()).students : []) {
       const { evidence } = await ask('evidence', { scope: { meeting: 1 }, who });
       const misses = evidence.filter(({ source, outcome }) => source.kind === 'move' && outcome !== 'right');
-      const wasTempted = students.some((one) => one.name === name && one.temptations.has(one.habit));
-      grid.set(name, { wasTempted, missed: misses.flatMap(({ concept }) => concept ?? []) });
+      const did = (what: 'tempted' | 'broken'): boolean =>
+        students.some((one) => one.name === name && one.notes[what].has(one.habit));
+      grid.set(name, {
+        wasTempted: did('tempted'),
+        erred: did('broken'),
+        missed: misses.flatMap(({ concept }) => concept ?? []),
+      });
     }
     const weak = (await view()).students.flatMap(({ name, struggle }) => (struggle ? [{ name, ...struggle }] : []));
     helpLists.set(
@@ -282,7 +304,7 @@ export async function teachClass(
     incomplete: afterHour.get(name)?.incomplete === true,
     homework: firstMark(answers.get(name)),
     questions: answers.get(name)?.length ?? 0,
-    ...(grid.get(name) ?? { wasTempted: false, missed: [] }),
+    ...(grid.get(name) ?? { wasTempted: false, erred: false, missed: [] }),
     weakest: { afterHour: afterHour.get(name)?.weakest ?? [], afterHomework: afterHomework.get(name)?.weakest ?? [] },
     helpPlace: Object.fromEntries([...helpLists].map(([kind, names]) => [kind, names.indexOf(name)])),
     idle: { seconds: idle.longest, withoutPredictions: moveless.longest },
