@@ -88,6 +88,7 @@ const others = values.students === undefined && {
 const ours = await inOurs(meeting('This checkout', STUDENTS));
 const beside = await inOther?.(meeting('Beside it', STUDENTS));
 const ratios = beside && {
+  joinPerBeside: rounded(ours.atOnce.serverCpuMs / beside.atOnce.serverCpuMs),
   startPerBeside: rounded(ours.start.serverCpuMs / beside.start.serverCpuMs),
   discussPerBeside: rounded(ours.discuss.serverCpuMs / beside.discuss.serverCpuMs),
 };

@@ -113,7 +113,9 @@ export class FullHall {
   /** Opens the class, and the students join it at an even pace over `seconds`. */
   async join(students: number, seconds: number) {
     const token = newToken();
-    this.#code = (await this.#once('openClass', { token, plan: [...this.#plan] })).code;
+    const opener = new Page(this);
+    this.#code = (await opener.ask('openClass', { token, plan: [...this.#plan] })).code;
+    opener.socket.disconnect();
     this.#desk = await this.#openDashboard(token);
     // The projector follows the class and its rooms in the same way.
     await this.#openDashboard(token);
@@ -220,12 +222,6 @@ export class FullHall {
     return this.#desk.page.ask('teach', { id: newToken(), command });
   }
 
-  /** Like the page, uses a new connection for each request before entering. */
-  async #once<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Accepted<Name>> {
-    const page = new Page(this);
-    return page.ask(name, request).finally(() => page.socket.disconnect());
-  }
-
   async #openDashboard(token: string) {
     const page = new Page(this, true);
     const dashboard = new SimulatedDashboard(page, { code: this.#code, token });
@@ -240,9 +236,10 @@ export class FullHall {
 
   async #arrive(i: number): Promise<void> {
     const [code, name, token] = [this.#code, `Student ${i + 1}`, newToken()];
-    await this.#once('look', { code });
-    await this.#once('attend', { code, name, token });
     const [page, seen] = [new Page(this), { isPlaying: false, isAsked: false }];
+    this.#pages.push(page);
+    await page.ask('look', { code });
+    await page.ask('attend', { code, name, token });
     const habit = habitOf(REHEARSAL[i % REHEARSAL.length] ?? { habit: 'correct' }, CONCEPTS);
     const options = { code, name, token, habit, seed: name, pace: () => PACE };
     const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), page, options);
@@ -257,7 +254,6 @@ export class FullHall {
       saved.add(game.session);
       page.emit('record', { session: game.session }, () => undefined);
     });
-    this.#pages.push(page);
     this.#students.push(seen);
     await page.ask('enterClass', { code, token });
   }
