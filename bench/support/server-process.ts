@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
 import type { Contender } from './contender.ts';
 
-/** All contenders get the same size of V8's young generation as the product. */
-const FLAGS = ['--max-semi-space-size=32'];
+/** All contenders get the same settings of V8 as the product. */
+const FLAGS = ['--max-semi-space-size=32', '--v8-pool-size=1'];
 
 /** The server's CPU core. This process moves to another core. Null without a second core or without taskset. */
 export const serverCore = takeCores();

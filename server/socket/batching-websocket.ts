@@ -70,7 +70,7 @@ class BatchingWebSocket extends WebSocket {
     const callback = typeof options === 'function' ? (options as Callback) : done;
     const frame = this.readyState === WebSocket.OPEN && typeof data === 'string' ? this.#frameFor(data) : null;
     if (frame !== null) {
-      if (this.#batch === '') process.nextTick(writeBatch, this);
+      if (this.#batch === '' && unwritten.push(this) === 1) process.nextTick(writeAll);
       this.#batch += frame;
       if (callback !== undefined) this.#callbacks.push(callback);
       if (this.#batch.length > LONGEST_BATCH) this.writeBatch();
@@ -86,12 +86,17 @@ class BatchingWebSocket extends WebSocket {
     super.close(code, reason);
   }
 
-  writeBatch(): void {
+  /** Has Engine.IO pass the frames that it is holding back. */
+  collect(): void {
     while (this.#callbacks.length > 0) {
       const callbacks = this.#callbacks;
       this.#callbacks = [];
       for (const callback of callbacks) callback();
     }
+  }
+
+  writeBatch(): void {
+    this.collect();
     if (this.#batch === '') return;
     (this as unknown as Internals)._socket?.write(this.#batch, 'latin1');
     this.#batch = '';
@@ -105,9 +110,13 @@ class BatchingWebSocket extends WebSocket {
   }
 }
 
-/** One function for all sockets, of which there may be thousands. */
-function writeBatch(socket: BatchingWebSocket): void {
-  socket.writeBatch();
+const unwritten: BatchingWebSocket[] = [];
+
+/** A system call leaves the processor's caches cold, so all frames are built before the first write. */
+function writeAll(): void {
+  const sockets = unwritten.splice(0);
+  for (const socket of sockets) socket.collect();
+  for (const socket of sockets) socket.writeBatch();
 }
 
 /** A whole message as a server frames it (RFC 6455, 5.2), each character a byte. */

@@ -16,13 +16,19 @@ export function awakeClock(system: Clock, wallTime: () => number): Clock {
   let [lastTime, lastWallTime] = [system.now(), wallTime()];
   let skipped = 0;
 
+  /** The caller may be in the middle of a decision, which the listeners must not interrupt. */
+  function announce(standstill: Standstill): void {
+    for (const listener of listeners) queueMicrotask(() => listener(standstill));
+  }
+
   function now(): number {
-    const [time, from, to] = [system.now(), lastWallTime, wallTime()];
+    const time = system.now();
+    const from = lastWallTime;
+    const to = wallTime();
     if (time - lastTime >= SHORTEST_STANDSTILL_MS) skipped += time - lastTime;
-    // The caller may be in the middle of a decision, which the listeners must not interrupt.
-    if (to - from >= SHORTEST_STANDSTILL_MS)
-      for (const listener of listeners) queueMicrotask(() => listener({ from, to }));
-    [lastTime, lastWallTime] = [time, to];
+    if (to - from >= SHORTEST_STANDSTILL_MS) announce({ from, to });
+    lastTime = time;
+    lastWallTime = to;
     return time - skipped;
   }
 

@@ -14,7 +14,6 @@ export interface Chance {
 
 const ID_LENGTH = 12;
 const ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';
-const PLACES = Array.from({ length: ID_LENGTH }, (_, i) => i);
 
 /** SHA-256 of a text's UTF-8 bytes, as a string with one character per byte. Callers may supply a faster version. */
 export type Sha256 = (text: string) => string;
@@ -58,7 +57,9 @@ let last: { readonly seed: string; readonly name: string; readonly block: Block 
 function blockOf(seed: string, name: string, digest: Sha256): Block {
   if (last?.seed === seed && last.name === name) return last.block;
   const bytes = digest(`${seed}\n${name}`);
-  const block = { id: String.fromCharCode(...PLACES.map((i) => ALPHABET.charCodeAt(bytes.charCodeAt(i) & 31))), bytes };
+  let id = '';
+  for (let i = 0; i < ID_LENGTH; i += 1) id += ALPHABET.charAt(bytes.charCodeAt(i) & 31);
+  const block = { id, bytes };
   last = { seed, name, block };
   return block;
 }
