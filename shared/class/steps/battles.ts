@@ -15,7 +15,7 @@ import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating
 import { playing } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { gamesIn } from './traits.ts';
-import { withEntry } from '../collections.ts';
+import { memo, withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
 
 interface Battles {
@@ -109,10 +109,14 @@ function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): 
   return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
 }
 
+const PARTS = memo<readonly Seat[]>();
+
 /** The seats that have a part in a room's game, if it has played this many in the step. */
 function partsOf(outline: Outline, state: ClassState, earlier: number): readonly Seat[] {
-  const { story, armies } = settingsOfBattle(outline, state, earlier);
-  return ringOf(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
+  return PARTS([state.plan, outline, earlier], () => {
+    const { story, armies } = settingsOfBattle(outline, state, earlier);
+    return ringOf(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
+  });
 }
 
 /** The room's latest battle, unless it belongs to an earlier step. */

@@ -4,7 +4,7 @@
  */
 import type { Activity } from '../model/evidence.ts';
 import { sameName } from '../../engine/room/names.ts';
-import { grouped } from '../collections.ts';
+import { grouped, memo } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { Account, RecordId } from '../model/people.ts';
 import {
@@ -133,6 +133,8 @@ interface Index {
 }
 
 const INDEXES = new WeakMap<Register, Index>();
+/** Every arrival makes a new register, in which all the other students are unchanged. */
+const JOINED = memo<StudentRecord>();
 
 function indexOf(register: Register): Index {
   const known = INDEXES.get(register);
@@ -148,15 +150,8 @@ function indexOf(register: Register): Index {
   const roster = lines.flatMap(({ entry }) => entry ?? []);
   const keys = keysOf(roster);
   const joined = (own: StoredRecord, key?: StudentKey): StudentRecord => {
-    const parts = ranked(own, groups.get(own) ?? []);
-    return {
-      id: own.id,
-      listed: own.entry && key !== undefined ? { entry: own.entry, key } : null,
-      pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
-      adjustments: combined(parts),
-      uploaded: parts.reduce<Uploaded>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
-      parts,
-    };
+    const group = groups.get(own) ?? [];
+    return JOINED([own, key, group.length, ...group], () => joinParts(ranked(own, group), key));
   };
   const others = [...groups.keys()].filter(({ line }) => line === undefined).map((own) => joined(own));
   const records = [
@@ -168,11 +163,24 @@ function indexOf(register: Register): Index {
   const owners = new Map<string, StudentRecord>();
   const dormant = others.filter(isUnused);
   for (const record of [...records, ...dormant]) {
-    for (const handle of [...record.pseudonyms, ...record.parts.map(({ id }) => id)]) owners.set(handle, record);
+    for (const who of record.pseudonyms) owners.set(who, record);
+    for (const { id } of record.parts) owners.set(id, record);
   }
   const index = { records, dormant, roster, owners };
   INDEXES.set(register, index);
   return index;
+}
+
+function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): StudentRecord {
+  const [{ id, entry }] = parts;
+  return {
+    id,
+    listed: entry && key !== undefined ? { entry, key } : null,
+    pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
+    adjustments: combined(parts),
+    uploaded: parts.reduce<Uploaded>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
+    parts,
+  };
 }
 
 /** In a merge by an earlier release, a record's adjustment of a cell replaced those of the later records entirely. */
@@ -201,10 +209,8 @@ export function dormantIn(register: Register): readonly StudentRecord[] {
 }
 
 export function isUnused(record: StudentRecord): boolean {
-  return (
-    record.pseudonyms.length + Object.keys({ ...record.adjustments, ...record.uploaded }).length === 0 &&
-    !isDamaged(record)
-  );
+  const { pseudonyms, adjustments, uploaded } = record;
+  return pseudonyms.length === 0 && Object.keys({ ...adjustments, ...uploaded }).length === 0 && !isDamaged(record);
 }
 
 export function isDamaged({ parts }: StudentRecord): boolean {

@@ -1,6 +1,6 @@
 /** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
 import { nameKey, sameName } from '../../engine/room/names.ts';
-import { grouped } from '../collections.ts';
+import { grouped, memo } from '../collections.ts';
 import type { Account, RecordId } from '../model/people.ts';
 import { indexRoster } from './identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
@@ -15,7 +15,12 @@ export const WAITING = 'waiting ';
 /** A record is never changed in place, so it is serialised only once. */
 const TEXTS = new WeakMap<StoredRecord, string>();
 
-export function rowsOf({ stored, numbered, waiting = [] }: Register): Rows {
+const ROWS = memo<Rows>();
+
+/** The same register gives the same map. */
+export const rowsOf = (register: Register): Rows => ROWS([register], () => serialise(register));
+
+function serialise({ stored, numbered, waiting = [] }: Register): Rows {
   const rows = new Map(numbered === 0 ? [] : [[COUNTER, String(numbered)]]);
   for (const part of stored.values()) {
     const text = TEXTS.get(part) ?? JSON.stringify(part);

@@ -9,12 +9,16 @@ export interface Subscriber extends DebriefSubscriber {
   out(reason: OutReason): void;
 }
 
+/** Updating a large class is slow, so the gap after an update grows to this multiple of the time that it took. */
+const REST = { factor: 30, mostMs: 400 };
+
 export abstract class Presence<Each extends Subscriber, Sent> {
   /** The debrief presenter of this room or class. */
   readonly presenter: Presenter;
   protected readonly clock: Clock;
   protected readonly sent = new Map<Each, Sent>();
   readonly #gapMs: number;
+  #restUntil = -Infinity;
   #emptySince: number;
   /** Set while an update of all subscribers is scheduled. */
   #stopShowing: (() => void) | null = null;
@@ -61,7 +65,8 @@ export abstract class Presence<Each extends Subscriber, Sent> {
   /** Schedules an update of all subscribers. */
   changed(): void {
     if (this.#stopShowing !== null || this.#closed) return;
-    if (this.#gapMs > 0) this.#stopShowing = this.clock.after(this.#gapMs, this.#showAll);
+    if (this.#gapMs > 0)
+      this.#stopShowing = this.clock.after(Math.max(this.#gapMs, this.#restUntil - this.clock.now()), this.#showAll);
     else {
       this.#stopShowing = () => undefined;
       this.clock.soon(this.#showAll);
@@ -96,11 +101,14 @@ export abstract class Presence<Each extends Subscriber, Sent> {
   readonly #showAll = (): void => {
     this.#stopShowing = null;
     if (this.#closed) return;
+    const began = this.clock.now();
     for (const [subscriber, sent] of this.sent) {
       if (this.show(subscriber, sent)) continue;
       this.#remove(subscriber);
       subscriber.out('removed');
     }
+    const ended = this.clock.now();
+    this.#restUntil = ended + Math.min(REST.mostMs, REST.factor * (ended - began));
   };
 
   #remove(subscriber: Each): boolean {

@@ -150,7 +150,8 @@ export class ClassNames {
     const others = [...this.#given]
       .filter(([one]) => !own.includes(one) && !COLLEAGUE_ID.test(one))
       .map(([, label]) => label);
-    return numbered(name, others) === name ? name : (earlier ?? numbered(name, others));
+    const free = numbered(name, others);
+    return free === name ? name : (earlier ?? free);
   }
 
   /** Gives a pseudonym its record and its name in memory. `set` stores them. */
@@ -242,13 +243,13 @@ export class ClassNames {
     const { store } = this.#deps;
     const stream = rosterStream(this.#code);
     const rows = rowsOf(register);
+    if (rows === this.#rows) return;
     const changed = [...new Set([...rows.keys(), ...this.#rows.keys()])].filter(
       (row) => rows.get(row) !== this.#rows.get(row),
     );
     const [row] = changed;
-    if (row === undefined) return;
-    const text = changed.length === 1 ? rows.get(row) : undefined;
-    await (text === undefined ? store.setNames(stream, rows) : store.setName(stream, row, text));
+    const text = changed.length === 1 ? rows.get(row ?? '') : undefined;
+    if (row !== undefined) await (text === undefined ? store.setNames(stream, rows) : store.setName(stream, row, text));
     this.#rows = rows;
   }
 
