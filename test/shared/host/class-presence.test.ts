@@ -90,3 +90,23 @@ test('a class that has left the memory waits for nothing any more', () => {
   hall.leave(ann);
   expect(waiting.size).toBe(0);
 });
+
+test.each([
+  [0, 80],
+  [5, 150],
+  [100, 400],
+])('after an update that took %i ms, the next one waits %i ms', (took, gap) => {
+  let updates = 0;
+  const slow = new ClassPresence(clock, () => {
+    clock.jump(took);
+    return { update: (updates += 1) } as unknown as ClassView;
+  });
+  slow.enter({ ...attendant('s1'), show: () => undefined });
+  clock.advance(80);
+  clock.jump(took);
+  slow.changed();
+  clock.advance(gap - 1);
+  expect(updates).toBe(1);
+  clock.advance(1);
+  expect(updates).toBe(2);
+});
