@@ -45,7 +45,7 @@ async function expectWhole(): Promise<void> {
   }
 }
 
-test('killed again and again while all act: nothing acknowledged is lost or done twice', async ({ annotate }) => {
+test('a server that is killed during play loses and repeats no acknowledged move', async ({ annotate }) => {
   // The first time before anybody has acted: who sits where is kept as well.
   const seats = () => table.host.line.room?.seats.map(({ seat, member, bot }) => ({ seat, member, bot }));
   const before = seats();
@@ -66,7 +66,7 @@ test('killed again and again while all act: nothing acknowledged is lost or done
   await annotate(`serving again, everyone back in the room: ${times.map(({ ms }) => `${ms} ms`).join(', ')}`);
 });
 
-test('told to stop while all act: it stops by itself, and nothing acknowledged is lost', async () => {
+test('a server that gets SIGTERM during play exits cleanly and loses no acknowledged move', async () => {
   // Somebody whose phone is asleep: nothing that it is sent is read, no farewell is answered.
   const { code, token } = table.host.line;
   const sleeper = await RawSocket.connect(table.server.origin);

@@ -23,7 +23,7 @@ import { StubbornPlayer } from '../support/stubborn-player.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
-test('what Docker starts has the very nginx of the documents', () => {
+test('the Compose file has the same nginx configuration as the docs', () => {
   const [, said = ''] = /content: \|\n([^]*)$/.exec(readFileSync(path.join(ROOT, 'compose.many.yaml'), 'utf8')) ?? [];
   const names = ['one', 'two', 'three'];
   const wanted = names.reduce(
@@ -87,7 +87,7 @@ for (const { name, isThere, start } of BALANCERS)
       return { table, code, player, index };
     }
 
-    test('whoever has the same home has the same server, by whatever way they come', async () => {
+    test('clients with the same home parameter reach the same server, over any transport', async () => {
       const homes = Array.from({ length: 12 }, (_, i) => `HOME${i + 10}`);
       for (const home of homes) {
         for (const transports of [['websocket'], ['polling'], ['polling', 'websocket']]) {
@@ -106,7 +106,7 @@ for (const { name, isThere, start } of BALANCERS)
       expect(await spellingsWithMetrics(balancer.origin, ['', '/paxos'])).toEqual([]);
     });
 
-    test('who says nothing hears signs of life, so that the balancer does not take the server for dead', async () => {
+    test('an idle client gets keep-alive frames, so that the balancer does not mark the server as down', async () => {
       const silent = await RawSocket.connect(balancer.origin);
       const signs = () => silent.frames.filter((frame) => frame === '6').length;
       await silent.until(() => silent.closed || signs() > 3, 'signs of life');
@@ -114,7 +114,7 @@ for (const { name, isThere, start } of BALANCERS)
       silent.close();
     });
 
-    test('what is asked of links goes on to the next server, where the first is too old for the game', async () => {
+    test('a share request is retried on the next server if the first is too old to read the game', async () => {
       for (const store of stores.slice(1)) {
         const read = vi.spyOn(store, 'read').mockRejectedValue(new NewerStream('room/NEWER2'));
         onTestFinished(() => {
@@ -130,7 +130,7 @@ for (const { name, isThere, start } of BALANCERS)
     test.each([
       ['is too new', '/socket.io/?EIO=4&transport=websocket&version=9999'],
       ['leads nowhere', '/nowhere'],
-    ])('a WebSocket that %s is refused, and the balancer takes no server for dead', async (_what, address) => {
+    ])('a WebSocket that %s is refused, and the balancer marks no server as down', async (_what, address) => {
       const key = { 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': Buffer.alloc(16).toString('base64') };
       const asking = get(balancer.origin + address, {
         headers: { Connection: 'Upgrade', Upgrade: 'websocket', ...key },
@@ -140,7 +140,7 @@ for (const { name, isThere, start } of BALANCERS)
       expect([answer.statusCode, (await fetch(`${balancer.origin}/readyz`)).status]).toEqual([404, 200]);
     });
 
-    test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
+    test('a server that cannot write hands its clients to the others, and is not ready until it can', async () => {
       const { table, player, index, code } = await playing();
       const store = stores[index];
       if (store === undefined) throw new Error('no such server');

@@ -74,7 +74,7 @@ test('a long game is deleted in small steps, and its space comes back', async ()
   await store.close();
 });
 
-test('what a server did not come to before it ended, the next one deletes', async () => {
+test('deleted data that a stopped server left on the disk is purged by the next server', async () => {
   vi.useFakeTimers();
   const before = sqliteStore(file);
   await before.commit([{ stream: 'old', after: 0, lines: ['"Forgotten"'], commands: [] }]);
@@ -87,7 +87,7 @@ test('what a server did not come to before it ended, the next one deletes', asyn
   await store.close();
 });
 
-test('a file from before gives its space back, too, and has what it had', async () => {
+test('an older database file gets incremental auto-vacuum, and keeps its data', async () => {
   const before = sqliteStore(file);
   await before.commit([append('a', 0, 3)]);
   await before.close();
@@ -104,7 +104,7 @@ test('a file from before gives its space back, too, and has what it had', async 
   await opened.store.close();
 });
 
-test('what is old is deleted soon after the start', async () => {
+test('an expired room is deleted soon after the server starts', async () => {
   const store = memoryStore(() => 0);
   await store.commit([append('room/OLD', 0)]);
   const server = await startServer({ store });

@@ -58,7 +58,7 @@ test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
 );
 
 test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
-  'an older server leaves a game to the newer one that has written there, and a newer page as well',
+  'an older server hands off a game that a newer server has written to, and a newer client too',
   async () => {
     const address = await newDatabase();
     const servers = await Promise.all([0, 0, 1].map((newer) => serverOn(address, newer)));
@@ -95,7 +95,7 @@ test.runIf(isInstalled('nginx') && isInstalled('PostgreSQL'))(
   },
 );
 
-test('a room of a class is at home in it: where the room is newer, that class goes elsewhere, and no other', async () => {
+test('an older server that finds a class’s room too new turns away that class, and no other', async () => {
   const store = memoryStore(Date.now);
   const latest = await startServer({ store, shared: true });
   onTestFinished(latest.close);

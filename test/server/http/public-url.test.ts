@@ -79,7 +79,7 @@ test.each([
   ['::ffff:192.168.1.5', '::ffff:192.168.1.5', '192.168.1.5'],
   ['192.168.1.9', '192.168.1.5', null],
   ['127.0.0.1', '127.0.0.1', null],
-])('a connection from %s to %s is the machine’s own at %s', (remoteAddress, localAddress, own) => {
+])('for a connection from %s to %s, the machine’s own address is %s', (remoteAddress, localAddress, own) => {
   expect(ownAddressOf({ remoteAddress, localAddress })).toBe(own);
 });
 

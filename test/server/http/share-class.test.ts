@@ -43,7 +43,7 @@ async function schoolAfterGame(): Promise<School> {
   return { instructor, students, room, session: instructor.desk.played[0]?.session ?? '' };
 }
 
-test('its instructor shares everything; a student the own view, by the code of the class or of the room', async () => {
+test('the instructor can share a whole game, and a student only their own view until the record is released', async () => {
   const { instructor, students, session, room } = await schoolAfterGame();
   const code = instructor.code;
   expect(await offeredTo(server, as(instructor, code, session))).toMatchObject({ everything: true, seats: seatsOf(3) });
@@ -61,7 +61,7 @@ test('its instructor shares everything; a student the own view, by the code of t
   }
 });
 
-test('whoever is seated elsewhere in the next round still shares what was seen; who was not there shares nothing', async () => {
+test('a student who has left the room can still share their view, but a latecomer or a removed student cannot', async () => {
   const { instructor, students, session, room } = await schoolAfterGame();
   const [first, second] = students as readonly [LiveStudent, LiveStudent];
   const seat = first.room?.you.seat;
@@ -76,7 +76,7 @@ test('whoever is seated elsewhere in the next round still shares what was seen; 
   expect(await offeredTo(server, as(second, instructor.code, session))).toMatchObject({ code: 'bad-token' });
 });
 
-test('a game that its instructor deletes is open to no link any more', async () => {
+test('share links stop working when the instructor deletes their game', async () => {
   const { instructor, students, session } = await schoolAfterGame();
   const [student] = students as readonly [LiveStudent];
   const seat = student.room?.you.seat ?? null;

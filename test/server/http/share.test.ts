@@ -47,7 +47,7 @@ const offerTo = (asking: object): Promise<Said['body']> => offeredTo(server, ask
 const wish = (asking: object, seat: Seat | null): Promise<Said> => wishFor(server, asking, seat);
 
 describe('nobody shares more than they may see', () => {
-  test('the host: nothing while the game is on, then everything, and what any seat saw', async () => {
+  test('the host can share nothing during the game, and afterwards the whole game or any seat’s view', async () => {
     const host = askingAs(table.host);
     expect(await offerTo(host)).toEqual({ ok: true, everything: false, seats: [], days: [1, 7, 30] });
     expect(await wish(host, null)).toMatchObject({ status: 403, body: { code: 'record-closed' } });
@@ -56,7 +56,7 @@ describe('nobody shares more than they may see', () => {
     expect(await offerTo(host)).toEqual({ ok: true, everything: true, seats: seatsOf(3), days: [1, 7, 30] });
   });
 
-  test('a player: the own view, and everything once the record is released', async () => {
+  test('a player can share their own view, and the whole game once the record is released', async () => {
     await played();
     const player = askingAs(table.at('A2'));
     expect(await offerTo(player)).toMatchObject({ everything: false, seats: ['A2'] });
@@ -66,7 +66,7 @@ describe('nobody shares more than they may see', () => {
     expect(await offerTo(player)).toMatchObject({ everything: true, seats: seatsOf(3) });
   });
 
-  test('whoever changes seats after the game shares what was seen, not the seat that is taken now', async () => {
+  test('a player who changes seats after the game can share only the seat that they played', async () => {
     await played();
     await table.at('A1').arrange({ type: 'stand' });
     await table.at('A2').sit('A1');
@@ -74,7 +74,7 @@ describe('nobody shares more than they may see', () => {
     expect(await offerTo(askingAs(table.at('A1')))).toMatchObject({ everything: false, seats: ['A1'] });
   });
 
-  test('of an earlier game it is as it was when the next one began', async () => {
+  test('an earlier game keeps the sharing permissions that it had when the next one began', async () => {
     const { header } = await played();
     await table.host.arrange({ type: 'release' });
     await table.at('A1').arrange({ type: 'leave' });
@@ -86,7 +86,7 @@ describe('nobody shares more than they may see', () => {
     expect(await offerTo(askingAs(next, header.id))).toMatchObject({ everything: true, seats: seatsOf(3) });
   });
 
-  test('a link to the own view that is made while the game is on opens when it is over', async () => {
+  test('a link to a player’s view that is made during the game opens only after the game ends', async () => {
     await playRound(table, 'P1', 1, '06:00');
     const link = await linkTo(server, askingAs(table.at('P1')), 'P1');
     expect(await open(link)).toMatchObject({ status: 409, body: { ok: false, code: 'game-on' } });
@@ -94,7 +94,7 @@ describe('nobody shares more than they may see', () => {
     expect(await open(link)).toMatchObject({ status: 200, body: { log: { seat: 'P1' } } });
   });
 
-  test('a stranger, and a game of another room: nothing', async () => {
+  test('refuses to share for a stranger, or a game of another room', async () => {
     await played();
     const other = await seatTable(server);
     const host = askingAs(table.host);
@@ -112,8 +112,8 @@ describe('nobody shares more than they may see', () => {
   });
 });
 
-describe('what a link leads to', () => {
-  test('the own view is exactly what redact lets this seat see, and nothing besides', async () => {
+describe('the content of a share link', () => {
+  test('a seat’s view is exactly the log that redact gives that seat', async () => {
     const record = await played();
     for (const seat of ['P1', 'P2', 'A3'] as const) {
       const link = await linkTo(server, askingAs(table.at(seat)), seat);
@@ -127,7 +127,7 @@ describe('what a link leads to', () => {
     }
   });
 
-  test('fog: the view of a seat that only watched the others act tells neither letters, seed, valley nor wishes', async () => {
+  test('the view of a seat that took no part reveals no letters, seed, network settings or preferred times', async () => {
     const record = await played();
     const link = await linkTo(server, askingAs(table.at('P3')), 'P3');
     const text = JSON.stringify((await open(link)).body);
@@ -137,7 +137,7 @@ describe('what a link leads to', () => {
     }
   });
 
-  test('everything is the record, judged alike, with seats in place of those who sat there', async () => {
+  test('a whole game is the record with seats in place of players, and gets the same verdict', async () => {
     const record = await played();
     const { body } = await open(await linkTo(server, askingAs(table.host), null));
     const { text = '' } = body;
@@ -148,7 +148,7 @@ describe('what a link leads to', () => {
     expect(text).toContain('"seat":"A2","player":"A2","bot":false');
   });
 
-  test('pseudonymous: no name, no pseudonym of a member, no code and no token is in any answer, or in a link', async () => {
+  test('neither a link nor its content has a name, a member id, a room code or a token', async () => {
     await played();
     const player = askingAs(table.at('P1'));
     const links = [await linkTo(server, askingAs(table.host), null), await linkTo(server, player, 'P1')];
@@ -163,7 +163,7 @@ describe('what a link leads to', () => {
     }
   });
 
-  test('no log has a link, or the secret of whoever asked for it', async () => {
+  test('the server’s log contains neither a link nor the token of the person who made it', async () => {
     await played();
     let logged = '';
     const log = pino(
@@ -188,7 +188,7 @@ describe('what a link leads to', () => {
 });
 
 describe('a link', () => {
-  test('ends when it says, to the millisecond', async () => {
+  test('expires at the stated time, to the millisecond', async () => {
     await played();
     for (const days of [1, 7, 30] as const) {
       const made = today;
@@ -214,7 +214,7 @@ describe('a link', () => {
     expect(long).toMatchObject({ status: 400, body: { code: 'bad-request', params: { at: 'days' } } });
   });
 
-  test('that is changed at any place opens nothing, and every wrong one is answered alike', async () => {
+  test('is refused with the same bad-link error however it was altered', async () => {
     await played();
     const link = await linkTo(server, askingAs(table.at('A1')), 'A1');
     const [payload = '', signature = ''] = link.split('.');
@@ -241,7 +241,7 @@ describe('a link', () => {
     }
   });
 
-  test('outlasts the server that made it, and is nothing to another one', async () => {
+  test('survives a restart, and is refused by a server with another store', async () => {
     await played();
     const link = await linkTo(server, askingAs(table.host), null);
     await server.close();
@@ -261,7 +261,7 @@ describe('a link', () => {
     await Promise.all(others.map((one) => one.close()));
   });
 
-  test('waits for a store that cannot write: there is no key without it, and it can be asked for again', async () => {
+  test('cannot be made while the store is down, and can be made once it recovers', async () => {
     await played();
     const asking = askingAs(table.host);
     const moody = moodyStore(store);
@@ -273,7 +273,7 @@ describe('a link', () => {
     expect((await open(await linkTo(server, asking, null))).status).toBe(200);
   });
 
-  test('of a game that is deleted opens nothing from that moment on, and none is made any more', async () => {
+  test('stops working when its game is deleted, and no new one can be made', async () => {
     const { header } = await played();
     const asking = askingAs(table.host);
     const link = await linkTo(server, asking, null);
@@ -283,8 +283,8 @@ describe('a link', () => {
   });
 });
 
-describe('what is refused', () => {
-  test('unknown fields and values, other pages, and too many at once', async () => {
+describe('invalid share requests', () => {
+  test('refuses unknown fields and values, other origins, and requests over the rate limit', async () => {
     await played();
     const asking = askingAs(table.host);
     const good = { ...asking, seat: null, days: 7 };

@@ -47,7 +47,7 @@ function serverAt(address: string) {
 }
 
 test.runIf(isInstalled('PostgreSQL'))(
-  'whoever has guessed too much at one server guesses in turns at the others',
+  'an address that has guessed too often at one server is throttled at the others too',
   async () => {
     const address = await newDatabase();
     const store = await openDatabase(address, { warn: () => undefined }, TEST_LIMITS);

@@ -27,7 +27,7 @@ function guessing() {
   return { guess, next };
 }
 
-test('right ones cost no time, a wrong one makes the others wait', async () => {
+test('right guesses cause no delay, and a wrong guess delays those behind it', async () => {
   const { guess, next } = guessing();
   for (const name of ['a', 'b', 'c']) guess(name, true);
   guess('wrong', false);
@@ -36,7 +36,7 @@ test('right ones cost no time, a wrong one makes the others wait', async () => {
   expect(await next()).toEqual(['a', 'b', 'c', 'wrong', 'd', 'e']);
 });
 
-test('of one address, whoever has guessed wrong least comes first', async () => {
+test('within one address, the client with the fewest wrong guesses goes first', async () => {
   const { guess, next } = guessing();
   for (const name of ['first', 'second', 'third']) guess(name, false, { counted: 9 });
   guess('student', true);
@@ -45,7 +45,7 @@ test('of one address, whoever has guessed wrong least comes first', async () => 
   expect(await next()).toEqual(['third']);
 });
 
-test('after a wrong one, another address comes first', async () => {
+test('after a wrong guess, another address goes first', async () => {
   const { guess, next } = guessing();
   for (const name of ['a1', 'a2', 'a3']) guess(name, false);
   for (const name of ['b1', 'b2']) guess(name, false, { address: 'elsewhere' });
@@ -54,7 +54,7 @@ test('after a wrong one, another address comes first', async () => {
   expect([await next(), await next(), await next()]).toEqual([['a2'], ['b2'], ['a3']]);
 });
 
-test('whoever is gone takes no turn', async () => {
+test('a client that has disconnected uses up no turn', async () => {
   const { guess, next } = guessing();
   guess('wrong', false);
   guess('gone', false, { gone: true });
@@ -63,7 +63,7 @@ test('whoever is gone takes no turn', async () => {
   expect(await next()).toEqual(['wrong', 'here']);
 });
 
-test('whoever is gone leaves the line, though others come first', async () => {
+test('a client that has disconnected is dropped from the queue, even if others are ahead of it', async () => {
   const clock = fakeClock();
   const turns = new ThrottleQueue(clock, PAUSE_MS);
   const guess = (counted: number, gone: boolean) =>

@@ -123,7 +123,7 @@ test.each([
   ['acceptor', 'forgets-promise', 'G1', 'forgot', 'forgot "promised"'],
   ['acceptor', 'forgets-vote', 'G4 G10', 'forgot', 'forgot "accepted"'],
   ['acceptor', 'hides-vote', 'G4', '', 'It had accepted (1,'],
-])('the %s "%s" is told of %s, with the cause "%s" alone', async (role, bug, rules, cause, detail) => {
+])('the report on the %s "%s" names the rules %s, and only the cause "%s"', async (role, bug, rules, cause, detail) => {
   const failed = await failureOf(role, bug);
   const text = explainFailure(failed);
   expect([brokenRules(failed).join(' '), causesIn(text).join(' ')], text).toEqual([rules, cause]);
@@ -155,7 +155,7 @@ describe('in a given game', () => {
     ['writes only to A1 and A2', 'few', [{ do: 'settle', down: ['A1'] }]],
     ['waits for every promise', 'waits', [{ do: 'settle', down: ['A1'] }]],
     ['repeats its number', 'unraised', [timeout('P2'), ...rival, { do: 'settle', down: [] }]],
-  ])('a proposer that %s is told of the cause "%s" alone', async (bug, cause, steps, setup = {}) => {
+  ])('the report on a proposer that %s names only the cause "%s"', async (bug, cause, steps, setup = {}) => {
     const text = explainFailure(await play(bug, steps, setup));
     expect(causesIn(text), text).toEqual([cause]);
   });
@@ -167,7 +167,7 @@ describe('in a given game', () => {
     expect(await explained(false)).not.toContain('memory');
   });
 
-  test('the replay stops at both accepts', async () => {
+  test('the replay highlights both accepts when a proposer sends two values under one number', async () => {
     const record = (await play('never stores', [...first, ...again])).record('test');
     const index = sessionIndexOf(record);
     const { points } = accountOf(judgeRecord(record), index);
@@ -178,7 +178,7 @@ describe('in a given game', () => {
   });
 });
 
-describe('playing on', () => {
+describe('continuing a failed game to show the harm', () => {
   /** The search is bounded by its tries too, so a slow machine finds the same games. */
   const continued = (failed, subject) => playOn(failed, subject, () => false);
 

@@ -36,7 +36,7 @@ test.each([
   [fromAcceptor, '{"store": {"promised": -Infinity, "accepted": null}}', 'JSON has no Infinity'],
   [fromAcceptor, '{"store":{"promised":1,"accepted":[]}}', 'but it is an empty list'],
   [fromAcceptor, '{\0}\0', 'Write UTF-8'],
-])('%#: an invalid answer is told its cause', (read, line, words) => {
+])('%#: the error for an invalid answer names its cause', (read, line, words) => {
   expect(read(line)).toContain(words);
 });
 

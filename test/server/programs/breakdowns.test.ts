@@ -47,11 +47,14 @@ test.each([
   ['proposer', [report], 'rivals'],
   ['proposer', [repeatedVote], 'network'],
   ['proposer', [fiveAcceptors], 'network'],
-])('the %s that throws on %o loses "%s", in few processes', async (role, faults, areas) => {
-  const subject = throwing(faults);
-  expect(lost(await run(role, subject))).toBe(areas);
-  expect(subject.deaths()).toBeLessThan(50);
-});
+])(
+  'the %s that throws on %o loses the points for "%s", and is restarted fewer than 50 times',
+  async (role, faults, areas) => {
+    const subject = throwing(faults);
+    expect(lost(await run(role, subject))).toBe(areas);
+    expect(subject.deaths()).toBeLessThan(50);
+  },
+);
 
 test('an exception does not hide a broken rule', async () => {
   const checked = await run('acceptor', throwing([restoring], 'promise-not-raised'));

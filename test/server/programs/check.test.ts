@@ -77,7 +77,7 @@ const BUGS = [
 ];
 
 describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules) => {
-  test('in a game from which no step can be dropped, and whose record any judge reads alike', async () => {
+  test('the failing game is minimal, and judging its record finds the same violations', async () => {
     const failed = await firstFailure(role, sampleOf(bug));
     expect(brokenRules(failed).join(' ')).toBe(rules);
     expect(failed.steps.length).toBeLessThan(30);
@@ -93,7 +93,7 @@ describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules) => {
     );
   });
 
-  test('also if it shows only after a crash, and only with five acceptors', async () => {
+  test('the bug is found even if it shows only after a crash, and only with five acceptors', async () => {
     const failed = await firstFailure(role, sampleOf(`${bug} five crashed`));
     expect([brokenRules(failed).join(' '), failed.setup.armies]).toEqual([rules, 5]);
     expect(explainFailure(failed)).toContain('crashes and restarts');

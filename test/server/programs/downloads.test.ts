@@ -159,7 +159,7 @@ describe.each(DOWNLOADS)('%s', (_, files, students) => {
     expect(await studentsIn(folderWith(files))).toEqual(students);
   });
 
-  test('has the same when it is zipped', async () => {
+  test('has one entry for each student when it is zipped', async () => {
     const folder = folderWith({ 'download.zip': zipOf({ ...files, '__MACOSX/._x': '' }) });
     expect(await studentsIn(path.join(folder, 'download.zip'))).toEqual(students);
     expect(await studentsIn(folder)).toEqual(students);

@@ -150,7 +150,7 @@ describe.each([
   });
 });
 
-describe('a program that picks its moment', () => {
+describe('a program whose bug shows only at certain times', () => {
   const BUGS = [
     ['acceptor', 'accepts-lower', 'G3'],
     ['proposer', 'last-report', 'O4'],
@@ -170,7 +170,7 @@ describe('a program that picks its moment', () => {
       };
     });
 
-  test.each(BUGS)('fails as an %s that sits out the start of each life', async (role, bug, rule) => {
+  test.each(BUGS)('fails as an %s that ignores its first inputs after each start', async (role, bug, rule) => {
     const sleeper = moody(bug, (_, count) => (count < 49 ? 'asleep' : 'wrong'));
     expect(await verdict(role, sleeper)).toBe(rule);
   });

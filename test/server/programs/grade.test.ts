@@ -149,7 +149,7 @@ test('a command with a Windows path runs the program', async () => {
   expect(rowsIn(cwd)).toMatchObject([{ reason: expect.stringMatching(/It ran$/) }]);
 });
 
-test('a version that was passed over is named, and a run in which nothing answers ends with a warning', async () => {
+test('an ignored copy of the program is named, and a run in which nothing answers ends with a warning', async () => {
   const cwd = folderWith({ 'in/ann/acceptor.sh': shell('exit 1'), 'in/ann/old/acceptor.sh': '' });
   const { stdout } = await start(cwd, 'grade', 'acceptor', 'in', ...PATIENT).ended;
   expect(stdout).toContain('Warning: every acceptor that ran failed before its first answer');

@@ -353,12 +353,12 @@ describe('errors', () => {
     [['localhost:3000', 'K7Q4MX', 'B1', '--', 'x'], 'not a seat'],
     [['localhost:3000', 'K7Q4MX', '--', 'python3', 'x'], 'a seat before'],
     [['localhost:3000', 'K7Q4MX', 'a1'], 'Name your program'],
-  ])('the arguments %j', async (args, message) => {
+  ])('the arguments %j are refused with an explanation', async (args, message) => {
     const operands = args.filter((arg) => arg !== '--');
     await expect(play.run({}, operands, { args, cwd: ROOT })).rejects.toThrow(message);
   });
 
-  test('a wrong code, an unknown or taken seat, a class and a stopped server', async () => {
+  test('explains a wrong code, an unknown or taken seat, a class code, a missing program and a stopped server', async () => {
     const host = await hostOf(undefined, 'P1');
     const instructor = new LiveInstructor(server.origin, 'instructor');
     cleanups.push(() => instructor.close());

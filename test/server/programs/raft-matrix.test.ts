@@ -76,7 +76,7 @@ test.each(sample([5, 10, 16, 20, 32, 50, 100, 128].flatMap((size) => LEADERS.map
   },
 );
 
-test('a story tells a run of commands, copies or entries by its ends, and numbers its moves to match', async () => {
+test('a failure report abbreviates runs of commands, copies or entries, and numbers its moves to match', async () => {
   const { failed } = await checkVariant('commitsBeyondNew batchesOf8', { randomGames: 0, ...untilFailure() });
   const story = raft.explainFailure(failed);
   expect(story).toMatch(/8 commands, c1 to c8[^]*append with c1, …, c7, c8:[^]*times in a row[^]*c9 at indexes 1 to 9/);
@@ -124,7 +124,7 @@ test.each(MISUSED_COMMANDS)('a leader that is given c1 and commits %j has %s a c
   expect(fault.kind).toBe(kind);
 });
 
-test('the cases above go against every clause that the checker cites', () => {
+test('the bugs in this file together violate every clause that the checker cites', () => {
   const cited = new Set([...BUGS, ...MISUSED_COMMANDS].map(([, kind]) => FAULTS[kind]?.[1]));
   expect(
     Object.values(FAULTS)

@@ -112,24 +112,27 @@ test('typed totals outlast any number of runs, until their rows are deleted', ()
 test.each([
   ['semicolons', ';', '4,5', (text) => `\uFEFFsep=;\r\n${text}\r\n;;;\r\n`],
   ['tabs in UTF-16', '\t', '4.5', (text) => Buffer.from(`\uFEFFLab 3\n${text}`, 'utf16le')],
-])("a spreadsheet's file with %s keeps its edits, and nothing else counts as one", (_, delimiter, total, encode) => {
-  const file = graded();
-  const [bo, mara, na] = rowsIn(file);
-  const rows = [
-    { Notes: 'Saw her; "fine",\nreally', ...na, id: '2.024E+14', total },
-    { ...mara, id: '123' },
-    { Notes: '-1', ...bo, submission: '7', name: '=Bo' },
-    { submission: 'by email', name: 'Zoe', total: '3' },
-  ];
-  writeFileSync(file, encode(Papa.unparse(rows, { delimiter })));
-  for (const total of [2, 5]) grade(file, { '007': total, team: total });
-  expect(rowsIn(file).map((row) => [row.name, row.id, row.total, row.Notes])).toEqual([
-    ["'=Bo", '', '5', '-1'],
-    ['Mara', '00123', '5', ''],
-    ['李娜', '202400012345678', '4.5', 'Saw her; "fine",\nreally'],
-    ['Zoe', '', '3', ''],
-  ]);
-});
+])(
+  'a file that a spreadsheet saved with %s keeps its edits, and reformatting is not taken for an edit',
+  (_, delimiter, total, encode) => {
+    const file = graded();
+    const [bo, mara, na] = rowsIn(file);
+    const rows = [
+      { Notes: 'Saw her; "fine",\nreally', ...na, id: '2.024E+14', total },
+      { ...mara, id: '123' },
+      { Notes: '-1', ...bo, submission: '7', name: '=Bo' },
+      { submission: 'by email', name: 'Zoe', total: '3' },
+    ];
+    writeFileSync(file, encode(Papa.unparse(rows, { delimiter })));
+    for (const total of [2, 5]) grade(file, { '007': total, team: total });
+    expect(rowsIn(file).map((row) => [row.name, row.id, row.total, row.Notes])).toEqual([
+      ["'=Bo", '', '5', '-1'],
+      ['Mara', '00123', '5', ''],
+      ['李娜', '202400012345678', '4.5', 'Saw her; "fine",\nreally'],
+      ['Zoe', '', '3', ''],
+    ]);
+  },
+);
 
 test("a spreadsheet that was open during a run doesn't bring old totals back", () => {
   const file = graded();

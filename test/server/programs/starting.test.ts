@@ -63,8 +63,8 @@ test('a byte-order mark, the colour reset of a quiet Maven, and CRLF in the outp
   for (const input of [INIT, INIT]) await expect(program.ask(input)).resolves.toMatchObject({ send: [] });
 });
 
-describe('a banner', () => {
-  test('of npm is named, and the suggested command works', async () => {
+describe('a build tool’s banner in the output', () => {
+  test('is attributed to npm, and the suggested command works', async () => {
     const files = { 'package.json': JSON.stringify({ name: 'lab', version: '1.0.0', scripts: { start: ANSWERS } }) };
     // `npm run --silent` would hand its level down.
     vi.stubEnv('npm_config_loglevel', 'notice');
@@ -123,7 +123,7 @@ describe('the commands', () => {
     expect(error).toMatch(/within 0.05 s[^]*--per-line SECONDS/);
   });
 
-  test('the times are 10 s and 2 s unless an option raises them', () => {
+  test('the timeouts are 10 s at startup and 2 s per line, unless an option raises them', () => {
     expect(patienceOf({})).toMatchObject({ first: 10_000, later: 2000 });
     expect(patienceOf({ startup: '30', 'per-line': '5' })).toMatchObject({ first: 30_000, later: 5000 });
   });

@@ -178,7 +178,7 @@ describe('unpacking', () => {
   test.each([
     ['zip', zipOf],
     ['tar.gz', tarOf],
-  ])('a %s file stops at the limits, and if it is cut short', async (_, pack) => {
+  ])('fails for a %s file that is too large, has too many files or is truncated', async (_, pack) => {
     const archive = pack({ a: 'a'.repeat(600), b: 'b'.repeat(600), c: '' });
     await expect(unpacked(archive, { megabytes: 0.001, files: 10 }).done).rejects.toThrow('more than 0.001 MB');
     await expect(unpacked(archive, { megabytes: 1, files: 2 }).done).rejects.toThrow('more than 2 files');

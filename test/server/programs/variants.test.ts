@@ -75,7 +75,7 @@ function isUnsafe({ generals, quorum, proposed, chosen }: Referee, { n, value })
   return [...proposed.keys(), ...nearby].some((m) => m >= 1 && m < n && isOpen(m));
 }
 
-test('every accept that would be excused, at any moment of a game, is truly safe', async () => {
+test('every accept that the checker allows as a variant of Paxos is safe, at any moment of a game', async () => {
   const excused = new Set<string | null>();
   function tryAccepts({ referee, setup: { seat: from, proposers, values, lowest = 1, step = proposers } }) {
     const current = officerIn(referee, from).proposer.highest || lowest + armyOf(from) - 1;
@@ -208,9 +208,11 @@ describe('number 1 without phase 1', () => {
     return brokenRules(await Trial.play(setup, { ask, restart: () => Promise.resolve() }, () => crashes));
   }
 
-  test('is only for its owner', async () => expect(await rulesOf('P2', ['a'])).toEqual(['O1', 'O6']));
+  test('is allowed only for the proposer that owns the number', async () =>
+    expect(await rulesOf('P2', ['a'])).toEqual(['O1', 'O6']));
   test('may be repeated after a crash', async () => expect(await rulesOf('P1', ['a', 'a'])).toEqual([]));
-  test('still has only one value', async () => expect(await rulesOf('P1', ['a', 'b'])).toEqual(['O5']));
+  test('may not be used for a second value after a crash', async () =>
+    expect(await rulesOf('P1', ['a', 'b'])).toEqual(['O5']));
 });
 
 test('each variant has a remark of its own', () => {

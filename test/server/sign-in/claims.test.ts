@@ -22,7 +22,7 @@ test.each([
   [{ OIDC_MATCH_CLAIM: 'name' }, 'not a name'],
   [{ OIDC_MATCH_FIELD: 'name' }, 'one of id, email, username'],
   [{ OIDC_TENANT: 'example.edu' }, 'CLAIM=VALUE'],
-])('the settings %j are explained', (env, sentence) => {
+])('the invalid settings %j get an explanation', (env, sentence) => {
   expect(settings(env)).toContain(sentence);
 });
 
@@ -66,7 +66,7 @@ test.each([
   ['memberOf=cn=staff,dc=edu;', { memberOf: 'cn=staff,dc=edu' }, true],
   ['realm_access.roles=teacher', { realm_access: { roles: ['teacher'] } }, true],
   [',', { email: 'prof@example.edu', email_verified: true }, false],
-])('OIDC_INSTRUCTORS=%s with %j: %s', (OIDC_INSTRUCTORS, claims, may) => {
+])('with OIDC_INSTRUCTORS=%s, the account %j may start a class: %s', (OIDC_INSTRUCTORS, claims, may) => {
   const rules = settings({ OIDC_INSTRUCTORS });
   expect(mayStartClass(claims, accountIn(claims, 'p', rules), rules)).toBe(may);
 });

@@ -22,7 +22,7 @@ async function scene(env = {}) {
   return { ...all, device, classesOf, rowsAbout };
 }
 
-test('an owner finds a tied class anywhere, until the link is replaced', async () => {
+test('an owner finds a class that is tied to their account on any device, until its link is replaced', async () => {
   const { term, proofOf, device, classesOf, rowsAbout } = await scene();
   const proof = await proofOf('prof');
   expect(await classesOf(proof)).toEqual([]);
@@ -65,7 +65,7 @@ test('a relink that is written to the log while the server is stopped unties the
   expect(await term.instructor.request('tieAccount', {})).toEqual({ ok: true, labels: [] });
 });
 
-test('a link that is replaced while a tie is being stored leaves no way in', async () => {
+test('tying an account fails if the instructor’s link is replaced while the tie is being stored', async () => {
   const { term, proofOf, classesOf } = await scene();
   const proof = await proofOf('prof');
   const { setName } = term.store;
@@ -98,7 +98,7 @@ test.each(['revoke', 'forget', 'relink'])('a colleague signs in with their own r
   expect((await device(found.token)).entered).toMatchObject({ code: 'bad-token' });
 });
 
-test('deleting a class deletes its ties', async () => {
+test('deleting a class deletes its ties to accounts', async () => {
   const { term, proofOf, rowsAbout } = await scene();
   accepted(await term.instructor.request('tieAccount', { proof: await proofOf('prof') }));
   accepted(await term.instructor.request('deleteClass', { code: term.code }));
@@ -129,7 +129,7 @@ test('only a listed account starts a class or a rehearsal, with the password too
   accepted(await open({ proof, password: 'sesame' }));
 });
 
-test('an expired proof starts an untied class, unless the request insists on a tie', async () => {
+test('an expired sign-in starts a class that is tied to no account, unless the request requires a tie', async () => {
   const { term, ask, proofOf } = await scene();
   const proof = await proofOf('prof');
   const open = (fields) => ask('openClass', { token: newToken(), ...fields });

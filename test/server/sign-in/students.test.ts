@@ -39,7 +39,7 @@ test('a verified email yields the personal link, also in a locked class that req
   expect(await linkOf('bob')).toBe(await term.linkOf('r2'));
 });
 
-test('a name, an unverified or look-alike email, a shared one and a taken entry all wait', async () => {
+test('an account waits for the instructor if it has only a name, or an unverified, look-alike, shared or taken email', async () => {
   const { campus, term, linkOf, waiting } = await scene();
   await term.upload([entry('Di', '1', 'twins@example.edu'), entry('Ed', '2', 'twins@example.edu')], 'add');
   await linkOf('ada');
@@ -63,7 +63,7 @@ test('a name, an unverified or look-alike email, a shared one and a taken entry 
   ]);
 });
 
-test('the claim that the operator vouches for is compared with the field that they name', async () => {
+test('the claim in OIDC_MATCH_CLAIM is compared with the roster field in OIDC_MATCH_FIELD', async () => {
   const { campus, term, linkOf } = await scene({ OIDC_MATCH_CLAIM: 'number', OIDC_MATCH_FIELD: 'id' });
   await term.upload([{ ...entry('Di', '0014'), username: '0099' }], 'add');
   Object.assign(campus.people, { cy: { number: '0013' }, other: { number: '0099' } });
@@ -134,7 +134,7 @@ test('an account follows its link through a merge and back, and stays when someb
   expect([await linkOf('bob'), await term.linkOf('r2')]).toEqual([link, link]);
 });
 
-test('deleting a student deletes their accounts, tied or waiting, and the material has none', async () => {
+test('deleting a student deletes their accounts, tied or waiting, and exported material has no accounts', async () => {
   const { campus, term, linkOf, stored } = await scene();
   campus.people.second = verified('Ada', 'ada@example.edu');
   for (const sub of ['ada', 'second']) await linkOf(sub);

@@ -30,7 +30,7 @@ test('commands for the room and for its game are carried out in the order in whi
   table.close();
 });
 
-test('whoever asks is answered before being told what has come of it', async () => {
+test('a request is answered before the events that it causes are sent', async () => {
   server = await startServer();
   const [first, second] = [1, 2].map(() => randomBytes(24).toString('base64url'));
   const instructor = await RawSocket.connect(server.origin);

@@ -17,7 +17,7 @@ function sendAll(socket: Socket): void {
   for (let i = 0; i < COUNT; i += 1) socket.emit('out', 'moved', TEXT);
 }
 
-test('by a WebSocket: what the network has not taken', async () => {
+test('over a WebSocket, bytes that the client has not read count as waiting', async () => {
   const connected = io.connected();
   const client = await RawSocket.connect(io.origin);
   const socket = await connected;
@@ -31,7 +31,7 @@ test('by a WebSocket: what the network has not taken', async () => {
   expect(waiting).toBeGreaterThan(1024 * 1024);
 });
 
-test('by polling: what has not been fetched; beyond the limit the client is cut off', async () => {
+test('over polling, unfetched bytes count as waiting, and a client over the limit is disconnected', async () => {
   const url = `${io.origin}/socket.io/?EIO=4&transport=polling`;
   const { sid } = JSON.parse((await (await fetch(url)).text()).slice(1)) as { sid: string };
   const connected = io.connected();

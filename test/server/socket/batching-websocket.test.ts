@@ -69,7 +69,7 @@ describe('A batching WebSocket', () => {
     expect(await heardAll(1)).toEqual([text]);
   });
 
-  it('sends other than ASCII, and bytes, in their turn', async () => {
+  it('keeps non-ASCII and binary messages in order', async () => {
     const sent = ['a', '许诺', 'b', 'ÿ', 'c', '\u{1F409}'];
     for (const text of sent) ours.send(text);
     ours.send(Buffer.from('bytes'));
@@ -77,7 +77,7 @@ describe('A batching WebSocket', () => {
     expect(await heardAll(8)).toEqual([...sent, 'bytes', 'd']);
   });
 
-  it('writes once for all of a turn', async () => {
+  it('writes all frames of one event-loop turn at once', async () => {
     const before = tcp.bytesWritten;
     const writes: number[] = [];
     const write = tcp.write.bind(tcp);
@@ -91,7 +91,7 @@ describe('A batching WebSocket', () => {
     expect(writes).toEqual([10 * (2 + 'frame 0'.length)]);
   });
 
-  it('tells at the end of the turn that it has taken a frame; what is sent upon that goes in the same write', async () => {
+  it('calls send callbacks at the end of the turn, and puts what they send in the same write', async () => {
     const told: string[] = [];
     const write = vi.spyOn(tcp, 'write');
     ours.send('one', () => {
@@ -105,7 +105,7 @@ describe('A batching WebSocket', () => {
     expect(write).toHaveBeenCalledOnce();
   });
 
-  it('tells as well when it is closed meanwhile', async () => {
+  it('calls a send callback even if the socket has closed meanwhile', async () => {
     const told = new Promise<void>((resolve) => {
       ours.send('one', () => {
         resolve();
@@ -115,7 +115,7 @@ describe('A batching WebSocket', () => {
     await told;
   });
 
-  it('counts what a reader who does not read has not taken', async () => {
+  it('counts the bytes that a paused client has not read in bufferedAmount', async () => {
     client.pause();
     const text = 'x'.repeat(64 * 1024);
     for (let i = 0; i < 200; i += 1) ours.send(text);
@@ -123,7 +123,7 @@ describe('A batching WebSocket', () => {
     expect(ours.bufferedAmount).toBeGreaterThan(1024 * 1024);
   });
 
-  it('sends what waits before it says goodbye', async () => {
+  it('sends queued frames before it closes', async () => {
     const closed = new Promise((resolve) => client.once('close', resolve));
     ours.send('last words');
     ours.close();
@@ -131,7 +131,7 @@ describe('A batching WebSocket', () => {
     expect(heard).toEqual(['last words']);
   });
 
-  it('does not mind what is sent when it is closed', async () => {
+  it('ignores a send after it has closed', async () => {
     ours.terminate();
     ours.send('nobody hears this');
     await new Promise((resolve) => setImmediate(resolve));

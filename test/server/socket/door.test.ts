@@ -44,8 +44,8 @@ async function answer(by: LivePlayer, admit: boolean) {
 
 const join = (name: string) => guest(name).request('join', { code: host.code, name, token: newToken() });
 
-describe('ask-host', () => {
-  test('during a game nobody comes in under a second name to read what a bot’s seat knows', async () => {
+describe('joins that need the host’s approval', () => {
+  test('a newcomer needs approval during a game, so no player can read a bot’s seat under a second name', async () => {
     await begin();
     expect(await join('Ann again')).toMatchObject({ ok: false, code: 'ask-host' });
     const late = await guest('Bea').joinLate(host);
@@ -53,7 +53,7 @@ describe('ask-host', () => {
     await host.until(() => asked().length === 0, 'nobody at the door');
   });
 
-  test('whoever was removed does not come in again by themselves, nor under another name', async () => {
+  test('a removed player cannot rejoin without approval, even under another name', async () => {
     expect(await host.arrange({ type: 'remove', member: ann.room?.you.member ?? '' })).toEqual({ ok: true });
     expect(await join('Ann')).toMatchObject({ ok: false, code: 'ask-host' });
     expect(await join('Another')).toMatchObject({ ok: false, code: 'ask-host' });
@@ -63,15 +63,15 @@ describe('ask-host', () => {
     expect(await ask('Another', token, true)).toMatchObject({ ok: false, code: 'claim-over' });
   });
 
-  test('who leaves by themselves closes no door', async () => {
+  test('a player who left voluntarily can rejoin without approval', async () => {
     await ann.arrange({ type: 'leave' });
     expect(await join('Ann')).toMatchObject({ ok: true });
     expect(await ask('Cem')).toMatchObject({ ok: false, code: 'unknown-member' });
   });
 });
 
-describe('a way back', () => {
-  test('whoever has lost their place has it again once the host agrees, and the old browser is told', async () => {
+describe('rejoining after losing the token', () => {
+  test('a player gets their seat back once the host agrees, and the old browser is told', async () => {
     await begin();
     await ann.until(() => ann.room?.phase === 'playing', 'the game');
     const token = newToken();
@@ -89,7 +89,7 @@ describe('a way back', () => {
     expect(await ann.enter()).toMatchObject({ ok: false, code: 'bad-token' });
   });
 
-  test('not-host: a player lets in nobody, but a host who has lost the place', async () => {
+  test('a player can approve only the host’s own request to rejoin, and only while the host is offline', async () => {
     const token = newToken();
     await ask('Host', token);
     await host.until(() => asked().length === 1, 'the claim');
@@ -104,7 +104,7 @@ describe('a way back', () => {
   });
 });
 
-test('knocks under invented names block nobody’s way back, and no newcomer', async () => {
+test('requests under invented names block neither a returning player nor a newcomer', async () => {
   await begin();
   const pest = guest('pest');
   for (let i = 0; i < 60; i += 1)

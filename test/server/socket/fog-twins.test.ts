@@ -121,7 +121,7 @@ async function trafficOf(viewer: string, hidden: readonly Hidden[], stage: Stage
   return traffic;
 }
 
-describe('two games that differ only in what one cannot know', () => {
+describe('two games that differ only in events hidden from the viewer', () => {
   test.each(['P1', 'A2', 'P3', 'A1', 'watcher'])('%s is sent the same bytes in both', async (viewer) => {
     const hidden = HIDDEN.filter(({ noticed }) => !noticed.includes(viewer));
     expect(hidden.length).toBeGreaterThan(6);
@@ -140,18 +140,21 @@ describe('two games that differ only in what one cannot know', () => {
     P3: { cues: [{ when: null, do: { type: 'claim', n: 3, value: '08:00' } }] },
   };
 
-  test.each(['P1', 'A2', 'watcher'])('%s is sent the same bytes, though the parts of others go on', async (viewer) => {
-    const hidden = HIDDEN.filter(({ noticed }) => !noticed.includes(viewer));
-    expect(await trafficOf(viewer, hidden, staged)).toEqual(await trafficOf(viewer, [], staged));
-  });
+  test.each(['P1', 'A2', 'watcher'])(
+    '%s is sent the same bytes, even if other seats’ scripted parts advance',
+    async (viewer) => {
+      const hidden = HIDDEN.filter(({ noticed }) => !noticed.includes(viewer));
+      expect(await trafficOf(viewer, hidden, staged)).toEqual(await trafficOf(viewer, [], staged));
+    },
+  );
 
-  test('whose part goes on notices', async () => {
+  test('a player whose own scripted part advances is sent different bytes', async () => {
     const hidden = HIDDEN.filter(({ noticed }) => !noticed.includes('P2'));
     expect(await trafficOf('P2', hidden)).toEqual(await trafficOf('P2', []));
     expect(await trafficOf('P2', hidden, staged)).not.toEqual(await trafficOf('P2', [], staged));
   });
 
-  test('who would notice does: the worlds do differ', async () => {
+  test('a player who can see the differing events is sent different bytes', async () => {
     const plain = await trafficOf('A3', []);
     expect(await trafficOf('A3', HIDDEN)).not.toEqual(plain);
   });

@@ -109,54 +109,51 @@ test.each([
   ['Paxos in separate tents', { tent: 'separate' }, PAXOS],
   ['Paxos in shared tents', { tent: 'shared' }, PAXOS],
   ['two-phase commit', { protocol: 'two-phase-commit', ready: [true, false, true] }, COMMIT],
-])(
-  'fog in %s: each socket is sent what the fog leaves of the record for it, and nothing else',
-  async (title, further, expected) => {
-    const clock = fakeClock();
-    server = await startServer({ clock, ids: { seed: () => title } });
-    const valley = { walk: [2000, 9000], capture: 0.1, delay: 0.1, copy: 0.2 } as const;
-    const red = new LivePlayer(server.origin, 'red');
-    const table = await seatTable(server, settingsWith(valley, further), { red });
-    const { host, at } = table;
-    const watcher = await new LivePlayer(server.origin, 'watcher').joinLate(host);
-    const everyone = [host, watcher, red, ...table.players.values()];
-    // Their own people look on while bots play these seats.
-    for (const seat of BOTS.filter((one) => table.players.has(one)))
-      expect(await host.arrange({ type: 'bot', seat, on: true })).toEqual({ ok: true });
-    await playWhole(clock, table, red, everyone, expected.write);
-    await host.until(() => host.room?.phase === 'over', 'the end');
-    const record = await endAndRead(host);
-    await Promise.all(everyone.map((player) => player.until(() => player.verdict !== null, 'the verdict')));
+])('in %s, each socket is sent exactly its redacted view of the record', async (title, further, expected) => {
+  const clock = fakeClock();
+  server = await startServer({ clock, ids: { seed: () => title } });
+  const valley = { walk: [2000, 9000], capture: 0.1, delay: 0.1, copy: 0.2 } as const;
+  const red = new LivePlayer(server.origin, 'red');
+  const table = await seatTable(server, settingsWith(valley, further), { red });
+  const { host, at } = table;
+  const watcher = await new LivePlayer(server.origin, 'watcher').joinLate(host);
+  const everyone = [host, watcher, red, ...table.players.values()];
+  // Their own people look on while bots play these seats.
+  for (const seat of BOTS.filter((one) => table.players.has(one)))
+    expect(await host.arrange({ type: 'bot', seat, on: true })).toEqual({ ok: true });
+  await playWhole(clock, table, red, everyone, expected.write);
+  await host.until(() => host.room?.phase === 'over', 'the end');
+  const record = await endAndRead(host);
+  await Promise.all(everyone.map((player) => player.until(() => player.verdict !== null, 'the verdict')));
 
-    const count = (type: string) => record.events.filter((event) => event.type === type).length;
-    for (const type of [
-      'sent',
-      'captured',
-      'delivered',
-      'answered',
-      'wrote',
-      'crashed',
-      'recovered',
-      ...expected.types,
-    ]) {
-      expect(count(type), type).toBeGreaterThan(0);
-    }
-    const viewers: readonly (readonly [LivePlayer, Viewer])[] = [
-      ...[...table.players.keys()].map((seat) => [at(seat), { role: 'player', seat }] as const),
-      [red, { role: 'red' }],
-      [watcher, { role: 'spectator' }],
-      [host, { role: 'instructor' }],
-    ];
-    for (const [player, viewer] of viewers) {
-      const what = JSON.stringify(viewer);
-      expect(logSentTo(player), what).toEqual(redacted(record, viewer));
-      expectNothingElse(player, record, expected);
-      const names = player.received.map(({ name }) => name);
-      const ended = player.received.findIndex(({ data }) => JSON.stringify(data).includes('"type":"ended"'));
-      expect(names.indexOf('verdict'), what).toBeGreaterThan(ended);
-    }
-    expect(logSentTo(host)).toEqual(record.events);
-    expect(logSentTo(watcher).map(({ type }) => type)).toEqual(['paused', 'resumed', 'dawn', 'ended']);
-    for (const player of everyone) player.close();
-  },
-);
+  const count = (type: string) => record.events.filter((event) => event.type === type).length;
+  for (const type of [
+    'sent',
+    'captured',
+    'delivered',
+    'answered',
+    'wrote',
+    'crashed',
+    'recovered',
+    ...expected.types,
+  ]) {
+    expect(count(type), type).toBeGreaterThan(0);
+  }
+  const viewers: readonly (readonly [LivePlayer, Viewer])[] = [
+    ...[...table.players.keys()].map((seat) => [at(seat), { role: 'player', seat }] as const),
+    [red, { role: 'red' }],
+    [watcher, { role: 'spectator' }],
+    [host, { role: 'instructor' }],
+  ];
+  for (const [player, viewer] of viewers) {
+    const what = JSON.stringify(viewer);
+    expect(logSentTo(player), what).toEqual(redacted(record, viewer));
+    expectNothingElse(player, record, expected);
+    const names = player.received.map(({ name }) => name);
+    const ended = player.received.findIndex(({ data }) => JSON.stringify(data).includes('"type":"ended"'));
+    expect(names.indexOf('verdict'), what).toBeGreaterThan(ended);
+  }
+  expect(logSentTo(host)).toEqual(record.events);
+  expect(logSentTo(watcher).map(({ type }) => type)).toEqual(['paused', 'resumed', 'dawn', 'ended']);
+  for (const player of everyone) player.close();
+});

@@ -44,7 +44,7 @@ function firstAccept(text: string): number {
 }
 
 describe('a fork', () => {
-  test('goes on from the moment, in a room of its own, with time standing still and bots on all seats', async () => {
+  test('continues from the chosen moment in a new room, paused and with bots on all seats', async () => {
     const text = await played();
     const seq = firstAccept(text) - 1;
     const host = await openFork(server, upTo(text, seq), null);
@@ -73,7 +73,7 @@ describe('a fork', () => {
     });
   });
 
-  test('whoever takes a seat has its log, event for event, and plays on', async () => {
+  test('gives a player the whole log of the seat that they take, and lets them play on', async () => {
     const text = await played();
     const seq = firstAccept(text) - 1;
     const host = await openFork(server, upTo(text, seq), 'P1');
@@ -88,7 +88,7 @@ describe('a fork', () => {
     await host.letter('accepted', 'A2', 1);
   });
 
-  test('what goes on is no lesson any more: its stage and its night are left out', async () => {
+  test('drops the lesson, stage and night fields of the original game', async () => {
     const [header = '', ...events] = (await played()).split('\n');
     const lesson = { lesson: 'crossing', stage: { P2: { breaks: 'O4' } }, night: { at: 1, within: 1 } };
     const staged = JSON.stringify({ ...(JSON.parse(header) as object), ...lesson });
@@ -134,7 +134,7 @@ describe('a fork', () => {
     expect(host.room?.fork).toBeNull();
   });
 
-  test('asked for again, because the answer was lost, is the same room; another token is another one', async () => {
+  test('is the same room when it is retried with the same token, and a new room with another token', async () => {
     const wish = { name: 'Ada', seat: 'P1', token: newToken(), text: exampleText('story-crossing') };
     const both = await Promise.all([postFork(server, wish), postFork(server, wish)]);
     const later = await postFork(server, wish);
@@ -152,13 +152,13 @@ describe('a fork', () => {
     expect((await postFork(server, { ...wish, seat: 'A1' })).body.ok).toBe(true);
   });
 
-  test('a record from elsewhere has the defaults that it lacks', async () => {
+  test('uses defaults for the settings that an imported record lacks', async () => {
     const host = await openFork(server, exampleText('five-armies'), null);
     expect(host.room).toMatchObject({ armies: 5, settings: { level: 'coached', wishes: { length: 5 } } });
   });
 });
 
-describe('what is refused', () => {
+describe('invalid fork requests', () => {
   const ask = (changes: object) => ({
     ...{ name: 'Ada', seat: null, token: newToken(), text: exampleText('story-crossing') },
     ...changes,
@@ -169,7 +169,7 @@ describe('what is refused', () => {
       .map((one, i) => (i + 1 === number ? change(one) : one))
       .join('\n');
 
-  test('what is no record, with the line; what nobody could have played here, with the line', async () => {
+  test('refuses a malformed or unplayable record, and names the line', async () => {
     const text = exampleText('story-crossing');
     const gap = line(text, 4, (one) => one.replace('"seq":3', '"seq":4'));
     expect(await postFork(server, ask({ text: gap }))).toMatchObject({
@@ -184,7 +184,7 @@ describe('what is refused', () => {
     });
   });
 
-  test('unknown fields, names and seats, and what is no JSON', async () => {
+  test('refuses unknown fields, invalid names and seats, and malformed JSON', async () => {
     for (const [body, code] of [
       [ask({ level: 'guided' }), 'bad-request'],
       [ask({ seat: 'A0' }), 'bad-request'],
@@ -201,7 +201,7 @@ describe('what is refused', () => {
     }
   });
 
-  test('hidden fields of a record come to nobody', async () => {
+  test('unknown fields of a record are not stored', async () => {
     const text = line(exampleText('story-crossing'), 1, (one) =>
       one.replace('{', '{"secret":"Mallory","parent":{"x":1},'),
     ).replaceAll('"letter":{', '"letter":{"by":"Mallory",');
@@ -218,7 +218,7 @@ describe('what is refused', () => {
     expect(await postFork(server, new Blob([Buffer.from(`\uFEFF${json}`, 'utf16le')]))).toMatchObject({ status: 200 });
   });
 
-  test('cross-site: another page; and more than a game of this size, or too many of them', async () => {
+  test('refuses another origin, an oversized record, and forks over the rate limit', async () => {
     const foreign = await postFork(server, ask({}), { Origin: 'https://evil.example' });
     expect(foreign).toMatchObject({ status: 403, body: { code: 'foreign-page' } });
     await server.close();

@@ -25,7 +25,7 @@ async function end() {
 }
 const lead = (session) => host.request('lead', { cursor: { session, seq: 0, at: 0, eyes: 'all' } });
 
-test('a fort is closed while its night is on', async () => {
+test('a fort’s record cannot be fetched, presented or shared while its night is being played', async () => {
   const session = `${night}.2`;
   expect(await late.request('record', { session })).toMatchObject({ code: 'record-closed' });
   expect(await lead(session)).toMatchObject({ code: 'game-on' });
@@ -40,7 +40,7 @@ test('a latecomer is sent nothing about the forts', async () => {
   expect(JSON.stringify(watcher.received)).not.toMatch(/"(taken|seed|letter|floods)"/);
 });
 
-test('afterwards it can be fetched, presented and shared, by those who may have the night', async () => {
+test('after its night, a fort’s record can be fetched, presented and shared like the night’s own', async () => {
   await end();
   const session = `${night}.2`;
   const { text } = await host.request('record', { session });

@@ -39,7 +39,7 @@ async function promise(table: LiveTable, general: Acceptor, officer: Proposer, n
 }
 
 describe('a game over real sockets', () => {
-  test('chance: ids follow from the seed in the record, as everywhere else', async () => {
+  test('derives letter ids from the seed in its record', async () => {
     const table = await seatTable(server);
     await table.at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
     const re = await table.at('A2').letter('prepare', 'P1', 1);

@@ -53,7 +53,7 @@ async function alone(seat: Seat | null, settings: Partial<RoomSettings>): Promis
 }
 
 describe('a lesson in a room', () => {
-  test('whoever plays a part is shown it, and when it is their turn', async () => {
+  test('a player is shown their scripted part, and when it is their turn', async () => {
     const player = await alone('P2', { stage: HELD_BACK });
     expect(player.room).toMatchObject({ lesson: { id: 'a-lesson', own: null, played: 'a-lesson', saboteurs: [] } });
     expect(player.room?.you.part).toMatchObject({ done: 0, due: false, rests: false, breaks: null });
@@ -126,7 +126,7 @@ describe('a lesson in a room', () => {
     expect(other.room?.lesson?.saboteurs).toEqual([{ seat: 'P1', rule: 'O4' }]);
   });
 
-  test('what a lesson is set to after the end tells nothing of it, and takes nothing from what was played', async () => {
+  test('choosing the next lesson reveals none of its secrets, and keeps the saboteurs of the finished game', async () => {
     const player = await alone('P1', { stage: { P1: { breaks: 'O4' } } });
     const other = await new LivePlayer(server.origin, 'Bob').joinLate(player);
     open.push(other);
@@ -156,7 +156,7 @@ describe('a lesson in a room', () => {
     expect(JSON.stringify(other.received)).not.toContain('"O4"');
   });
 
-  test('one alone commands the red army: sees who walks and not what they carry, and captures', async () => {
+  test('only one player commands the red army, who sees messengers but not their letters, and can capture', async () => {
     const player = await alone(null, { stage: HELD_BACK });
     expect(player.room?.you).toMatchObject({ role: 'red', seat: null });
     await passTime(clock, 1500, [player], 500);
@@ -171,7 +171,7 @@ describe('a lesson in a room', () => {
     expect(await late.arrange({ type: 'command' })).toMatchObject({ ok: false, code: 'seat-taken' });
   });
 
-  test('a lesson that does not come with the game travels with the room, without what players must not read', async () => {
+  test('a custom lesson is sent to players in the room’s view', async () => {
     const own: LessonForPlayers = {
       id: 'my-lesson',
       title: { en: 'Mine' },
@@ -191,7 +191,7 @@ describe('a lesson in a room', () => {
     expect(player.room?.lesson).toEqual({ id: 'my-lesson', own, played: 'my-lesson', saboteurs: [] });
   });
 
-  test('settings with a lesson that is none are refused', async () => {
+  test('settings with an invalid lesson are refused', async () => {
     const player = await new LivePlayer(server.origin, 'Ada').open();
     open.push(player);
     for (const lesson of [{ id: 'No Id' }, { id: 'a', title: { en: 'no more' } }, { id: 'a', valley: {} }]) {

@@ -7,7 +7,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('a mistake that one request finds is answered, and the server serves on', async () => {
+test('a request whose handler throws gets an error, and the server keeps serving', async () => {
   vi.spyOn(HANDLERS, 'follow').mockImplementation(() => {
     throw new Error('nobody has thought of this');
   });

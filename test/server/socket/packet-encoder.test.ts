@@ -21,7 +21,7 @@ test.each(PACKETS)('%j', (packet) => {
   expect(new parser.Encoder().encode(packet)).toEqual(new Encoder().encode(packet));
 });
 
-test('what is JSON text already is put in as it is', () => {
+test('pre-serialised JSON is encoded to the same packet as the value itself', () => {
   const [event, answer] = [
     { type: PacketType.EVENT, nsp: '/' },
     { type: PacketType.ACK, nsp: '/', id: 1 },

@@ -81,7 +81,7 @@ describe('the ending of a scene', () => {
   const WINNING = [prepare('P1'), accept('P1'), announce('P1')];
   const playing = (...steps) => alone('P1', settingsWith({}, { scene: { officers: ['P1'], steps } }));
 
-  test('is told before the closing questions, and is the verdict that follows them', async () => {
+  test('can be fetched before the closing questions, and equals the verdict that follows them', async () => {
     const player = await playing(...WINNING, ask('majorities'), ask('chosen'));
     expect(await player.request('ending', {})).toMatchObject({ code: 'game-on' });
     await toQuestion(player);
@@ -219,7 +219,7 @@ describe('a fork of a scene is an ordinary game', () => {
     expect((await endAndRead(host)).header).not.toHaveProperty('scene');
   });
 
-  test('the rain is still the world’s doing', async () => {
+  test('violations that the rain caused are still blamed on the world, not on the player', async () => {
     const table = new SceneTable(lessonHeader(lostNotebook), 'A2');
     const host = await forkOf(
       table.follow(() => table.view.mishap === 'rain'),

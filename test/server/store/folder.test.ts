@@ -21,7 +21,7 @@ async function refusalIn(folder: string): Promise<string> {
   return said;
 }
 
-test('a second server says no and names the first; one that was killed is no obstacle', async () => {
+test('a second server on one data folder refuses to start and names the first, unless that was killed', async () => {
   const folder = temporaryFolder();
   const killed = await startProcess(folder);
   expect(await refusalIn(folder)).toMatch(
@@ -32,7 +32,7 @@ test('a second server says no and names the first; one that was killed is no obs
   expect(await next.end('SIGTERM')).toEqual({ code: 0 });
 });
 
-test('what is no folder is named, with what to do', async () => {
+test('a data path that is a file is refused, with advice', async () => {
   const file = path.join(temporaryFolder(), 'file');
   writeFileSync(file, '');
   expect(await refusalIn(file)).toMatch(
@@ -50,7 +50,7 @@ test.each([
   expect(openFailureMessage('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);
 });
 
-test('an empty DATA is refused: nobody means the folder in which they stand', () => {
+test('an empty DATA is refused instead of meaning the current directory', () => {
   expect(() => configFrom({ DATA: ' ' }, '/')).toThrow(/^DATA is empty\. Set it to a folder, /);
   expect(configFrom({}, '/root').data).toBe(path.join('/root', 'data'));
 });

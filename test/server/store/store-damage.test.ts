@@ -92,7 +92,7 @@ describe('a damaged stream', () => {
     await store.close();
   });
 
-  test('a part without a check is from before there were any: it is read, unless it is no JSON', async () => {
+  test('an old row without a checksum is read, unless it is not valid JSON', async () => {
     tamper('UPDATE log SET sum = NULL');
     const before = sqliteStore(file);
     expect(await linesOf(before, 'a')).toEqual([0, 1, 2, 3, 4, 5].map((at) => lineAt('a', at)));
@@ -103,7 +103,7 @@ describe('a damaged stream', () => {
     await store.close();
   });
 
-  test('a page that makes no sense: reading what is on it is rejected and names the stream', async () => {
+  test('reading a corrupt database page is rejected with the stream’s name', async () => {
     const { store: whole, db } = openWithConnection(file);
     await whole.commit([append('c', 0, 1000)]);
     const [{ pageno = 0 } = {}] = db
@@ -149,7 +149,7 @@ describe.each([
   });
 });
 
-test('a changed name is left out, and a changed date makes nothing old', async () => {
+test('a corrupted name is left out, and a corrupted date does not make a stream look old', async () => {
   const store = sqliteStore(file, () => 5000);
   await store.commit([append('a', 0)]);
   await store.setName('a', 'm1', 'Ann');

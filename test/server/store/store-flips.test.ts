@@ -35,7 +35,7 @@ async function textOf(store: Store, stream: string): Promise<string | null> {
   }
 }
 
-test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is believed, and all else goes on`, async () => {
+test(`seed ${SEED}: with a byte corrupted in each of ${FLIPS} places, no altered data is returned and the rest works`, async () => {
   const begun = Date.now();
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);

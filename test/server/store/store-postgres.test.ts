@@ -197,7 +197,7 @@ describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
       expect(said).not.toContain('secret');
     });
 
-    test('a server that only accepts TLS', async () => {
+    test('for a server that only accepts TLS', async () => {
       const folder = temporaryFolder();
       const cluster = await newCluster(path.join(folder, 'cluster'));
       onTestFinished(cluster.stop);
@@ -207,7 +207,7 @@ describe.runIf(isInstalled('PostgreSQL'))('the store in PostgreSQL', () => {
       expect(await tryToOpen(cluster.address)).toMatch(/without TLS\. Add \?sslmode=verify-full to DATABASE_URL/);
     });
 
-    test('a user who cannot create tables, a newer schema, and an encoding other than UTF-8', async () => {
+    test('for a user who cannot create tables, a newer schema, and an encoding other than UTF-8', async () => {
       await sql(address, `DROP ROLE IF EXISTS student; CREATE ROLE student LOGIN`);
       const fresh = new URL(await newDatabase());
       fresh.username = 'student';

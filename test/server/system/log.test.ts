@@ -9,7 +9,7 @@ import { LivePlayer } from '../../support/live-player.ts';
 import { startServer } from '../../support/live-server.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-test('an error of the store stands in the log with its message and its stream', async () => {
+test('a store error is logged with its message and its stream', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const lines: string[] = [];
   const log = newLog('warn', { write: (line) => void lines.push(line) });

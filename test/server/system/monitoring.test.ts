@@ -6,7 +6,7 @@ import { newMetrics } from '../../../server/system/metrics.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../../../docs/monitoring');
 
-test.each(['dashboard.json', 'alerts.yaml'])('%s knows only measurements that there are', async (name) => {
+test.each(['dashboard.json', 'alerts.yaml'])('%s uses only metrics that exist', async (name) => {
   const text = readFileSync(path.join(FOLDER, name), 'utf8');
   const metrics = newMetrics();
   metrics.commit.observe(1);

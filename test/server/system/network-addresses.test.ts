@@ -43,18 +43,18 @@ test.each([
   expect([...found].sort()).toEqual(Object.values(addresses).sort());
 });
 
-test('a virtual machine’s card is known by its own address, whatever it is called', () => {
+test('a virtual machine’s network card is recognised by its MAC address, whatever its name', () => {
   const card = (address: string, mac: string) => [{ ...at(address, 'IPv4'), mac }];
   const networks = { Ethernet: card('192.168.56.1', '0a:00:27:00:00:05'), WLAN: card('10.0.0.7', 'a4:c3:f0:11:22:33') };
   expect(lanAddresses(undefined, networks)).toEqual(['10.0.0.7', '192.168.56.1']);
 });
 
-test('HOST that is left empty is as good as none', () => {
+test('an empty HOST is treated as unset', () => {
   expect(configFrom({ HOST: '' }, '/').host).toBeUndefined();
   expect(configFrom({ HOST: '::1' }, '/').host).toBe('::1');
 });
 
-test('the host of a room and the instructor of a class are told of them, and nobody else', async () => {
+test('only a room’s host and a class’s instructor are sent the LAN addresses', async () => {
   const server = await startServer({ host: '192.168.1.7' });
   const host = await new LivePlayer(server.origin, 'host').open();
   const player = await new LivePlayer(server.origin, 'player').join(host.code);
@@ -67,7 +67,7 @@ test('the host of a room and the instructor of a class are told of them, and nob
   await server.close();
 });
 
-test('whoever opened the page elsewhere, or through a proxy, is told no addresses of the network behind', async () => {
+test('a client that connects through a proxy is sent no LAN addresses', async () => {
   const server = await startServer({ host: '192.168.1.7' });
   const headers = { 'x-forwarded-for': '203.0.113.9' };
   const host = await new LivePlayer(server.origin, 'host', { headers }).open();
@@ -90,11 +90,11 @@ test.each([
   ['127.0.0.1', {}, false],
   ['127.0.0.1', { host: 'localhost:3000', 'x-forwarded-for': '203.0.113.9' }, false],
   ['127.0.0.1', { host: 'localhost:3000', forwarded: 'for=203.0.113.9' }, false],
-])('who comes from %s with %j is at the server: %s', (address, headers, at) => {
+])('a client at %s with the headers %j is on the server’s machine: %s', (address, headers, at) => {
   expect(isAtServer({ address, headers })).toBe(at);
 });
 
-test('they are looked up once a minute, however many are shown a room', () => {
+test('the LAN addresses are looked up at most once a minute', () => {
   const clock = fakeClock();
   let looks = 0;
   const lan = lanOf(undefined, clock, () => {

@@ -93,7 +93,7 @@ const notYours = ({ type }: WireCommand) => ({ code: 'not-your-act', params: { a
 const noSeat = { code: 'no-seat', params: {} };
 
 describe('acting for others', () => {
-  test.each([...OFFICERS, ...GENERALS, ...ANYONES])('who watches acts for nobody: $type', async (command) => {
+  test.each([...OFFICERS, ...GENERALS, ...ANYONES])('a spectator can make no move: $type', async (command) => {
     await expectRefused(spectator, command, noSeat);
     await expectRefused(table.host, command, noSeat);
   });
@@ -106,7 +106,7 @@ describe('acting for others', () => {
     await expectRefused(table.at('P1'), command, notYours(command));
   });
 
-  test.each([...HOSTS, ...RED])('only the host holds the game and plays the red army: $type', async (command) => {
+  test.each([...HOSTS, ...RED])('only the host can control the game and play the red army: $type', async (command) => {
     for (const player of [spectator, table.at('P1'), table.at('A1')]) {
       await expectRefused(player, command, notYours(command));
     }
@@ -118,7 +118,7 @@ describe('acting for others', () => {
     }
   });
 
-  test('the red army finds only messengers that walk', async () => {
+  test('the red army’s commands are refused for a letter that does not exist', async () => {
     for (const command of RED) {
       const answer = await table.host.act(about(command, 'nosuchletter'));
       expect(answer).toMatchObject({ ok: false, code: 'no-messenger' });
@@ -140,14 +140,14 @@ describe('letters of others', () => {
   });
 
   // What fits a letter is asked before whether it has arrived: shared/engine/game/act.ts.
-  test('cannot be told apart by what would answer them', async () => {
+  test('get the same refusal as a nonexistent letter, even for a reply of the wrong kind', async () => {
     for (const id of [letters.underWay, letters.theirs, 'nosuchletter']) {
       const command = { type: 'answer', re: id, entry: {}, reply: { kind: 'accepted' } } as const;
       expect(await table.at('A1').act(command)).toEqual(unknown(id));
     }
   });
 
-  test('are no evidence, and no refusal tells whether there is such a letter', async () => {
+  test('cannot be cited as evidence, and no refusal tells whether there is such a letter', async () => {
     const { mine, underWay, theirs, promised } = letters;
     for (const id of [mine, underWay, theirs, promised, 'nosuchletter']) {
       const answer = await table.at('P1').act({ type: 'claim', n: 2, value: '06:00', evidence: [id] });

@@ -93,7 +93,7 @@ const ask = async (player: LivePlayer, [name, payload]: Asking) => player.reques
 const logs = async ({ code, room }: School) => [await store.read(`class/${code}`), await store.read(`room/${room}`)];
 
 describe('acting for others', () => {
-  test('role × request × id: whoever does not teach is refused alike, and nothing happens', async () => {
+  test('every instructor’s request is refused for students and strangers, whatever ids it names, and has no effect', async () => {
     const [here, elsewhere] = [await school(), await school()];
     const waiting = new LiveStudent(server.origin, 'waiting');
     await waiting.attend(here.code, 'Late');
@@ -165,7 +165,7 @@ describe('acting for others', () => {
 });
 
 describe('the instructor’s link', () => {
-  test('replaced, the old one opens nothing any more, and whoever had it open is out at once', async () => {
+  test('stops working once it is replaced, and everyone who was using it is removed at once', async () => {
     const { instructor, code, room } = await school();
     const thief = instructorAt(server);
     thief.code = code;
@@ -187,7 +187,7 @@ describe('the instructor’s link', () => {
     expect(entered).toMatchObject({ ok: true, room: { you: { host: true } } });
   });
 
-  test('replaced, nobody stays who came into a room with the old one while that was on its way to the store', async () => {
+  test('removes somebody who entered a room with the old link while its replacement was being stored', async () => {
     const slow = moodyStore();
     const other = await startServer({ store: slow });
     const instructor = instructorAt(other);
@@ -213,7 +213,7 @@ describe('the instructor’s link', () => {
     await other.close();
   });
 
-  test('lost, it is had again with the passphrase, and with no other', async () => {
+  test('can be recovered with the right passphrase only', async () => {
     const { instructor, code } = await school();
     const owner = instructorAt(server);
     owner.code = code;
@@ -232,7 +232,7 @@ describe('the instructor’s link', () => {
     return answer.ok === true ? 'ok' : answer.code;
   };
 
-  test('guessed many at once, it is tried out slowly, and whoever has it gets in, also from the same address', async () => {
+  test('throttles a flood of passphrase guesses, but the right one still gets in from the same address', async () => {
     await server.close();
     const clock = fakeClock();
     server = await startServer({ store, clock });
@@ -261,7 +261,7 @@ describe('the instructor’s link', () => {
     await Promise.allSettled(guesses);
   });
 
-  test('short-passphrase: one that is soon guessed opens no class', async () => {
+  test('needs a passphrase of at least 8 characters if one is set', async () => {
     const open = async (passphrase: string) =>
       instructorAt(server).request('openClass', { token: newToken(), passphrase });
     expect(await open('  1234567  ')).toEqual({ ok: false, code: 'short-passphrase', params: { least: 8 } });
@@ -269,7 +269,7 @@ describe('the instructor’s link', () => {
     expect(await open('六点一起进攻呀啊')).toMatchObject({ ok: true });
   });
 
-  test('without a passphrase there is nothing to guess', async () => {
+  test('cannot be recovered if the class has no passphrase', async () => {
     const instructor = instructorAt(server);
     const code = await instructor.openClass();
     expect(instructor.desk.recoverable).toBe(false);
@@ -292,7 +292,7 @@ describe('the instructor’s link', () => {
   });
 });
 
-test('a student is sent what a student may see, whatever happens at the desk', async () => {
+test('a student is never sent the roster, other students’ answers or the instructor’s token', async () => {
   const { instructor, students, room, code } = await school();
   const [one, other] = students;
   const from = one?.received.length ?? 0;
@@ -346,7 +346,7 @@ test('a student is sent what a student may see, whatever happens at the desk', a
   for (const { data } of frames) expect(Object.keys(data as object).sort()).toEqual([...allowed].sort());
 });
 
-test('class-locked, not-on-roster, class-full: who is kept out, and who was in stays in', async () => {
+test('a strict roster and a lock keep newcomers out, while existing students can still enter', async () => {
   const { instructor, students, code } = await school();
   const come = async (name: string) => {
     const answer = await new LiveStudent(server.origin, name).attend(code, name);

@@ -69,7 +69,7 @@ test('a full class warns and takes no more work, but its people still get in, an
   expect(await back.request('recover', recovery)).toMatchObject({ ok: true });
 });
 
-test('whoever fills the log of a room, and comes again under other names, ends nobody else’s game', async () => {
+test('a player who fills a room’s log under several names cannot end the game for the others', async () => {
   server = await startServer({ limits: { roomLog: 200_000, members: 10 } });
   const { host, at } = await seatTable(server);
   await at('P3').arrange({ type: 'leave' });

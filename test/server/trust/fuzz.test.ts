@@ -77,7 +77,7 @@ async function expectAllRefused(code: string | null, requests: readonly (readonl
   }
 }
 
-describe('what is sent as JSON', () => {
+describe('malformed JSON requests', () => {
   let heard: readonly string[];
   beforeAll(async () => {
     heard = await heardByOthers();
@@ -86,17 +86,20 @@ describe('what is sent as JSON', () => {
     expect(await heardByOthers()).toEqual(heard);
   });
 
-  test.each(HOSTILE.map((json) => [json.slice(0, 40), json]))('%s in the place of any field', async (_short, by) => {
-    const requests = WELL_FORMED.flatMap(([name, request]) =>
-      [...withEach(request, () => by)].map((json) => [name, json] as const),
-    );
-    // A record asks for nothing, a letter may be called anything, and so may a game: those pass the form.
-    const wrong = requests.filter(([, json]) => !isWellFormed(json, by));
-    expect(wrong.length).toBeGreaterThan(100);
-    await expectAllRefused('bad-request', wrong);
-  });
+  test.each(HOSTILE.map((json) => [json.slice(0, 40), json]))(
+    'refuses %s in the place of any field',
+    async (_short, by) => {
+      const requests = WELL_FORMED.flatMap(([name, request]) =>
+        [...withEach(request, () => by)].map((json) => [name, json] as const),
+      );
+      // A record asks for nothing, a letter may be called anything, and so may a game: those pass the form.
+      const wrong = requests.filter(([, json]) => !isWellFormed(json, by));
+      expect(wrong.length).toBeGreaterThan(100);
+      await expectAllRefused('bad-request', wrong);
+    },
+  );
 
-  test.each(ALIEN_KEYS)('the key "%s" in any object', async (key) => {
+  test.each(ALIEN_KEYS)('refuses the key "%s" in any object', async (key) => {
     const requests = WELL_FORMED.flatMap(([name, request]) =>
       [...withEach(request, (value) => extended(value, key))].map((json) => [name, json] as const),
     );
@@ -104,7 +107,7 @@ describe('what is sent as JSON', () => {
     await expectAllRefused('bad-request', requests);
   });
 
-  test('nested as deep as a message may be', async () => {
+  test('refuses JSON that is nested as deeply as the size limit allows', async () => {
     const deep = ['['.repeat(DEEP) + ']'.repeat(DEEP), '{"command":'.repeat(1300) + '1' + '}'.repeat(1300)];
     await expectAllRefused(
       'bad-request',
@@ -112,7 +115,7 @@ describe('what is sent as JSON', () => {
     );
   });
 
-  test(`anything at all, to any request (seed ${SEED})`, async () => {
+  test(`refuses random JSON for every request (seed ${SEED})`, async () => {
     const anything = fc.oneof(
       fc.json({ maxDepth: 4, noUnicodeString: false }),
       fc.constantFrom(...HOSTILE),
@@ -127,7 +130,7 @@ describe('what is sent as JSON', () => {
     );
   });
 
-  test(`names that nobody knows (seed ${SEED})`, async () => {
+  test(`refuses unknown request names (seed ${SEED})`, async () => {
     const names = fc
       .sample(fc.string({ unit: 'binary', maxLength: 60 }), { seed: SEED, numRuns: 300 })
       .filter((name) => !NAMES.includes(name));
@@ -138,10 +141,10 @@ describe('what is sent as JSON', () => {
   });
 });
 
-describe('what is sent without a fitting callback', () => {
+describe('requests with a missing or invalid callback', () => {
   const well = JSON.stringify({ id: 'a-command-id', command: { type: 'order', value: '06:00' } });
 
-  test.each(NAMES)('%s without one is refused by a frame', async (name) => {
+  test.each(NAMES)('%s without a callback gets a "refused" event', async (name) => {
     const socket = await entered();
     socket.send(`42["${name}",${well}]`);
     socket.send('42["nobody knows this"]');
@@ -162,7 +165,7 @@ describe('what is sent without a fitting callback', () => {
     expectRefusal(await fuzzer.request('act', ...args), 'act');
   });
 
-  test('one number for several questions: each is answered', async () => {
+  test('several requests with the same acknowledgement id are each answered', async () => {
     const socket = await entered();
     for (let i = 0; i < 5; i += 1) socket.send('427["act",{}]');
     await socket.until(() => socket.answersTo(7).length === 5, 'five answers');

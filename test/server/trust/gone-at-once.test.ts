@@ -16,7 +16,7 @@ const HANDSHAKE = [
   '\r\n',
 ].join('\r\n');
 
-test('the line is cut in the middle of the handshake: the server goes on for everybody else', async () => {
+test('a connection that is reset during the handshake does not stop the server', async () => {
   const server = await startServer();
   for (let turns = 0; turns < 60; turns += 1) {
     const line = connect(Number(new URL(server.origin).port), '127.0.0.1');

@@ -102,28 +102,25 @@ describe('guessing', () => {
     ['one socket', { missesPerSocket: 3 }],
     ['one address', { missesPerAddress: 3 }],
     ['all together', { missesInAll: 3 }],
-  ])(
-    '%s: beyond a few wrong codes, one is looked up after another, and each wrong one takes its time',
-    async (_, few) => {
-      const clock = fakeClock();
-      server = await startServer({ clock, limits: few });
-      const guesser = stranger();
-      for (let i = 0; i < 3; i += 1) await guesser.request('look', wrongCode(i));
-      let answers = 0;
-      const asked = Array.from({ length: 3 }, async (_, i) => {
-        await guesser.request('look', wrongCode(i));
-        answers += 1;
-      });
-      for (let looked = 1; looked <= 3; looked += 1) {
-        await eventually(() => answers === looked, `${looked} answers`);
-        // Whatever could be answered without time going on is answered before this.
-        await guesser.request('enter', wrongToken('ZZZZ99', 1));
-        expect(answers).toBe(looked);
-        clock.advance(LIMITS.missMs);
-      }
-      await Promise.all(asked);
-    },
-  );
+  ])('%s: after a few wrong codes, lookups run one at a time, with a delay after each wrong one', async (_, few) => {
+    const clock = fakeClock();
+    server = await startServer({ clock, limits: few });
+    const guesser = stranger();
+    for (let i = 0; i < 3; i += 1) await guesser.request('look', wrongCode(i));
+    let answers = 0;
+    const asked = Array.from({ length: 3 }, async (_, i) => {
+      await guesser.request('look', wrongCode(i));
+      answers += 1;
+    });
+    for (let looked = 1; looked <= 3; looked += 1) {
+      await eventually(() => answers === looked, `${looked} answers`);
+      // Whatever could be answered without time going on is answered before this.
+      await guesser.request('enter', wrongToken('ZZZZ99', 1));
+      expect(answers).toBe(looked);
+      clock.advance(LIMITS.missMs);
+    }
+    await Promise.all(asked);
+  });
 
   test('tokens: an unknown room answers like a known one, and however many were wrong, the right one opens', async () => {
     server = await startServer();
@@ -138,7 +135,7 @@ describe('guessing', () => {
     close();
   });
 
-  test.runIf(elsewhere)('an address that guesses too much uses up nothing that others have', async () => {
+  test.runIf(elsewhere)('an address that guesses too often does not delay other addresses', async () => {
     const clock = fakeClock();
     server = await startServer({ clock, limits: { missesPerAddress: 2, missesInAll: 4 } });
     const guesser = stranger();
@@ -159,7 +156,7 @@ test.each([
   ['2001:db8::6', '2001:db8:0:0'],
   ['2001:db8:1:2:3::', '2001:db8:1:2'],
   ['::1', '0:0:0:0'],
-])('%s counts as %s', (address, counted) => {
+])('the address %s is rate-limited as %s', (address, counted) => {
   expect(networkOf(address)).toBe(counted);
 });
 
@@ -224,7 +221,7 @@ test('joining a room is limited', async () => {
   });
 });
 
-test('whoever is refused, or is in the room already, keeps nobody out; nor does another address', async () => {
+test('refused and repeated joins do not count against the join limit, which is per address', async () => {
   server = await startServer({ limits: { joinsPerRoom: 2 } });
   const { code } = await stranger().open();
   const token = newToken();
@@ -241,7 +238,7 @@ test('whoever is refused, or is in the room already, keeps nobody out; nor does 
   socket.close();
 });
 
-test('a room that is full is full', async () => {
+test('a full room refuses another join', async () => {
   server = await startServer({ limits: { members: 2 } });
   const host = await stranger().open();
   await stranger().join(host.code);

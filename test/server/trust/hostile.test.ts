@@ -30,7 +30,7 @@ async function classOnSmallServer() {
   return { data, port, pid: server.pid, playing: await PlayingClass.begin(port, STUDENTS) };
 }
 
-test('a hostile program has every kind of request carried out, and no act of the class is refused', async () => {
+test('while a hostile client is served every kind of request, no move of a class is refused', async () => {
   const { port, playing } = await classOnSmallServer();
   const hostile = new HostileClient(port, playing.code, 1);
   const missing = () => EVERYTHING.filter((kind) => !hostile.served.has(kind));

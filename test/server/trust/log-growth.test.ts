@@ -105,7 +105,7 @@ describe('in a game', () => {
     table.close();
   });
 
-  test('every command', async () => {
+  test('no command makes the log grow without bound', async () => {
     table = await seatTable(server, settingsWith({ walk: [HOUR, HOUR], ownCampAtOnce: true }));
     const { host } = table;
     const [officer, general] = [table.at('P1'), table.at('A1')];
@@ -158,7 +158,7 @@ describe('in a game', () => {
   });
 });
 
-test('every command for a room', async () => {
+test('no room command makes a log grow without bound', async () => {
   const host = await new LivePlayer(server.origin, 'host').open();
   const guest = await new LivePlayer(server.origin, 'guest').join(host.code);
   const other = await new LivePlayer(server.origin, 'other').join(host.code);
@@ -222,7 +222,7 @@ describe('in a class', () => {
     await instructor.until(() => instructor.desk.rooms.length === 2, 'the rooms');
   });
 
-  test('every command of the instructor', async () => {
+  test('no instructor’s command makes a log grow without bound', async () => {
     const teach = (command: ClassCommand) => instructor.teach(command);
     const lesson = { ...oneOfficer, id: 'our-own' };
     const steps = Array.from({ length: 40 }, () => ({ kind: 'play', minutes: 180, lesson: 'all-at-once' }) as const);
@@ -453,7 +453,7 @@ describe('in a class', () => {
     await expectEachBounded(requests, AT_ONCE);
   });
 
-  test('every command of a student', async () => {
+  test('no student’s command makes a log grow without bound', async () => {
     for (const room of instructor.desk.rooms) await instructor.begin(room);
     now += HOUR;
     await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });

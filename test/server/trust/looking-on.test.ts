@@ -35,7 +35,7 @@ describe('a host who plays', () => {
   });
 
   // Whoever stands up as host sees everything from then on: shared/engine/room/state.ts still remembers the seat as its own.
-  test('who stood up and saw everything does not sit down again', async () => {
+  test('cannot sit down again after standing up and seeing the whole game', async () => {
     const host = await new LivePlayer(server.origin, 'curious host').open(settingsWith({ walk: [HOUR, HOUR] }));
     await host.sit('A1');
     await host.arrange({ type: 'fill' });
@@ -51,7 +51,7 @@ describe('a host who plays', () => {
 });
 
 describe('after the end', () => {
-  test('who takes another seat is not shown what its player saw, before the record is released', async () => {
+  test('a player who takes another seat is not shown its log before the record is released', async () => {
     const other = await seatTable(server);
     const { host, at } = other;
     await at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });

@@ -23,7 +23,7 @@ function person(name: string, address = '203.0.113.1'): LivePlayer {
   return one;
 }
 
-test('ever more rooms do not fill the memory: they leave it and lose nothing, and where people meet all stay', async () => {
+test('when memory is short, rooms are unloaded without loss, but not a room that several people are in', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   server = await startServer({ limits: { heapShare: 100_000 / getHeapStatistics().heap_size_limit } });
   const host = await person('Ann').open();
@@ -46,7 +46,7 @@ test('ever more rooms do not fill the memory: they leave it and lose nothing, an
   for (const place of places) expect(await back.request('enter', place)).toMatchObject({ ok: true });
 });
 
-test('a new room or connection lets an address write no more, and people there still have what they need', async () => {
+test('a new room or connection does not reset an address’s write limit, and earlier users there can still write', async () => {
   const clock = fakeClock();
   server = await startServer({ clock, limits: { addressLogAtOnce: 1000 } });
   const ann = await person('Ann').open();
@@ -59,7 +59,7 @@ test('a new room or connection lets an address write no more, and people there s
   expect(await (await person('Bea', '203.0.113.2').open()).arrange(settle)).toEqual({ ok: true });
 });
 
-test('a look at many long logs at once does not bring them all into the memory', async () => {
+test('concurrent requests for many long logs do not load them all into memory at once', async () => {
   const kept = memoryStore(Date.now);
   const lines = Array.from({ length: 200 }, () => JSON.stringify({ type: 'settled', settings: ROOM_DEFAULTS }));
   const codes = Array.from({ length: 30 }, (_, i) => `ROOM${10 + i}`);

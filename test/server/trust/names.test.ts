@@ -10,7 +10,7 @@ import { eventually } from '../../support/eventually.ts';
 
 const hex = (...points: number[]) => String.fromCodePoint(...points);
 
-describe('what is kept of a name', () => {
+describe('normalising a name', () => {
   test.each([
     ['plain', 'Li Wei', 'Li Wei'],
     ['Chinese', '王小明', '王小明'],
@@ -40,7 +40,7 @@ describe('what is kept of a name', () => {
     ['only points', '...'],
     ['61 characters', 'x'.repeat(61)],
     ['very long', 'x'.repeat(199)],
-  ])('%s is no name', (_what, raw) => {
+  ])('%s is refused as a name', (_what, raw) => {
     expect(tidyName(raw)).toBeNull();
   });
 
@@ -89,7 +89,7 @@ describe('over the wire', () => {
     expect(await player.request('open', { name })).toMatchObject({ ok: false, code: 'bad-name' });
   });
 
-  test('name-taken: two who ask at once for one name', async () => {
+  test('of two concurrent joins with the same name, one gets name-taken', async () => {
     const answers = await Promise.all(
       ['Bob', 'bob'].map((name) => guest(name).request('join', { code: host.code, name })),
     );

@@ -32,7 +32,7 @@ function floodFrom(one: LivePlayer, rooms: number): { answered: number } {
   return flood;
 }
 
-test('whoever opens too many waits, and everybody else opens rooms and classes at once', async () => {
+test('a connection that opens too many rooms waits, while others open rooms and classes at once', async () => {
   const clock = fakeClock();
   const roomsPerConnection = 3;
   server = await startServer({ clock, limits: { roomsPerConnection } });
@@ -50,7 +50,7 @@ test('whoever opens too many waits, and everybody else opens rooms and classes a
   await eventually(() => flood.answered === 2, 'the next turn');
 });
 
-test('where a whole address has opened too many, whoever has opened none has the next turn', async () => {
+test('when an address has opened too many rooms, a connection that has opened none goes next', async () => {
   const clock = fakeClock();
   server = await startServer({ clock, limits: { roomsPerAddress: 5 } });
   const floods = [person(), person()].map((one) => floodFrom(one, 20));

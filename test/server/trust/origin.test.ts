@@ -63,7 +63,7 @@ describe.each([
     expect(await knock(headers())).toBe(refused);
   });
 
-  test('the page of this server, the further origins, and programs without one may connect', async () => {
+  test('the server’s own origin, allowed origins, and clients without an origin may connect', async () => {
     expect(await knock({ Origin: server.origin })).toBe(open);
     expect(await knock({ Host: 'play.local', Origin: 'http://play.local' })).toBe(open);
     expect(await knock({ Origin: 'https://play.example.org' })).toBe(open);

@@ -33,13 +33,13 @@ async function arrange(i: number): Promise<unknown> {
   return answer.ok ? 'done' : answer.code;
 }
 
-test('flood: a socket has so many places at once, and no more; one that it has may be entered again', async () => {
+test('a socket can be in only a limited number of rooms, and can always re-enter one of them', async () => {
   expect([await enter(0, true), await enter(1, true), await enter(2, true)]).toEqual(['in', 'in', 'too-many']);
   expect(await enter(0, true)).toBe('in');
   expect([await arrange(0), await arrange(1), await arrange(2)]).toEqual(['done', 'done', 'not-entered']);
 });
 
-test('places: who enters a room, and not beside others, has left those', async () => {
+test('entering a room without `beside` leaves the socket’s other rooms', async () => {
   await enter(0, true);
   await enter(1, false);
   expect([await arrange(0), await arrange(1)]).toEqual(['not-entered', 'done']);

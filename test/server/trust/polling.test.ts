@@ -7,7 +7,7 @@ import { claimAndOrder, playRound } from '../../support/live-round.ts';
 import { startServer } from '../../support/live-server.ts';
 import { seatTable, settingsWith } from '../../support/live-table.ts';
 
-test('a whole game over HTTP polling alone, to a verdict', async () => {
+test('a whole game can be played to a verdict over HTTP polling alone', async () => {
   const server = await startServer();
   const table = await seatTable(server, settingsWith(), { transports: ['polling'] });
   const all = [table.host, ...table.players.values()];

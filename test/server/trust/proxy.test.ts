@@ -22,12 +22,17 @@ test.each([
   ['1', '10.0.0.7', `${BEA}, ${ANN}`, ANN],
   ['2', '10.0.0.7', `${BEA}, ${ANN}`, BEA],
   ['off', '127.0.0.1', ANN, '127.0.0.1'],
-])('TRUST_PROXY=%s: who comes from %s for %s counts as %s', (text, address, forwarded, counted) => {
-  const clientOf = clientAddressResolver(trustedProxies(text), newLog('silent'));
-  expect(clientOf({ address, headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded } })).toBe(counted);
-});
+])(
+  'TRUST_PROXY=%s: a request from %s that is forwarded for %s counts as coming from %s',
+  (text, address, forwarded, counted) => {
+    const clientOf = clientAddressResolver(trustedProxies(text), newLog('silent'));
+    expect(clientOf({ address, headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded } })).toBe(
+      counted,
+    );
+  },
+);
 
-test('a wrong setting stops the start with a sentence', () => {
+test('an invalid TRUST_PROXY stops the start with an explanation', () => {
   for (const wrong of ['true', 'nginx', '10.0.0.0/99'])
     expect(() => configFrom({ TRUST_PROXY: wrong }, '/')).toThrow(/^TRUST_PROXY must be off, a number/);
 });
@@ -54,7 +59,7 @@ describe('a server', () => {
     return host.code;
   };
 
-  test('counts everybody behind its own proxy by themselves', async () => {
+  test('rate-limits each client behind a trusted proxy separately', async () => {
     await start({ limits: { joinsPerRoom: 1 } });
     const code = await open();
     expect(await join(code, ANN)).toBe('in');
@@ -64,7 +69,7 @@ describe('a server', () => {
     expect(await join(code, `198.51.100.9, ${BEA}`)).toBe('too-many');
   });
 
-  test('believes no stranger, whatever they write, and says so once in its log', async () => {
+  test('ignores X-Forwarded-For from an untrusted address, and logs one warning', async () => {
     const lines: string[] = [];
     const log = newLog('warn', { write: (line) => void lines.push(line) });
     await start({ trustProxy: '192.0.2.1', limits: { joinsPerRoom: 1 }, log });
@@ -76,7 +81,7 @@ describe('a server', () => {
     expect(lines[0]).not.toContain(ANN);
   });
 
-  test('names them in its log, at the level that has addresses', async () => {
+  test('logs the forwarded client address at the debug level', async () => {
     const lines: string[] = [];
     await start({ log: newLog('debug', { write: (line) => void lines.push(line) }) });
     await fetch(`${server.origin}/healthz`, { headers: { 'x-forwarded-for': ANN } });

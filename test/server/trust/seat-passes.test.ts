@@ -94,7 +94,7 @@ describe('a seat', () => {
     expect(answersBy('A2')).toHaveLength(1);
   });
 
-  test('is not for those who know another one: seen-too-much', async () => {
+  test('is refused with seen-too-much to anyone who has seen another seat’s view', async () => {
     const { host, at } = table;
     await at('A1').arrange({ type: 'stand' });
     await at('A2').arrange({ type: 'leave' });
@@ -106,7 +106,7 @@ describe('a seat', () => {
     expect(await at('A1').arrange({ type: 'sit', seat: 'A1' })).toEqual({ ok: true });
   });
 
-  test('who is removed is told so, hears no more, and may do nothing', async () => {
+  test('a removed player is told so, gets no more events, and can make no moves', async () => {
     const { host, at } = table;
     const general = at('A3');
     await host.arrange({ type: 'remove', member: general.room?.you.member ?? '' });
@@ -140,7 +140,7 @@ describe('a bot', () => {
     expect(answersBy('A2')).toMatchObject([{ at: delivered + THOUGHT }]);
   });
 
-  test('does nothing while the game stands still, and thinks anew after it', async () => {
+  test('does nothing during a pause, and restarts its thinking time afterwards', async () => {
     const { host } = table;
     await passTime(clock, 1000, [host]);
     await host.do({ type: 'pause' });
@@ -154,7 +154,7 @@ describe('a bot', () => {
     expect(answersBy('A2')[0]?.at).toBe(1000 + THOUGHT);
   });
 
-  test('acts for nobody once the person is back, though it had thought of something', async () => {
+  test('drops its pending move when the person takes the seat back', async () => {
     const { host, at } = table;
     await passTime(clock, THOUGHT - 1, [host], 500);
     await at('A2').arrange({ type: 'bot', seat: 'A2', on: false });

@@ -33,7 +33,7 @@ async function silentWay(origin: string) {
   };
 }
 
-test('both sides are to notice a silently dead line within ten seconds', async () => {
+test('the ping interval and timeout detect a dead connection within ten seconds', async () => {
   const server = await startServer({ limits: LIMITS });
   const greeting = await (await fetch(`${server.origin}/socket.io/?EIO=4&transport=polling`)).text();
   const { pingInterval, pingTimeout } = JSON.parse(greeting.slice(1)) as { pingInterval: number; pingTimeout: number };

@@ -11,7 +11,7 @@ import { moodyStore } from '../../support/moody-store.ts';
 let server: LiveServer;
 const tabsOf = (player: LivePlayer) => player.room?.you.tabs;
 
-describe('one place in two tabs', () => {
+describe('one player in two tabs', () => {
   beforeEach(async () => {
     server = await startServer();
   });
@@ -19,7 +19,7 @@ describe('one place in two tabs', () => {
     await server.close();
   });
 
-  test('both tabs say so and get the log, and each move happens once', async () => {
+  test('both tabs are told of each other and get the log, and each move happens once', async () => {
     const { host, at, close } = await seatTable(server);
     const one = at('P1');
     const two = await secondTab(server.origin, one, 'second');

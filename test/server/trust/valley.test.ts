@@ -26,7 +26,7 @@ const fate = (event: GameEvent) =>
   event.type === 'departed' ? [[event.letter, event.copy, event.due, event.fate].join(' ')] : [];
 const arrivedAt = (seat: 'A1' | 'A2' | 'A3') => table.at(seat).log.map(({ at }) => at);
 
-describe('the valley by chance', () => {
+describe('random faults in the valley', () => {
   const fatesWith = async (seed: string): Promise<readonly string[]> => {
     await begin({ walk: [2000, 9000], capture: 0.3, delay: 0.3, copy: 0.3 }, seed);
     for (let n = 1; n <= 8; n += 1) await table.at('P1').do({ type: 'prepare', to: ['A2', 'A3'], n });
@@ -49,8 +49,8 @@ describe('the valley by chance', () => {
   });
 });
 
-describe('the valley by script', () => {
-  test('does with the letters that it names what it says, and with no others', async () => {
+describe('scripted faults in the valley', () => {
+  test('only the letters that the script matches are captured, delayed, copied or held', async () => {
     await begin({
       script: [
         { match: { to: 'A2', n: 1 }, do: 'capture' },
@@ -72,14 +72,14 @@ describe('the valley by script', () => {
     expect(arrivedAt('A3')).toEqual([25_000]);
   });
 
-  test('only the host is told of it', async () => {
+  test('only the host is sent the script', async () => {
     await begin({ script: [{ match: { to: 'A2' }, do: 'capture' }] });
     expect(JSON.stringify(table.host.room?.settings)).toContain('script');
     for (const player of table.players.values()) expect(JSON.stringify(player.received)).not.toContain('script');
   });
 });
 
-describe('the valley by the host’s hand', () => {
+describe('faults that the host causes by hand', () => {
   async function send(): Promise<string> {
     await begin({});
     await table.at('P1').do({ type: 'prepare', to: ['A2'], n: 1 });
@@ -92,7 +92,7 @@ describe('the valley by the host’s hand', () => {
     copy,
   });
 
-  test('captured: it never arrives, and its writer is told nothing', async () => {
+  test('a captured letter never arrives, and its sender is not told', async () => {
     const letter = await send();
     await table.host.do(by('capture', letter));
     await passTime(clock, 60_000, [table.host], 5000);
@@ -101,7 +101,7 @@ describe('the valley by the host’s hand', () => {
     expect(await table.host.act(by('release', letter))).toMatchObject({ ok: false, code: 'no-messenger' });
   });
 
-  test('held, and let go', async () => {
+  test('a held letter arrives only when it is released', async () => {
     const letter = await send();
     await table.host.do(by('hold', letter));
     await passTime(clock, 60_000, [table.host], 5000);
@@ -111,7 +111,7 @@ describe('the valley by the host’s hand', () => {
     expect(arrivedAt('A2')).toEqual([60_000]);
   });
 
-  test('delayed, and copied', async () => {
+  test('a delayed and copied letter arrives late, and twice', async () => {
     const letter = await send();
     await table.host.do({ type: 'delay', letter, copy: 1, by: 2000 });
     await table.host.do(by('copy', letter));
@@ -120,7 +120,7 @@ describe('the valley by the host’s hand', () => {
     expect([...table.at('A2').view.received.values()]).toMatchObject([{ arrivals: 2 }]);
   });
 
-  test('while the game stands still as well', async () => {
+  test('a letter can be captured while the game is paused', async () => {
     const letter = await send();
     await table.host.do({ type: 'pause' });
     await table.host.do(by('capture', letter));

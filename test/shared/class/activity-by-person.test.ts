@@ -22,7 +22,7 @@ const broken = (seq: number | undefined, rule: Violation['rule'], rest: Partial<
 const activity = (seats: readonly object[], violations: readonly Violation[] = [], stage = {}) =>
   activityIn(paxos, { header: { ...header, stage }, events: [...seats, ...events] as typeof events }, violations);
 
-test('whoever sits there and sends something has acted; a bot in their place acts for nobody', () => {
+test('a seated player who sends a letter counts as active, and a bot’s moves count for nobody', () => {
   const { seats, lasted } = activity([seated('P1', 'm2'), seated('P2', 'm3', true), seated('P3', null, true)]);
   expect(seats).toEqual([
     { seat: 'P1', player: 'm2', acted: true, broken: 0 },
@@ -31,7 +31,7 @@ test('whoever sits there and sends something has acted; a bot in their place act
   expect(lasted).toBe(events.at(-1)?.at);
 });
 
-test('a rule counts once a game, if it endangers agreement, follows from no other slip, and was not asked for', () => {
+test('a broken rule counts once per game, and only if it is unsafe, a root cause and not scripted', () => {
   const count = (violations: readonly Violation[], stage = {}) =>
     activity([seated('P1', 'm2')], violations, stage).seats[0]?.broken;
   expect(count([broken(first?.seq, 'O1'), broken(second?.seq, 'O1')])).toBe(1);

@@ -21,7 +21,7 @@ const accept = { id: 'L1', from: 'P1', to: 'A2', kind: 'accept', n: 1, value: '0
 const vote = { id: 'L2', from: 'A2', to: 'P1', kind: 'accepted', n: 1, value: '06:00', re: 'L1' };
 
 describe('the acts of a game as rows', () => {
-  test('each act is a row with its seat, its letter and the notebook after it; what others do is none', () => {
+  test('each move is a row with its seat, its letter and the notebook after it, and other events are omitted', () => {
     const record = recordOf(
       { type: 'sent', letter: { id: 'L0', from: 'P1', to: 'A2', kind: 'prepare', n: 1 } },
       { type: 'departed', letter: 'L0', copy: 1, due: 9, fate: 'arrive', until: null },
@@ -50,7 +50,7 @@ describe('the acts of a game as rows', () => {
     ]);
   });
 
-  test('an act stands with the rules that it breaks, each as a root or a consequence', () => {
+  test('a move lists the rules that it breaks, each as a root cause or a consequence', () => {
     const record = recordOf({ type: 'sent', letter: accept }, { type: 'ordered', army: 3, by: 'P3', value: '08:00' });
     expect(rowsOf(record).map(({ broken }) => broken)).toEqual([
       [{ rule: 'O1', root: true }],
@@ -60,7 +60,7 @@ describe('the acts of a game as rows', () => {
     expect(first?.broken).toEqual([{ rule: 'O1', root: false }]);
   });
 
-  test('an act is of whoever sat there as it happened, and says whether a bot acted for it', () => {
+  test('a move is attributed to whoever had the seat at the time, and says whether a bot made it', () => {
     const record = recordOf(
       { type: 'sent', letter: accept },
       { type: 'seated', seat: 'P1', player: 'm2', bot: false },
@@ -82,7 +82,7 @@ describe('the acts of a game as rows', () => {
     ]);
   });
 
-  test('an event that calls itself seated and has not its form seats nobody', () => {
+  test('a malformed seated event seats nobody', () => {
     const record = recordOf(
       { type: 'seated', seat: 'P1', player: { name: 'Ada' }, bot: false },
       { type: 'seated', seat: 'P1', player: 'm9' },

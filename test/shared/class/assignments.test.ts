@@ -28,7 +28,7 @@ const attempted = (room: string, person = 'p1', assignment = 1): ClassEvent => (
 const RESULT: Result = { ended: 90, lasted: 40, outcome: 'consensus', goals: [true, false], broken: [], answers: [] };
 
 describe('handing out a lesson', () => {
-  test('it is kept as it is, under the next number', () => {
+  test('stores a copy of the lesson under the next assignment number', () => {
     const decided = ruled(given(assigned(1)), { ...ASSIGN, title: 'Week 3', until: 100 });
     const lesson = oneOfficer;
     expect(decided).toEqual({
@@ -37,7 +37,7 @@ describe('handing out a lesson', () => {
     });
   });
 
-  test('one of the class stays as it was handed out, whatever becomes of it', () => {
+  test('an assignment keeps its copy of a class’s own lesson after the lesson is deleted', () => {
     const mine = { ...oneOfficer, id: 'mine' };
     const kept = given({ type: 'lesson-kept', lesson: mine });
     const decided = ruled(kept, { ...ASSIGN, lesson: 'mine', own: true });
@@ -46,19 +46,19 @@ describe('handing out a lesson', () => {
     expect(after.assignments[0]).toHaveProperty('lesson', mine);
   });
 
-  test('unknown-lesson: neither of the ladder nor of the class', () => {
+  test('refuses a lesson that is neither built in nor the class’s own', () => {
     expect(ruled(given(), { ...ASSIGN, lesson: 'nowhere' })).toEqual({ ok: false, code: 'unknown-lesson' });
     expect(ruled(given(), { ...ASSIGN, own: true })).toEqual({ ok: false, code: 'unknown-lesson' });
   });
 
-  test('too-many-assignments: those that were taken away do not count', () => {
+  test('refuses an assignment over the limit, not counting deleted ones', () => {
     const full = given(...Array.from({ length: MOST_ASSIGNMENTS }, (_, i) => assigned(i + 1)));
     expect(ruled(full, ASSIGN)).toEqual({ ok: false, code: 'too-many-assignments' });
     const state = evolveClass(PROTOCOLS, full, { type: 'assignment-dropped', assignment: 3 });
     expect(ruled(state, ASSIGN)).toMatchObject({ ok: true, events: [{ assignment: MOST_ASSIGNMENTS + 1 }] });
   });
 
-  test('it is closed, and open again until another time; what changes nothing leaves no trace', () => {
+  test('an assignment can be closed and reopened with a new deadline, and a no-op logs no event', () => {
     const closing = { type: 'set-assignment', assignment: 1, open: false, until: null } as const;
     const event: ClassEvent = { ...closing, type: 'assignment-set' };
     expect(ruled(given(assigned(1)), closing)).toEqual({ ok: true, events: [event] });
@@ -69,7 +69,7 @@ describe('handing out a lesson', () => {
     expect(ruled(given(), closing)).toEqual({ ok: false, code: 'unknown-assignment' });
   });
 
-  test('what is taken away is gone for everyone, with whoever only played it', () => {
+  test('deleting an assignment also removes the people who attempted only that one', () => {
     const state = given(assigned(1), assigned(2), attempted('R1', 'p1'), attempted('R2', 'p2', 2));
     const dropped = ruled(state, { type: 'drop-assignment', assignment: 1 });
     expect(dropped).toEqual({ ok: true, events: [{ type: 'assignment-dropped', assignment: 1 }] });
@@ -84,7 +84,7 @@ describe('an attempt', () => {
   const decide = (state: ClassState, internal: ReturnType<typeof attempt>) =>
     decideClassInternal(PROTOCOLS, state, internal, 9);
 
-  test('is counted for each person, and asked for again with the same token it is the same', () => {
+  test('is numbered per person, and a retry with the same token adds none', () => {
     const state = given(assigned(1), attempted('R1'), attempted('R2', 'p2'), attempted('R3'));
     expect(attemptsAt(state, 1).map(({ person, number }) => `${person} ${number}`)).toEqual(['p1 1', 'p2 1', 'p1 2']);
     expect(state.people).toBe(2);
@@ -92,19 +92,19 @@ describe('an attempt', () => {
     expect(decide(state, attempt('R4'))).toEqual({ ok: true, events: [attempted('R4')] });
   });
 
-  test('assignment-closed: by hand, and from its last moment on', () => {
+  test('is refused once the assignment is closed by hand or reaches its deadline', () => {
     expect(decide(given(assigned(1, 51)), attempt('R1'))).toMatchObject({ ok: true });
     expect(decide(given(assigned(1, 50)), attempt('R1'))).toEqual({ ok: false, code: 'assignment-closed' });
     const closed = given(assigned(1), { type: 'assignment-set', assignment: 1, open: false, until: null });
     expect(decide(closed, attempt('R1'))).toEqual({ ok: false, code: 'assignment-closed' });
   });
 
-  test('no-such-seat: only the seats that the lesson has for one who plays alone', () => {
+  test('is refused for a seat that the lesson does not offer to a solo player', () => {
     expect(decide(given(assigned(1)), { ...attempt('R1'), role: 'A3' })).toEqual({ ok: false, code: 'no-such-seat' });
     expect(decide(given(assigned(1)), { ...attempt('R1'), role: 'red' })).toEqual({ ok: false, code: 'no-such-seat' });
   });
 
-  test('attempts-used: so many in all, under whatever names', () => {
+  test('is refused when the assignment reaches its total limit of attempts, under whatever names', () => {
     const many = (count: number, person: (i: number) => string): readonly ClassEvent[] =>
       Array.from({ length: count }, (_, i) => attempted(`R${i}`, person(i)));
     const busy = given(assigned(1), ...many(60, () => 'p1'));
@@ -113,7 +113,7 @@ describe('an attempt', () => {
     expect(decide(full, attempt('X', 'p5000'))).toEqual({ ok: false, code: 'attempts-used' });
   });
 
-  test('the one that was left first gives way, but never a result or one that somebody has open', () => {
+  test('can be evicted if it was abandoned, but never if it is scored or open', () => {
     const begun = ['R1', 'R2', 'R3'].flatMap((room): ClassEvent[] => [
       attempted(room),
       { type: 'played', room, session: room },
@@ -123,7 +123,7 @@ describe('an attempt', () => {
     expect(spareAttempt(state, 1, () => 0)).toBeNull();
   });
 
-  test('its game is one of the class that belongs to the assignment, and it is scored once', () => {
+  test('records its game in the class under the assignment, and is scored only once', () => {
     const begun = given(assigned(1), attempted('R1'), { type: 'played', room: 'R1', session: 'g1', at: 60 });
     expect(begun.played).toMatchObject([{ room: 'R1', session: 'g1', assignment: 1 }]);
     expect(begun.attempts.get('R1')).toMatchObject({ session: 'g1', result: null });
@@ -138,7 +138,7 @@ describe('an attempt', () => {
     expect(decideClassInternal(PROTOCOLS, after, { ...score, room: 'R2' }, 9)).toEqual({ ok: true, events: [] });
   });
 
-  test('with a record that is deleted by hand it goes, with one that was too old its result stays', () => {
+  test('is deleted when its record is deleted by hand, but keeps its result when the record expires', () => {
     const over = given(assigned(1), attempted('R1'), { type: 'played', room: 'R1', session: 'g1' }, attempted('R2'), {
       ...{ type: 'scored', room: 'R1', result: RESULT },
     });

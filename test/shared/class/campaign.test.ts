@@ -95,7 +95,7 @@ test('a second step goes on with the next night, and a new meeting starts at the
   expect(missionIn(played(stepped(next, 1), 1))).toMatchObject({ number: 1, campaign: true });
 });
 
-test('an older client’s step has the ladder and predictions, and today’s next step starts at night 1 without them', () => {
+test('an older client’s step plays single missions with predictions, and a current one then starts at night 1', () => {
   const ladder = played(stepped(opened(6), 1, {}), 5);
   expect(Object.keys(missionIn(ladder))).toEqual(['type', 'room', 'number', 'after']);
   expect([withRole(ladder, 'red'), quizAtStep(paxos.outline, ladder, 's1').purpose]).toEqual([[], 'prediction']);

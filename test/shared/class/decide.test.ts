@@ -48,14 +48,14 @@ const ruled = (state: ClassState, command: ClassCommand, fresh?: readonly string
   events(decideAnyClass(PROTOCOLS, state, command, around(fresh)));
 
 describe('arriving', () => {
-  test('each gets the next pseudonym, also after somebody has left', () => {
+  test('each student gets the next pseudonym, also after somebody has left', () => {
     const state = given(...arrived(1, 2), { type: 'left', student: 's2' });
     expect(events(decideAnyClassInternal(PROTOCOLS, state, { type: 'arrive', token: 't' }, 9))).toEqual([
       { type: 'arrived', student: 's3', token: 't' },
     ]);
   });
 
-  test('class-locked, class-full: nobody new comes in', () => {
+  test('a locked or full class refuses a newcomer', () => {
     refused(
       decideAnyClassInternal(PROTOCOLS, given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9),
       'class-locked',
@@ -66,7 +66,7 @@ describe('arriving', () => {
     );
   });
 
-  test('another secret opens a place, also in a locked class; the student, and where they sit, stay the same', () => {
+  test('replacing a student’s token keeps their identity and seat, also in a locked class', () => {
     const state = given(...TWO, { type: 'locked', on: true });
     const rekeyed = events(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'new' }, 9));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
@@ -77,7 +77,7 @@ describe('arriving', () => {
     );
   });
 
-  test('claim-over, unknown-student: a secret opens one place alone, and the instructor’s no other', () => {
+  test('replacing a token is refused if the new one is already in use, or the student is unknown', () => {
     const state = given(...arrived(1, 2));
     refused(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
     refused(decideAnyClassInternal(PROTOCOLS, state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
@@ -118,7 +118,7 @@ describe('seat', () => {
     expect([...after.students.values()].map(({ place }) => place?.seat)).toEqual(['P1', 'P2', 'P3']);
   });
 
-  test('nobody-waits, frozen', () => {
+  test('is refused when nobody is waiting, and during a pause question', () => {
     refused(decideAnyClass(PROTOCOLS, given(), { type: 'seat', all: false }, around()), 'nobody-waits');
     refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'seat', all: false }, around()), 'frozen');
   });
@@ -127,13 +127,13 @@ describe('seat', () => {
 describe('move', () => {
   const move = (student: string, place: SeatPlace | null): ClassCommand => ({ type: 'move', student, place });
 
-  test('to a free seat, beside somebody, to watch, back to the waiting room', () => {
+  test('can put a student on a free seat, beside a player, among the watchers or in the waiting room', () => {
     for (const place of [at('R1', 'A3'), beside('R1', 'P1'), watching('R1'), null]) {
       expect(ruled(given(...TWO), move('s3', place))).toMatchObject([placed('s3', place)]);
     }
   });
 
-  test('the second one of a pair plays when the first one goes', () => {
+  test('a partner takes over the seat when its player is moved, is removed or leaves', () => {
     const pair = [...TWO, placed('s3', beside('R1', 'P1'))];
     expect(ruled(given(...pair), move('s1', null))).toEqual([
       placed('s3', at('R1', 'P1')),
@@ -158,7 +158,7 @@ describe('move', () => {
     refused(decideAnyClass(PROTOCOLS, given(...TWO), move(student, place), around()), code);
   });
 
-  test('swap: both change places, whatever these are', () => {
+  test('swap exchanges two students’ places, even if one has no seat', () => {
     expect(ruled(given(...TWO), { type: 'swap', students: ['s1', 's3'] })).toEqual([
       { ...placed('s1', null), byHand: true },
       { ...placed('s3', at('R1', 'P1')), byHand: true },
@@ -169,7 +169,7 @@ describe('move', () => {
     );
   });
 
-  test('close: who was in the room waits again', () => {
+  test('close returns the room’s students to the waiting room', () => {
     const after = ruled(given(...TWO), { type: 'close', room: 'R1' }).reduce(withEvent, given(...TWO));
     expect(after.rooms).toEqual([]);
     expect([...after.students.values()].map(({ place }) => place)).toEqual([null, null, null]);
@@ -178,7 +178,7 @@ describe('move', () => {
 });
 
 describe('rounds', () => {
-  test('everybody gets another seat where that is asked; bots leave the officers to people', () => {
+  test('a new round rotates the seats on request, and gives the officers’ seats to people before bots', () => {
     expect(ruled(given(...TWO), { type: 'next-round', rotate: true })).toEqual([
       { type: 'round', round: 2 },
       placed('s1', at('R1', 'P2')),
@@ -187,21 +187,21 @@ describe('rounds', () => {
     expect(ruled(given(...TWO), { type: 'next-round', rotate: false })).toEqual([{ type: 'round', round: 2 }]);
   });
 
-  test('an older log does not say when a game was begun', () => {
+  test('a game from an older log has no start time', () => {
     const state = given(...TWO, { type: 'played', room: 'R1', session: 'g' });
     expect(state.played).toEqual([
       { round: 1, room: 'R1', roomNumber: 1, session: 'g', at: null, lesson: null, gone: false },
     ]);
   });
 
-  test('how long games are kept is chosen, and chosen back', () => {
+  test('the retention period for games can be set and reset', () => {
     const state = given({ type: 'kept', days: 90 });
     expect(state.keepDays).toBe(90);
     expect(ruled(state, { type: 'keep', days: 90 })).toEqual([]);
     expect(ruled(state, { type: 'keep', days: null }).reduce(withEvent, state).keepDays).toBeNull();
   });
 
-  test('what was deleted by hand is nowhere, what was as old as games get is there as gone', () => {
+  test('omits deleted games, and lists expired ones as gone', () => {
     const state = given(
       ...TWO,
       ...['a', 'b'].map((session): ClassEvent => ({ type: 'played', room: 'R1', session, at: 5 })),
@@ -217,7 +217,7 @@ describe('rounds', () => {
     expect(erase('b', false)(after)).toEqual([]);
   });
 
-  test('who the members of a room are is written down once, and stays when they have left and the room is given up', () => {
+  test('a room’s members are mapped to students once, and stay so after they leave and the room closes', () => {
     const enrol = (state: ClassState, members: Readonly<Record<string, string>>) =>
       events(decideAnyClassInternal(PROTOCOLS, state, { type: 'enrol', room: 'R1', members }, 9));
     const state = enrol(given(...TWO), { m2: 's1', m3: 's2' }).reduce(withEvent, given(...TWO));
@@ -233,7 +233,7 @@ describe('rounds', () => {
     ]);
   });
 
-  test('what is played belongs to the round that is on', () => {
+  test('a game is recorded under the current round', () => {
     const state = given(...TWO, { type: 'round', round: 1 }, { type: 'round', round: 2 });
     const after = events(
       decideAnyClassInternal(PROTOCOLS, state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9),
@@ -249,7 +249,7 @@ describe('rounds', () => {
 });
 
 describe('freeze and ask', () => {
-  test('each guesses as often as they like until it is shown; the last guess counts', () => {
+  test('a student can change their guess until the answer is shown, and the last guess counts', () => {
     let state = given(...TWO, FROZEN);
     for (const chosen of [false, true]) {
       const decision = decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: { ...GUESS, chosen } }, 's1');
@@ -265,7 +265,7 @@ describe('freeze and ask', () => {
     expect(events(again)).toMatchObject([{ type: 'frozen', ask: 2, rooms: ['R1'], truths: { R1: TRUTH } }]);
   });
 
-  test('what is true is shown only once the games that it is about are over', () => {
+  test('the right answer is shown only once the games that it is about are over', () => {
     const frozen = events(
       decideAnyClass(PROTOCOLS, given(...TWO), { type: 'freeze', rooms: ['R1'] }, around([], 'R1')),
     );
@@ -281,7 +281,7 @@ describe('freeze and ask', () => {
     expect(events(decideAnyClass(PROTOCOLS, asked, { type: 'show' }, around()))).toEqual([{ type: 'shown', ask: 1 }]);
   });
 
-  test('only where a game is on; nothing-runs where none is', () => {
+  test('only rooms with a running game are asked, and the command is refused if there are none', () => {
     const state = given(...TWO, roomed('R2'), roomed('R3'));
     const command: ClassCommand = { type: 'freeze', rooms: ['R1', 'R2', 'R3'] };
     const [frozen] = events(decideAnyClass(PROTOCOLS, state, command, around([], 'R1', 'R3')));
@@ -321,13 +321,13 @@ describe('freeze and ask', () => {
     );
   });
 
-  test('not-asked: who waits, or whose room goes on, is not asked', () => {
+  test('refuses a guess from a student who has no seat, or whose room was not paused', () => {
     const state = given(...TWO, roomed('R2'), placed('s2', at('R2', 'A1')), FROZEN);
     for (const student of ['s2', 's3'])
       refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, student), 'not-asked');
   });
 
-  test('frozen, not-frozen, not-in-class', () => {
+  test('refuses commands in the wrong pause state, or for an unknown room or student', () => {
     refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'freeze', rooms: ['R1'] }, around()), 'frozen');
     refused(decideAnyClass(PROTOCOLS, given(...TWO, FROZEN), { type: 'next-round', rotate: true }, around()), 'frozen');
     for (const type of ['show', 'thaw'] as const)
@@ -340,7 +340,7 @@ describe('freeze and ask', () => {
   });
 });
 
-test('game-on: nothing that would unseat a player in the middle of a game', () => {
+test('commands that would unseat a player are refused during a game', () => {
   const commands: readonly ClassCommand[] = [
     { type: 'settle', settings: CLASS_DEFAULTS },
     { type: 'seat', all: true },
@@ -351,7 +351,7 @@ test('game-on: nothing that would unseat a player in the middle of a game', () =
     refused(decideAnyClass(PROTOCOLS, given(...TWO), command, around([], 'R1')), 'game-on');
 });
 
-test('move: one commands the red army of a room, and nobody beside', () => {
+test('only one student can command a room’s red army, and they cannot have a seat too', () => {
   const red = (role: SeatPlace['role'], seat: Seat | null = null): SeatPlace => ({ room: 'R1', seat, role });
   const state = given(...TWO, placed('s3', red('red')));
   refused(
@@ -365,13 +365,13 @@ test('move: one commands the red army of a room, and nobody beside', () => {
   expect(ruled(state, { type: 'move', student: 's3', place: red('red') })).toMatchObject([placed('s3', red('red'))]);
 });
 
-test('settle: with fewer armies, who sat with one that is gone waits again', () => {
+test('reducing the number of armies unseats the students of the removed armies', () => {
   const room = { ...CLASS_DEFAULTS.room, armies: 2 };
   const state = given(...TWO, placed('s3', at('R1', 'A3')), { type: 'settled', settings: { ...CLASS_DEFAULTS, room } });
   expect([...state.students.values()].map(({ place }) => place?.seat ?? null)).toEqual(['P1', 'A1', null]);
 });
 
-test('settle, lock and a new link are noted; what is so already is not noted again', () => {
+test('settings, locking and a new link are logged as events, and a no-op is not', () => {
   const settings = { ...CLASS_DEFAULTS, leftovers: 'pairs' } as const;
   expect(ruled(given(), { type: 'settle', settings })).toEqual([{ type: 'settled', settings }]);
   expect(ruled(given(), { type: 'lock', on: false })).toEqual([]);
@@ -389,14 +389,14 @@ describe('lessons of the class', () => {
   const ruling = (...commands: readonly ClassCommand[]): ClassState =>
     commands.reduce((state, command) => ruled(state, command).reduce(withEvent, state), given());
 
-  test('one is kept in place of another with the same id, and dropped', () => {
+  test('a lesson replaces one with the same id, and can be deleted', () => {
     const state = ruling(keep('a'), keep('b'), keep('a'));
     expect([...state.lessons.keys()]).toEqual(['a', 'b']);
     const drop: ClassCommand = { type: 'drop-lesson', lesson: 'a' };
     expect([...ruling(keep('a'), keep('b'), drop, drop).lessons.keys()]).toEqual(['b']);
   });
 
-  test('too-many-lessons: as many as a class keeps', () => {
+  test('a new lesson over the limit is refused, but an existing one can be replaced', () => {
     const state = ruling(...Array.from({ length: MOST_LESSONS }, (_, i) => keep(`l${i}`)));
     refused(decideAnyClass(PROTOCOLS, state, keep('one-more'), around()), 'too-many-lessons');
     expect(decideAnyClass(PROTOCOLS, state, keep('l3'), around()).ok).toBe(true);

@@ -116,8 +116,8 @@ async function results(assignment = 1): Promise<readonly AttemptView[]> {
 const scored = (count: number): Promise<void> =>
   instructor.until(() => instructor.desk.assignments[0]?.scored === count, `${count} results`);
 
-describe('whoever has the link', () => {
-  test('sees what it is, without what awaits messengers, and plays alone among bots, at the level exam', async () => {
+describe('a student with the assignment’s link', () => {
+  test('sees the lesson without its secrets, and plays alone among bots at the exam level', async () => {
     const player = stranger();
     const looked = await player.request('assignment', { code, assignment: 1 });
     expect(looked).toMatchObject({
@@ -139,7 +139,7 @@ describe('whoever has the link', () => {
     expect(instructor.desk.rooms).toEqual([]);
   });
 
-  test('their seat is all they have: they take no other, change nothing, end nothing at once, and see no record', async () => {
+  test('cannot change seats or settings, end the game at once, or see the record', async () => {
     const player = await playing();
     const settings = { ...instructor.desk.settings.room };
     const refusals = [
@@ -168,7 +168,7 @@ describe('whoever has the link', () => {
     expect(player.room?.you.part).toMatchObject({ cues: [], rests: false });
   });
 
-  test('unknown-class, unknown-assignment, bad-name, no-such-seat: nothing is begun', async () => {
+  test('cannot begin an attempt with an unknown class, assignment or seat, or an invalid name', async () => {
     const player = stranger();
     expect(await begin(player, { code: 'ZZZZZZ' })).toMatchObject({ code: 'unknown-class' });
     expect(await begin(player, { assignment: 2 })).toMatchObject({ code: 'unknown-assignment' });
@@ -178,7 +178,7 @@ describe('whoever has the link', () => {
     expect(await results()).toEqual([]);
   });
 
-  test('asked again with the same token, the answer lost, it is the same attempt, also after a restart', async () => {
+  test('gets the same attempt by retrying with the same token, also after a restart', async () => {
     const token = newToken();
     const first = await begin(stranger(), { token });
     const again = await begin(stranger(), { token });
@@ -209,7 +209,7 @@ describe('whoever has the link', () => {
     server = await startServer({ store, wallTime: () => today });
   }
 
-  test('attempts in a classmate’s name do not use theirs up, nor do those that are refused', async () => {
+  test('can still begin an attempt after many that were abandoned under their name, or refused', async () => {
     await begin(stranger());
     await abandon(60, () => 'p1');
     const pest = stranger();
@@ -226,8 +226,8 @@ describe('whoever has the link', () => {
   });
 });
 
-describe('what came of it', () => {
-  test('is judged by the server when the game is over, and is there on the desk at once', async () => {
+describe('an attempt’s result', () => {
+  test('is computed by the server when the game ends, and reaches the dashboard at once', async () => {
     const player = await playing();
     today += 5000;
     await follow(player, () => player.view.ended);
@@ -251,7 +251,7 @@ describe('what came of it', () => {
     expect(instructor.desk.played).toMatchObject([{ assignment: 1, lesson: 'quick', session: attempt?.session }]);
   });
 
-  test('G1, O1: what the seat broke is told by rule, and what bots did is not', async () => {
+  test('lists the rules that the student broke', async () => {
     const player = await playing();
     await player.do({ type: 'accept', to: ALL, n: 1, value: '06:00' });
     await end(player);
@@ -261,7 +261,7 @@ describe('what came of it', () => {
     expect(attempt?.result?.broken).toContainEqual({ rule: 'O1', root: true });
   });
 
-  test('each try of a person is counted, in whatever way the name is written; one that is left is unfinished', async () => {
+  test('is numbered per person, however the name is written, and is empty for an unfinished attempt', async () => {
     const first = await playing('Li');
     await end(first);
     await playing('LI ');
@@ -315,7 +315,7 @@ describe('what came of it', () => {
   });
 
   test.each(['scored', 'played'])(
-    'what a server that stopped could not write down, from %s on, the next one does',
+    'is restored after a restart if the events from "%s" on were never written',
     async (type) => {
       const player = await playing();
       await end(player);
@@ -332,7 +332,7 @@ describe('what came of it', () => {
     },
   );
 
-  test('one that was abandoned is left as it is: nobody plays on in it because the desk is opened', async () => {
+  test('stays empty for an abandoned game, which opening the dashboard does not resume', async () => {
     const player = await playing();
     await server.close();
     const before = await store.read(`session/${player.session ?? ''}`);
@@ -348,7 +348,7 @@ describe('what came of it', () => {
 });
 
 describe('the instructor', () => {
-  test('closes it: no attempt is begun any more, one that was may end, and counts', async () => {
+  test('can close an assignment, which refuses new attempts but still scores a running one', async () => {
     const player = await playing();
     await instructor.rule({ type: 'set-assignment', assignment: 1, open: false, until: null });
     expect(await begin(stranger())).toMatchObject({ code: 'assignment-closed' });
@@ -362,7 +362,7 @@ describe('the instructor', () => {
     expect(await begin(stranger())).toMatchObject({ code: 'assignment-closed' });
   });
 
-  test('takes it away: nobody has it, no name is left of it, and the game that is on goes on', async () => {
+  test('can delete an assignment with its names, while a running game goes on', async () => {
     const player = await playing();
     expect((await store.names(classStream(code))).get('p1')).toBe('Li');
     await instructor.rule({ type: 'drop-assignment', assignment: 1 });
@@ -374,7 +374,7 @@ describe('the instructor', () => {
     await end(player);
   });
 
-  test('has a name forgotten, here, in the list and in the room; the results stay under the pseudonym', async () => {
+  test('can erase a name from the results, the roster and the room, and the results keep the pseudonym', async () => {
     const player = await playing();
     const [li, bo] = ['Li', 'Bo'].map((name) => ({
       name,
@@ -399,7 +399,7 @@ describe('the instructor', () => {
     expect(listed.join().match(/[\w ]+(?=@x.edu)|id of \w+/g)).toEqual(['id of Bo', 'Bo']);
   });
 
-  test('deletes the record of an attempt, and with it what came of it', async () => {
+  test('can delete an attempt’s record, which deletes its result too', async () => {
     const player = await playing();
     await end(player);
     await scored(1);
@@ -409,7 +409,7 @@ describe('the instructor', () => {
     expect(await store.read(`session/${player.session ?? ''}`)).toEqual([]);
   });
 
-  test('is the host of the room of every attempt, and after the link was replaced only with the new one', async () => {
+  test('hosts the room of every attempt, and needs the new link once the old one is replaced', async () => {
     const player = await playing();
     const enter = (token: string) =>
       instructor.request('enter', { code: player.code, token, session: null, have: 0, beside: true });

@@ -76,14 +76,14 @@ test.each([
   expect(['O1', 'G10'].map((rule) => isWarnedOf(room.game.header, rule))).toEqual(expected);
 });
 
-test('a time that was picked without any report is routine', async () => {
+test('a time that an officer picks when no vote was reported is marked as a routine move', async () => {
   const live = await started(['correct', 'correct']);
   await live.play(1);
   await live.pass(1);
   expect((await marksOf(live)).s1.byConcept.choosing).toMatchObject({ right: 2, routine: 1 });
 });
 
-test('a rule that is broken again is no longer learnt', () => {
+test('a rule no longer counts as learnt once it is broken again', () => {
   const move = (rule, kept) => ({ source: { kind: 'move', rule, kept } });
   expect(rulesLearnt([move('G3'), move(null, ['G3']), move(null, ['O1', 'O3']), move('O3')])).toEqual(['G3', 'O1']);
 });

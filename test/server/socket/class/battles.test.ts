@@ -54,7 +54,7 @@ describe('seating', () => {
     expect(room.series).toMatchObject({ number: 6, score: { blue, red: 0 } });
   });
 
-  test('with sets, a room goes straight on to its next, and a later step begins a new one', async () => {
+  test('with sets of battles, a room goes straight on to its next set, and a later step begins a new one', async () => {
     const live = await started(2, { sets: true });
     const played = new Map();
     await live.pass(1500, () => {
@@ -107,7 +107,7 @@ describe('seating', () => {
     expect(roles()).toEqual(Array(4).fill('player'));
   });
 
-  test('two watchers who were only left over still get seats after they have been swapped', async () => {
+  test('two leftover students who watch get seats in the battles, even after the instructor swaps them', async () => {
     const live = await BattleClass.open('swapped', { kind: 'play' });
     const { settings, agenda } = live.desk.view;
     await live.teach({ type: 'settle', settings: { ...settings, leftovers: 'watch' } });
@@ -272,21 +272,24 @@ describe('with sets, an idle student', () => {
     ['as a general', { sets: true }, 1, 4],
     ['alone', { sets: true }, 0, 0],
     ['in the story', { sets: true, story: true }, 0, 2],
-  ])('keeps their bot, their flag and their miss, through a restart: %s', async (_, step, before, after) => {
-    const { live, idle } = await withIdle(step, before, after);
-    expect(isCovered(live, idle)).toBe(true);
-    await live.restart();
-    const hasLostBot = () => {
-      const seats = live.rooms[0].viewFor({ member: live.rooms[0].state.host }).seats;
-      return !seats.some(({ name, bot }) => name === idle.name && bot);
-    };
-    await live.pass(2);
-    await live.pass(1500, () => hasLostBot() || live.rooms[0].state.series === 6);
-    expect([hasLostBot(), live.rooms[0].state.series]).toEqual([false, 6]);
-    await live.next();
-    expect(isCovered(live, idle)).toBe(false);
-    expect(await live.activitiesOf(idle)).toEqual(['play false']);
-  });
+  ])(
+    'stays covered by a bot and is marked as not taking part, through a restart: %s',
+    async (_, step, before, after) => {
+      const { live, idle } = await withIdle(step, before, after);
+      expect(isCovered(live, idle)).toBe(true);
+      await live.restart();
+      const hasLostBot = () => {
+        const seats = live.rooms[0].viewFor({ member: live.rooms[0].state.host }).seats;
+        return !seats.some(({ name, bot }) => name === idle.name && bot);
+      };
+      await live.pass(2);
+      await live.pass(1500, () => hasLostBot() || live.rooms[0].state.series === 6);
+      expect([hasLostBot(), live.rooms[0].state.series]).toEqual([false, 6]);
+      await live.next();
+      expect(isCovered(live, idle)).toBe(false);
+      expect(await live.activitiesOf(idle)).toEqual(['play false']);
+    },
+  );
 
   test('starts each battle afresh without sets', async () => {
     const { live, idle } = await withIdle({});
@@ -456,7 +459,7 @@ describe('marks', () => {
     expect(await live.activitiesOf(idle)).toEqual(['play false']);
   });
 
-  test('just playing counts only while the instructor says so', async () => {
+  test('optional battles count for participation only while the instructor turns counting on', async () => {
     const { live, idle, keen } = await played({ optional: true });
     expect(live.desk.view.counting).toMatchObject({ counts: false, countsIn: null });
     await count(live, true);
@@ -467,7 +470,7 @@ describe('marks', () => {
     expect(live.classroom.state.term.ended[0].marks).toEqual({});
   });
 
-  test('just marching counts for nobody either', async () => {
+  test('an optional march gives nobody a mark', async () => {
     const live = await started(3, { kind: 'missions', optional: true });
     await live.pass(100);
     await live.teach({ type: 'next-meeting', from: 1 });

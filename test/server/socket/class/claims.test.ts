@@ -36,7 +36,7 @@ async function claimOf(student: string, but = 0): Promise<number> {
   return found() ?? 0;
 }
 
-test('whoever has lost their place in a game is let back in: the same student, on the same seat, with the same log', async () => {
+test('a student who has lost their token is let back in with the same identity, seat and log', async () => {
   const [ann, bea] = await studentsAt(server, code, 2);
   if (!ann || !bea) throw new Error('nobody is there');
   await instructor.rule({ type: 'seat', all: false });
@@ -85,7 +85,7 @@ test('whoever has lost their place in a game is let back in: the same student, o
   expect([...log.matchAll(/joined/g)]).toHaveLength(3);
 });
 
-test('claim-over: turned down, or overtaken; a press lets in whoever was seen, and nobody who has asked since', async () => {
+test('a request to rejoin ends when it is denied or superseded, and approving it admits no later requester', async () => {
   await studentsAt(server, code, 1);
   const [first, second, third] = [asker('Student 1'), asker('Student 1'), asker('Student 1')];
   expect(await first.claim()).toEqual({ ok: true, in: false });
@@ -104,7 +104,7 @@ test('claim-over: turned down, or overtaken; a press lets in whoever was seen, a
   expect(await third.claim(true)).toEqual({ ok: true, in: true });
 });
 
-test('not-student, unknown-student, not-instructor: nobody has the instructor’s place, or one that is gone, or lets themselves in', async () => {
+test('nobody can rejoin as the instructor or as a removed student, or approve their own request', async () => {
   const [ann] = await studentsAt(server, code, 1);
   const { line, claim } = asker('Student 1');
   const own = { code, name: 'Student 1', token: instructor.token, again: false };
@@ -119,7 +119,7 @@ test('not-student, unknown-student, not-instructor: nobody has the instructor’
   expect(await claim(true)).toMatchObject({ code: 'unknown-student' });
 });
 
-test('whoever asks no more does not wait any more', async () => {
+test('a request to rejoin expires unless it is repeated', async () => {
   await server.close();
   const clock = fakeClock();
   server = await startServer({ clock });

@@ -28,8 +28,8 @@ afterEach(async () => {
   await server.close();
 });
 
-describe('what lasts', () => {
-  test('a class is read again, with its names, places, games and question', async () => {
+describe('a class’s stored state', () => {
+  test('a restart restores a class with its names, seats, games and open question', async () => {
     const students = await studentsAt(server, code, 3);
     await instructor.rule({ type: 'seat', all: false });
     await instructor.request('roster', { students: listed('Student 1', 'Nobody'), only: false });
@@ -71,7 +71,7 @@ describe('what lasts', () => {
     expect(await instructor.request('openClass', { token })).toMatchObject({ ok: true, code });
   });
 
-  test('a game that is over: its record and verdict, then neither; the room is as before it', async () => {
+  test('a finished game has a record and a verdict until it is deleted, which returns its room to the lobby', async () => {
     await studentsAt(server, code, 1);
     await instructor.rule({ type: 'seat', all: false });
     const room = instructor.desk.rooms[0] ?? '';
@@ -95,7 +95,7 @@ describe('what lasts', () => {
     await instructor.until(() => instructor.desk.played.length === 0, 'nothing played');
   });
 
-  test('whose act it was is known of a closed room, after seats have changed, and of whoever has left', async () => {
+  test('a record’s players still map to students after seats change, a student leaves and the room closes', async () => {
     await studentsAt(server, code, 2);
     await instructor.rule({ type: 'seat', all: false });
     const room = instructor.desk.rooms[0] ?? '';
@@ -120,7 +120,7 @@ describe('what lasts', () => {
     }
   });
 
-  test('who broke which rule is told of games that are over, to the instructor only', async () => {
+  test('only the instructor can list who broke which rule, and only for finished games', async () => {
     const [student] = await studentsAt(server, code, 1);
     await instructor.rule({ type: 'seat', all: false });
     const room = instructor.desk.rooms[0] ?? '';
@@ -141,7 +141,7 @@ describe('what lasts', () => {
     expect(await instructor.request('breaches', ask)).toEqual({ ok: true, games: {} });
   });
 
-  test('what each student did is told by student: partners share it, and a bot acts for nobody', async () => {
+  test('activity is reported per student: partners share it, and a bot’s moves count for nobody', async () => {
     const students = await studentsAt(server, code, 3);
     await instructor.rule({ type: 'seat', all: false });
     const [room = ''] = instructor.desk.rooms;
@@ -170,7 +170,7 @@ describe('what lasts', () => {
     expect(await instructor.request('deeds', ask)).toEqual({ ok: true, games: {} });
   });
 
-  test('a name that is forgotten is nowhere any more, and no log is touched', async () => {
+  test('erasing a name removes it from the class and its room, and changes no log', async () => {
     await studentsAt(server, code, 1);
     await instructor.rule({ type: 'seat', all: false });
     const room = instructor.desk.rooms[0] ?? '';
@@ -189,7 +189,7 @@ test.each([
   ['Chinese', '龘'],
   ['beyond the plane of most letters', '𠮷'],
   ['that JSON escapes', 'Q"'],
-])('a roster of as many names as it holds, each as long as one may be: %s', async (_what, letter) => {
+])('accepts a roster of the maximum size, with names of the maximum length: %s', async (_what, letter) => {
   const names = Array.from({ length: MOST_NAMES }, (_, i) => {
     const number = String(i);
     return number + [...letter.repeat(LONGEST_NAME)].slice(number.length, LONGEST_NAME).join('');
@@ -208,7 +208,7 @@ test.each([
   expect(instructor.desk.roster).toEqual(withIds);
 });
 
-test('a roster of an older server has names alone; with a name that is forgotten its id is', async () => {
+test('reads an older server’s roster of names only, and erasing a name erases its roster entry', async () => {
   await store.setNames(`roster/${code}`, new Map([['r1', 'Ann']]));
   await server.close();
   server = await startServer({ store });
@@ -228,7 +228,7 @@ test('a roster of an older server has names alone; with a name that is forgotten
   ]);
 });
 
-test('a room whose log is damaged: the class opens, its other rooms run, the desk is told and can give it up', async () => {
+test('if a room’s log is damaged, the class and its other rooms run, and the dashboard can close that room', async () => {
   await studentsAt(server, code, 7);
   await instructor.rule({ type: 'seat', all: false });
   const [damaged = '', sound = ''] = instructor.desk.rooms;
@@ -260,7 +260,7 @@ test('a student who asks to come in again with the same token is the same studen
   expect(other).toMatchObject({ ok: false, code: 'name-taken' });
 });
 
-test('the desk sees what rule stops a student again and again, and nobody else does', async () => {
+test('only the dashboard sees which rule a student is stuck on', async () => {
   const [one, other] = await studentsAt(server, code, 2);
   const warning = { sentence: 'O4', facts: { highest_time: '07:00', highest_n: 2 }, isMistake: true, blocks: false };
   const on = { session: 'a-game', rule: 'O4', since: 1000, warning } as const;

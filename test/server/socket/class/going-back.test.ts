@@ -78,7 +78,7 @@ test('removing the step of paused games ends them', async () => {
   expect(seen.room).toMatchObject({ phase: 'over', frozen: false });
 });
 
-test('today’s page turns the slides of a briefing that an older client has left for the seating', async () => {
+test('turning a slide returns to the briefing after an older client has moved on to the seating step', async () => {
   const { teach, view } = await classWith('arrive');
   await teach({ type: 'plan', steps: ['arrive', 'brief', 'sit', 'play'].map((kind) => ({ kind, minutes: 3 })) });
   await teach({ type: 'step', from: 0, to: 2 });
@@ -86,7 +86,7 @@ test('today’s page turns the slides of a briefing that an older client has lef
   expect((await view()).agenda).toMatchObject({ at: 1, slide: 3 });
 });
 
-test('an older client resumes the games that today’s page has paused', async () => {
+test('an older client resumes the games that a current client has paused', async () => {
   const { go, seen, teach, pass } = await classWith('arrive discuss play end');
   await go(2, 5);
   const { session } = seen.room.game;

@@ -31,13 +31,13 @@ async function attend(count: number, nameOf: (i: number) => string, tokenOf: () 
   return counts;
 }
 
-test('as many as a class holds come in at once, from one address; then it is full', async () => {
+test('a full class can join at once from one address, and one more student is refused', async () => {
   expect(await attend(LIMITS.students, (i) => `Student ${i}`)).toEqual({ in: LIMITS.students });
   await instructor.until(() => instructor.desk.students.length === LIMITS.students, 'the whole class');
   expect(await attend(1, () => 'One more')).toEqual({ 'class-full': 1 });
 });
 
-test('whoever is refused, or is in the class already, uses up nothing that others have', async () => {
+test('refused and repeated joins do not count against the class’s rate limit', async () => {
   const many = 2 * LIMITS.arrivalsPerClass;
   const token = newToken();
   expect(
@@ -51,7 +51,7 @@ test('whoever is refused, or is in the class already, uses up nothing that other
   expect(await attend(1, () => 'Bea')).toEqual({ in: 1 });
 });
 
-test('of many who ask at once with one name, one comes in; asked twice at once with one token, it is one student', async () => {
+test('concurrent joins with one name admit one student, and so do concurrent joins with one token', async () => {
   const many = 2 * LIMITS.arrivalsPerClass;
   expect(await attend(many, () => 'Ann')).toEqual({ in: 1, 'name-taken': many - 1 });
   const token = newToken();
@@ -65,7 +65,7 @@ test('of many who ask at once with one name, one comes in; asked twice at once w
   await instructor.until(() => instructor.desk.students.length === 2, 'both');
 });
 
-test('whoever comes in and leaves, again and again, has to wait; whoever is in the class never has', async () => {
+test('joining and leaving repeatedly is rate-limited, but an existing member never is', async () => {
   await server.close();
   server = await startServer({ limits: { arrivalsPerClass: 2 } });
   instructor = instructorAt(server);

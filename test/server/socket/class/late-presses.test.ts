@@ -69,7 +69,7 @@ describe('assigning homework', () => {
   });
 });
 
-test('material that names the meetings it saw is added once, and other material every time', async () => {
+test('adding material is refused if the meetings have changed since they were seen, unless `seen` is omitted', async () => {
   const { term, late } = await open();
   const meetings = [{ topic: 'Raft', protocol: 'raft', steps: [{ kind: 'arrive', minutes: 1 }] }];
   const add = { type: 'add-material', material: { lessons: [], meetings, homework: [] } };

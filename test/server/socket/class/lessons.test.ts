@@ -39,7 +39,7 @@ async function restart(): Promise<LiveInstructor> {
   return again;
 }
 
-test('one is kept, had whole, replaced by its id, and dropped; all of it outlives the server', async () => {
+test('a class’s own lesson can be saved, fetched, replaced and deleted, and survives a restart', async () => {
   await instructor.rule({ type: 'keep-lesson', lesson: own });
   await instructor.until(() => instructor.desk.lessons.length === 1, 'the lesson');
   expect(instructor.desk.lessons).toEqual([{ id: own.id, title: own.title }]);
@@ -54,7 +54,7 @@ test('one is kept, had whole, replaced by its id, and dropped; all of it outlive
   expect(await again.request('lesson', { lesson: own.id })).toMatchObject({ ok: false, code: 'unknown-lesson' });
 });
 
-test('too-many-lessons, and one with a fault is none', async () => {
+test('refuses a lesson over the limit, and an invalid lesson', async () => {
   for (let i = 0; i < MOST_LESSONS; i += 1) {
     await instructor.rule({ type: 'keep-lesson', lesson: { ...own, id: `lesson-${i}` } });
   }
@@ -65,7 +65,7 @@ test('too-many-lessons, and one with a fault is none', async () => {
   expect(await teach({ ...own, minutes: 0 })).toMatchObject({ ok: false, code: 'bad-request' });
 });
 
-test('its rooms play it; whoever plays is told its texts, and the game is remembered as its', async () => {
+test('rooms play a class’s own lesson, players get its texts, and the game is recorded under its id', async () => {
   const [student] = await studentsAt(server, code, 1);
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
   await instructor.rule({ type: 'seat', all: false });
@@ -76,7 +76,7 @@ test('its rooms play it; whoever plays is told its texts, and the game is rememb
   await instructor.until(() => instructor.desk.played.length === 1, 'the game');
   expect(instructor.desk.played[0]).toMatchObject({ lesson: own.id });
 });
-test('a game is remembered as that of its lesson, though the class was told of it late and has set another', async () => {
+test('a game is recorded under its own lesson, even if the class records it after changing lessons', async () => {
   await studentsAt(server, code, 1);
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
   await instructor.rule({ type: 'seat', all: false });
@@ -104,7 +104,7 @@ test('a game is remembered as that of its lesson, though the class was told of i
   expect(again.desk.played[0]).toMatchObject({ room, lesson: own.id });
 });
 
-test('whoever sits beside a saboteur is told nothing of the secret before the game is over', async () => {
+test('a saboteur’s partner is not told the secret before the game is over', async () => {
   const [first, second] = await studentsAt(server, code, 2);
   const room: RoomSettings = { ...settingsOf(paxos, crossing, false), stage: { P1: { breaks: 'O4' } } };
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });

@@ -89,7 +89,7 @@ test('an ambush alone counts as taking part', () => {
   expect(activityIn(march, { header, events }, []).seats).toMatchObject([{ player: 'm2', acted: true }]);
 });
 
-test('mistakes, stopped or made, point into their fort’s record', async () => {
+test('the evidence has both blocked and completed mistakes, and points into the record of their fort', async () => {
   const wrong = [];
   for (const who of studentsWith('guesser')) {
     const { evidence } = await live.ask('evidence', { scope, who });

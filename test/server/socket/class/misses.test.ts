@@ -90,7 +90,7 @@ test('a partner who gets a seat in another room is still marked for the game tha
   expect(await live.cause('s13')).toBe('partner');
 });
 
-test('a latecomer answers only for their own time, and not for a night that was nearly over', async () => {
+test('a latecomer is marked only for their time in class, and not for a night that was nearly over', async () => {
   const live = await idleClass(1, [{ kind: 'missions' }]);
   const { code } = await live.view();
   await live.next(10);

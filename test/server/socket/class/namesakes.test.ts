@@ -94,7 +94,7 @@ describe('with a roster', () => {
     expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
   });
 
-  test('the answers do not show whether anybody else has an id', async () => {
+  test('the replies to a join do not reveal whether an id belongs to another student', async () => {
     await upload(ROSTER);
     expect(await attend('王伟', { identifier: '003' })).toEqual(await attend('王伟', { identifier: '999' }));
     expect(await attend('王伟', { identifier: '999' })).toMatchObject({ code: 'wrong-identifier' });
@@ -184,7 +184,7 @@ describe('without a roster', () => {
     expect((await desk()).claims).toMatchObject([{ student: 's2' }]);
   });
 
-  test('so does a namesake in a plain room', async () => {
+  test('a namesake in a room outside a class gets a number too', async () => {
     const opened = await stranger().request('open', { name: 'Ann' });
     const join = (namesake: boolean) =>
       stranger().request('join', { code: opened.ok ? opened.code : '', name: 'Ann', namesake });
@@ -214,7 +214,7 @@ describe('in assignments', () => {
     expect((await matched(await attempts())).map(([, id]) => id)).toEqual(['002', '001', '002']);
   });
 
-  test('without a roster, a known name is asked about', async () => {
+  test('without a roster, a known name is refused until the student says they are returning or a namesake', async () => {
     await attempt('Ann', { returning: false });
     expect(await attempt('Ann', { returning: false })).toMatchObject({ code: 'name-taken' });
     expect(await attempt('Ann', { namesake: true })).toMatchObject({ number: 1, name: 'Ann (2)' });

@@ -30,7 +30,7 @@ const next = () => instructor.rule({ type: 'step', from: instructor.desk.plan.at
 const everyRoom = (phase: string) =>
   Promise.all(students.map((one) => one.until(() => one.room?.phase === phase, `rooms that are ${phase}`)));
 
-test('from arriving to the second game', async () => {
+test('a plan takes the class from arrival through seating, a question and a replay to a second game', async () => {
   expect(instructor.desk.plan).toMatchObject({ at: 0, elapsed: null, scene: 'code' });
   await next();
   expect(instructor.desk.rooms).toHaveLength(2);
@@ -72,7 +72,7 @@ test('a game that was ended by hand does not begin again', async () => {
   expect(inRoom.map(({ room: seen }) => seen?.phase)).toEqual(inRoom.map(() => 'over'));
 });
 
-test('each game is of its own lesson, and begins though the last one was not quite over', async () => {
+test('each play step uses its own lesson, and starts even if the previous game has not ended', async () => {
   const game = (lesson: string) => ({ kind: 'play', minutes: null, lesson }) as const;
   const look = { kind: 'look-back', minutes: null } as const;
   const steps = [{ kind: 'sit', minutes: null } as const, game('one-officer'), look, game('crossing'), look];
@@ -92,7 +92,7 @@ test('each game is of its own lesson, and begins though the last one was not qui
   ]);
 });
 
-test('stopped right after a step was kept, the rooms begin with the lesson of that step', async () => {
+test('if the server stops right after a step is stored, the rooms still begin that step’s lesson', async () => {
   await server.close();
   const kept = memoryStore(Date.now);
   // What comes after the step never reaches the disk.
@@ -131,7 +131,7 @@ test('stopped right after a step was kept, the rooms begin with the lesson of th
   await before.close();
 });
 
-test('who comes while the class plays takes the seat of a bot, as long as there is one', async () => {
+test('a latecomer takes a bot’s seat during play, as long as there is one', async () => {
   await next();
   await Promise.all(students.map((student) => student.enterRoom()));
   await next();

@@ -25,7 +25,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('time stops, answers stay private until they are shown, and time goes on', async () => {
+test('a pause question stops the game and keeps answers private, and ending it resumes the game', async () => {
   const students = await studentsAt(server, code, 2);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all(students.map((student) => student.enterRoom()));
@@ -47,7 +47,7 @@ test('time stops, answers stay private until they are shown, and time goes on', 
   await one?.until(() => one.room?.game?.running === true, 'time to go on');
 });
 
-test('nobody sees what is true before the last orders are given', async () => {
+test('the right answer to a pause question is sent only after the game has ended', async () => {
   const { settings } = instructor.desk;
   await instructor.rule({ type: 'settle', settings: { ...settings, room: { ...settings.room, dawn: 1000 } } });
   const [one] = await studentsAt(server, code, 2);
@@ -93,7 +93,7 @@ const runsIn = (by: LiveInstructor, room: string) => {
   return (shown.at(-1)?.data as RoomView | undefined)?.game?.running;
 };
 
-test('rooms that stood still before are asked as well, and stand still after it', async () => {
+test('a room that was already paused gets the question too, and stays paused afterwards', async () => {
   const [still, runs] = await oneStill();
   await instructor.rule({ type: 'freeze', rooms: [still, runs] });
   await instructor.until(() => instructor.desk.asks.length === 1, 'the question');
@@ -104,7 +104,7 @@ test('rooms that stood still before are asked as well, and stand still after it'
   expect(await host('resume', still)).toMatchObject({ ok: true });
 });
 
-test('frozen: no room that is asked goes on by hand, nor begins another game', async () => {
+test('during a pause question, a room can neither be resumed nor start another game', async () => {
   const [still, runs] = await oneStill();
   await instructor.rule({ type: 'freeze', rooms: [still, runs] });
   for (const room of [still, runs]) {
@@ -149,25 +149,28 @@ test('the server dies right after the answers were asked for: the game ends firs
 test.each([
   ['the question', [], false],
   ['its end', [{ type: 'thawed', ask: 1 }], true],
-] as const)('the server dies once %s is durable: rooms are as the class wants them', async (_what, more, goesOn) => {
-  const [still, runs] = await oneStill();
-  await instructor.rule({ type: 'freeze', rooms: [still, runs] });
-  await server.close();
-  const after = (await store.read(`class/${code}`)).flatMap(({ lines }) => lines).length;
-  const lines = more.map((event) => JSON.stringify(event));
-  if (lines.length > 0) await store.commit([{ stream: `class/${code}`, after, lines, commands: [] }]);
-  server = await startServer({ store });
-  const again = instructorAt(server);
-  again.code = code;
-  await again.enterClass(instructor.token);
-  await enter(still, again);
-  await enter(runs, again);
-  if (goesOn) await again.until(() => runsIn(again, runs) === true, 'time to go on');
-  expect(await enter(runs, again)).toMatchObject({ frozen: !goesOn, game: { running: goesOn } });
-  expect(await enter(still, again)).toMatchObject({ frozen: !goesOn, game: { running: false } });
-  // Paused by hand after the question, it is not set going by whatever the class does next.
-  if (!goesOn) return;
-  expect(await host('pause', runs, again)).toMatchObject({ ok: true });
-  await again.rule({ type: 'lock', on: true });
-  expect(await enter(runs, again)).toMatchObject({ game: { running: false } });
-});
+] as const)(
+  'if the server dies once %s is stored, the rooms come back paused or running to match',
+  async (_what, more, goesOn) => {
+    const [still, runs] = await oneStill();
+    await instructor.rule({ type: 'freeze', rooms: [still, runs] });
+    await server.close();
+    const after = (await store.read(`class/${code}`)).flatMap(({ lines }) => lines).length;
+    const lines = more.map((event) => JSON.stringify(event));
+    if (lines.length > 0) await store.commit([{ stream: `class/${code}`, after, lines, commands: [] }]);
+    server = await startServer({ store });
+    const again = instructorAt(server);
+    again.code = code;
+    await again.enterClass(instructor.token);
+    await enter(still, again);
+    await enter(runs, again);
+    if (goesOn) await again.until(() => runsIn(again, runs) === true, 'time to go on');
+    expect(await enter(runs, again)).toMatchObject({ frozen: !goesOn, game: { running: goesOn } });
+    expect(await enter(still, again)).toMatchObject({ frozen: !goesOn, game: { running: false } });
+    // Paused by hand after the question, it is not set going by whatever the class does next.
+    if (!goesOn) return;
+    expect(await host('pause', runs, again)).toMatchObject({ ok: true });
+    await again.rule({ type: 'lock', on: true });
+    expect(await enter(runs, again)).toMatchObject({ game: { running: false } });
+  },
+);

@@ -120,9 +120,12 @@ async function walk(seed: number, script?: readonly string[]): Promise<readonly 
   return history;
 }
 
-test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', (seed) => walk(seed));
+test.each(seedsFrom(1, 20))(
+  'random meeting %i runs games only when it should, loses no votes or marks, and leaks nothing',
+  (seed) => walk(seed),
+);
 
-test('no game starts or goes on while the class is several steps back, which few random meetings are', async () => {
+test('games stay paused while the class is several steps back, a case that random meetings rarely reach', async () => {
   const history = await walk(2, ['next', 'next', 'next', 'back', 'back', 'next', 'next']);
   expect(history.slice(3).map((move) => move.split(':').at(-1))).toEqual(['paused', 'paused', 'paused', 'on']);
 });

@@ -63,7 +63,7 @@ describe('merging', () => {
     expect(await term.table()).toEqual(before);
   });
 
-  test.each(['s2', 'p1'])('an older page does the same by matching %s to the entry', async (student) => {
+  test.each(['s2', 'p1'])('can be done by an older client, by matching %s to the roster entry', async (student) => {
     accepted(await term.instructor.request('nameStudent', { student, name: 'Robert Lee', key: 'id:001' }));
     expect((await term.table())[0]).toEqual(['Robert Lee', 100, 0, 100]);
   });
@@ -122,7 +122,7 @@ test('a namesake from the meeting is asked which one they are before their first
 });
 
 describe('the roster', () => {
-  test('takes in those who came before it, and adding a section keeps everyone', async () => {
+  test('matches students who joined before it was uploaded, and adding a section keeps everyone', async () => {
     await meet({ 'lee robert': ALL });
     await term.upload([ROBERT]);
     await term.upload([ANN, entry('Robert Lee', '077')], 'add');
@@ -166,7 +166,7 @@ describe('leaving and deleting', () => {
     await term.homework(1, { as: token }, ALL);
   });
 
-  test('leaving keeps the marks, files a request, and gives no second ticket', async () => {
+  test('leaving keeps the marks, requests deletion, and gives no second try at the exit ticket', async () => {
     await term.enter(token);
     await term.step('ticket');
     await term.ticket(token, NONE);
@@ -283,7 +283,7 @@ describe('personal links', () => {
   });
 });
 
-describe("the instructor's last word", () => {
+describe('overrides, excusals and extensions', () => {
   let record: string;
   beforeEach(async () => {
     await term.upload([ROBERT, ANN]);

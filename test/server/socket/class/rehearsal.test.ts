@@ -11,7 +11,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-test('a rehearsal says so in its card and both views, and its code opens nothing after its end', async () => {
+test('a rehearsal is labelled as one for everybody, and its code stops working when it ends', async () => {
   const instructor = instructorAt(server);
   const opened = await instructor.request('openClass', { token: newToken(), rehearsal: true });
   if (!opened.ok) expect.fail(opened.code);

@@ -36,7 +36,7 @@ test('one request puts thirty students back in their own records and seats', asy
   expect(live.classroom.state.students.size).toBe(30);
 });
 
-test('it admits nobody who asked after the list was read, whose number is another student’s, or who is back already', async () => {
+test('admitting all skips a request that is newer than the list, mismatched, or from a student who is back', async () => {
   const { live, ask, listed, admit } = await strandedClass(5);
   const [ann, bob, cem, dan, eve] = live.people;
   const askers = [await ask(ann), await ask(bob), await ask(cem), await ask(dan)];

@@ -87,11 +87,11 @@ describe('blank answers', () => {
   });
 });
 
-describe('a meeting’s scheme', () => {
+describe('a meeting’s marking scheme', () => {
   test.each([
     [EARLIER, TODAY, 'incomplete'],
     [TODAY, EARLIER, 38],
-  ])('begun with %j, it is kept by a section that asks for %j', async (first, second, mark) => {
+  ])('stays %j, as the meeting began, when a later section asks for %j', async (first, second, mark) => {
     const term = await classWith('ticket');
     await term.upload([entry('Ann'), entry('Bo')]);
     await next(term, first);
@@ -122,15 +122,18 @@ describe('a meeting’s scheme', () => {
 test.each([
   [TODAY, 1],
   [EARLIER, 0],
-])('with %j, a short ticket leaves %i at its first question in the wrap-up', async (asked, finishing) => {
-  const term = await classWith('ticket');
-  const ann = await term.attend('Ann');
-  await next(term, asked);
-  await term.study(ann, { type: 'pose' });
-  await term.teach({ type: 'go', from: 1, to: 2 });
-  expect((await term.desk()).ticket.finishing).toBe(finishing);
-  expect((await term.enter(ann)).quiz === null).toBe(finishing === 0);
-});
+])(
+  'with %j, %i students may finish a short exit ticket’s first question during the wrap-up',
+  async (asked, finishing) => {
+    const term = await classWith('ticket');
+    const ann = await term.attend('Ann');
+    await next(term, asked);
+    await term.study(ann, { type: 'pose' });
+    await term.teach({ type: 'go', from: 1, to: 2 });
+    expect((await term.desk()).ticket.finishing).toBe(finishing);
+    expect((await term.enter(ann)).quiz === null).toBe(finishing === 0);
+  },
+);
 
 describe('a latecomer', () => {
   /** Ann votes and leaves, Bo comes for the ticket, and Cy looks in at the wrap-up. */
@@ -149,13 +152,13 @@ describe('a latecomer', () => {
   const excuse = async (term, activity) =>
     term.records({ type: 'excuse', record: await term.recordOf('Bo'), meeting: 1, activity, on: true });
 
-  test('misses nothing without the scheme', async () => {
+  test('is not marked for missed activities under the earlier marking scheme', async () => {
     const { term } = await meeting(EARLIER);
     await next(term);
     expect(await participation(term)).toEqual([33, 100]);
   });
 
-  test('has missed what counted, and can be excused before and after the meeting ends', async () => {
+  test('is marked as missing the activities that counted, and can be excused before and after the meeting ends', async () => {
     const { term, bo } = await meeting(TODAY);
     expect((await term.desk()).students[1].struggle).toBeUndefined();
     await next(term);
@@ -173,7 +176,7 @@ describe('a latecomer', () => {
     expect(await participation(term)).toEqual([33, 100, 0]);
   });
 
-  test('doesn’t miss what the wrap-up rules out', async () => {
+  test('is not marked as missing an activity that is excluded in the wrap-up', async () => {
     const { term } = await meeting(TODAY);
     await next(term);
     await term.teach({ type: 'count-activity', activity: 'warm-up', on: false });
@@ -184,7 +187,7 @@ describe('a latecomer', () => {
     [{}, ['play false', 'ticket true']],
     [{ optional: true }, ['ticket true']],
     [{ kind: 'missions' }, ['game false', 'ticket true']],
-  ])('after the games of %j has %j', async (games, activities) => {
+  ])('who arrives after the games of %j has the activities %j', async (games, activities) => {
     const live = await BattleClass.open('late', games);
     await live.arrive(3);
     await live.teach({ type: 'go', from: 0, to: 1, ...TODAY });
@@ -206,7 +209,7 @@ describe('a student who has left before the start', () => {
     return { live, gone };
   }
 
-  test('is present and seated without the scheme', async () => {
+  test('is present and seated under the earlier marking scheme', async () => {
     const { live, gone } = await started(EARLIER);
     expect(live.placeOf(gone)).toMatchObject({ role: 'player' });
   });

@@ -21,7 +21,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('seven students in two rooms: each enters its own room with the token of the class, in its seat', async () => {
+test('seven students are seated in two rooms, and each enters their seat with their class token', async () => {
   const students = await studentsAt(server, code, 7);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all(students.map((student) => student.enterRoom()));
@@ -45,7 +45,7 @@ test('class-seats: nobody changes seats in a room of a class, nor joins it by it
   expect(joined).toMatchObject({ ok: false, code: 'class-seats' });
 });
 
-test('two change seats between games; whoever leaves the class is out of its room', async () => {
+test('two students can swap seats between games, and leaving the class removes a student from their room', async () => {
   const [one, other] = await studentsAt(server, code, 2);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all([one?.enterRoom(), other?.enterRoom()]);
@@ -62,7 +62,7 @@ test('two change seats between games; whoever leaves the class is out of its roo
   expect(names.map(([, name]) => name)).toEqual(['Student 1', 'Student 2', 'Student 2']);
 });
 
-test('seen-too-much: nobody is moved to a second seat of a game that is on; whoever has seen none is', async () => {
+test('during a game, a seated student cannot be moved to another seat, but a latecomer can be seated', async () => {
   const students = await studentsAt(server, code, 2);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all(students.map((student) => student.enterRoom()));
@@ -80,7 +80,7 @@ test('seen-too-much: nobody is moved to a second seat of a game that is on; whoe
   await late.until(() => late.room?.you.seat === 'A3', 'the seat of a bot');
 });
 
-test('a room that is given up lets nobody in, not even its host of before', async () => {
+test('a closed room lets nobody in, not even its former host', async () => {
   const [student] = await studentsAt(server, code, 1);
   await instructor.rule({ type: 'seat', all: false });
   await student?.enterRoom();
@@ -95,7 +95,7 @@ test('a room that is given up lets nobody in, not even its host of before', asyn
   }
 });
 
-test('a partner reads the log of the seat beside which it sits, and does not write', async () => {
+test('a partner gets the log of the seat that they share, and cannot make moves', async () => {
   const students = await studentsAt(server, code, 2);
   await instructor.rule({ type: 'seat', all: false });
   await Promise.all(students.map((student) => student.enterRoom()));

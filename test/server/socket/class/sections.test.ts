@@ -65,7 +65,7 @@ test('the server takes a section’s name as it is, also after a restart', async
   expect((await sectionsOf()).slice(4)).toEqual(LISTS.map(({ section }) => section));
 });
 
-test('a version-7 client’s list of sections means the first, and its later uploads move nobody else', async () => {
+test('only the first of a version-7 client’s listed sections counts, and its later uploads move nobody else', async () => {
   const older = Object.assign(new LiveInstructor(term.origin, 'older', { version: 7 }), { code: term.code });
   onTestFinished(() => older.close());
   accepted(await older.enterClass(term.instructor.token));
@@ -196,7 +196,7 @@ test('a sitting that began as the whole class’s can be given its section after
   expect(await cells()).toMatchObject({ Al: ['missing'], Bo: ['pending'] });
 });
 
-test('each sitting is unconfirmed until somebody says who it is for, and a program need not say', async () => {
+test('a sitting is unconfirmed until it is assigned to a section or to the whole class', async () => {
   const stage = async () => (await term.desk()).sittings.at(-1).unconfirmed;
   expect(await stage()).toBe('prepared');
   await term.hold(1, null);
@@ -248,7 +248,7 @@ async function assistantOf(section: string) {
   return assistant;
 }
 
-test('a sitting without a wrap-up makes way once its last step’s time is up', async () => {
+test('another section can interrupt a sitting without a wrap-up once its last step’s time is up', async () => {
   const assistant = await assistantOf('B');
   await term.teach({ type: 'set-steps', steps: ['arrive', 'ticket'].map((kind) => ({ kind, id: kind, minutes: 3 })) });
   await term.hold(1, 'A');

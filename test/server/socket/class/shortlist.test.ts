@@ -66,7 +66,7 @@ afterEach(async () => {
   await server.close();
 });
 
-test('the step opens no question, and open-moment opens the first entry with its film', async () => {
+test('the discussion step opens no question, and open-moment opens the shortlist’s first with its film', async () => {
   await playUntilDiscussion();
   const [first, ...rest] = await shortlist();
   expect(first).toMatchObject({ origin: { rule: 'O1', students: [expect.any(String)] }, game: { verdict: {} } });

@@ -63,7 +63,7 @@ describe.each(Object.entries(STANDSTILLS))('%s', (_, standStill) => {
 
   const VOTE = { kind: 'vote', question: { text: 'Which?', options: ['This', 'That'], answer: 0 } };
   test.each([{ kind: 'warm-up' }, VOTE, { kind: 'ticket' }, { kind: 'battles' }])(
-    'a $kind step has the marks and the timer that it would have had without it',
+    'a $kind step has the same marks and timer as without the server’s outage',
     async (step) => {
       const idleMarks = [];
       for (const seconds of [35, 100]) {

@@ -58,7 +58,7 @@ test.each([
   [{ type: 'set-dates', dates: [{ meeting: 'two', section: null, at: null }] }, ['one 0 A', 'two B', 'three 2 C']],
   [{ type: 'save-draft', homework: draft('D'), replaces: 1 }, ['one 0 A', 'two 1 D', 'three 2 C']],
   [{ type: 'assign', ...draft('D'), draft: 2 }, ['one 0 A', 'two 1 B', 'three 2 D']],
-])('homework stays with its meeting, and dates in order, after %j', async (command, rows) => {
+])('homework stays with its meeting, and the dates stay in order, after %j', async (command, rows) => {
   const term = await threeWeeks();
   await term.teach(command);
   await term.restart();
@@ -101,7 +101,7 @@ test('a file keeps the dates and each meeting’s homework, and a 0.6.0 program 
 const MONDAY = { section: null, at: Date.parse('2027-01-11T12:00-08:00'), day: '2027-01-11' };
 const datesOf = async (term) => (await term.desk()).meetings.map(({ dates }) => dates);
 
-test('a calendar day outlasts a restart, other dates’ changes and a file', async () => {
+test('a meeting’s calendar day survives a restart, changes to other dates, and export and import', async () => {
   const term = await threeWeeks();
   await term.teach({ type: 'set-dates', dates: [{ meeting: 'two', ...MONDAY }] });
   await term.teach({ type: 'set-dates', dates: [{ meeting: 1, section: null, at: null }] });
@@ -224,7 +224,7 @@ test('the term’s table follows two sections through a meeting and its homework
   expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
 });
 
-test('a sitting that ends with who meets next left open uses up no prepared meeting, and makes nobody absent', async () => {
+test('ending a sitting without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
   const term = await threeWeeks();
   await term.upload(['Mon', 'Thu'].map((section) => ({ ...entry(`${section} student`), section })));
   await term.hold(1, 'Mon');
@@ -276,7 +276,7 @@ async function twoSections() {
   return { term, ann, di };
 }
 
-test('a class is over until the next sitting is started, which those who have opened it are in', async () => {
+test('a class is in recess until the next sitting starts, which includes those who opened it meanwhile', async () => {
   const { term, ann, di } = await twoSections();
   await term.teach(endCommand(await term.desk()));
   await term.restart();
@@ -329,7 +329,7 @@ test('the class’s code leads to the homework that is open to everybody', async
   expect((await look()).expectsStudents).toBe(true);
 });
 
-test('a student who came to a meeting that gave no marks still came', async () => {
+test('a student counts as present at a meeting that gave no marks', async () => {
   const term = await threeWeeks();
   await term.upload([entry('Ann'), entry('Bo')]);
   await term.attend('Ann');
@@ -353,7 +353,7 @@ test('a student who is taken off the roster leaves the counts, unlike one who wa
   expect(attendanceAt(book, { meeting: 1, section: null })).toEqual({ count: 2, all: 2 });
 });
 
-test('a section whose absentees escape a 0 that the other’s get is pointed out', () => {
+test('flags a section whose absentees are ungraded while another section’s get 0', () => {
   const columns = [{ id: 'meeting_1', kind: 'meeting', meeting: 1, began: 0 }];
   const rows = [
     { section: 'Mon', marks: [null], ungraded: ['meeting_1'] },

@@ -240,7 +240,7 @@ describe('a program of wire version 7', () => {
     [7, { mark: 250 }, 'command.marks.1.mark'],
     [7, { mark: 5, record: 'r1' }, 'command.marks'],
     [8, { mark: 105 }, 'command'],
-  ])('or %i is told where %o is wrong, as by its own release', async (version, bad, at) => {
+  ])('a version-%i client is told which field of %o is invalid, as its own release did', async (version, bad, at) => {
     const marks = [
       { record: 'r1', mark: 50 },
       { record: 'r2', ...bad },

@@ -71,8 +71,8 @@ async function finished() {
   return all;
 }
 
-describe('a class is led', () => {
-  test('the cursor reaches everyone in the class, whoever comes later, and whoever comes back', async () => {
+describe('leading a class through a debrief', () => {
+  test('the cursor reaches everyone in the class, including latecomers and students who reconnect', async () => {
     const { instructor, code, session, one, other } = await finished();
     expect(await instructor.request('lead', { cursor: at(session, 3) })).toEqual({ ok: true, follow: 0, wander: 0 });
     for (const each of [one, other, instructor]) await isLedTo(each, at(session, 3));
@@ -87,7 +87,7 @@ describe('a class is led', () => {
     for (const each of [back, other, late]) await isLedTo(each, { ...at(session, 5), eyes: 'A2' });
   });
 
-  test('whoever is led may have the record and nobody before: leading is a release to those it reaches', async () => {
+  test('students can fetch the record only while the debrief is running', async () => {
     const { instructor, session, one } = await finished();
     expect(await one.request('debrief', {})).toMatchObject({ ok: false, code: 'not-led' });
     await instructor.request('lead', { cursor: at(session, 0) });
@@ -99,7 +99,7 @@ describe('a class is led', () => {
     expect(await one.request('debrief', {})).toMatchObject({ ok: false, code: 'not-led' });
   });
 
-  test('the end reaches everyone, and nothing is told of it to whoever comes afterwards', async () => {
+  test('ending the debrief reaches everyone, and a later arrival is sent no cursor', async () => {
     const { instructor, code, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     await isLedTo(one, at(session, 1));
@@ -111,7 +111,7 @@ describe('a class is led', () => {
     expect(await one.request('follow', { stance: 'follows' })).toMatchObject({ ok: false, code: 'not-led' });
   });
 
-  test('people are counted, not tabs, and whoever goes is counted no more', async () => {
+  test('followers are counted by person, not by tab, and no longer once they disconnect', async () => {
     const { instructor, code, session, one, other } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     const counts = (follow: number, wander: number) => () =>
@@ -132,7 +132,7 @@ describe('a class is led', () => {
     expect(counted(one)).toBeUndefined();
   });
 
-  test('another class is not reached', async () => {
+  test('the cursor does not reach another class', async () => {
     const here = await finished();
     const there = await finished();
     await here.instructor.request('lead', { cursor: at(here.session, 1) });
@@ -144,7 +144,7 @@ describe('a class is led', () => {
     expect(led(here.one)).toEqual([{ room: null, cursor: at(here.session, 1) }]);
   });
 
-  test('after a restart nobody is led until the leader says again where the debrief stands', async () => {
+  test('after a restart there is no debrief until the leader sends the cursor again', async () => {
     const { instructor, code, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 4) });
     await server.close();
@@ -158,7 +158,7 @@ describe('a class is led', () => {
     await isLedTo(back, at(session, 4));
   });
 
-  test('the next step of the plan ends it, whichever page leads', async () => {
+  test('the next step of the plan ends the debrief', async () => {
     const { instructor, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     await isLedTo(one, at(session, 1));
@@ -168,7 +168,7 @@ describe('a class is led', () => {
     await isLedTo(one, null);
   });
 
-  test('a game that is deleted is led no more', async () => {
+  test('deleting the game ends its debrief', async () => {
     const { instructor, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 4) });
     await isLedTo(one, at(session, 4));
@@ -177,8 +177,8 @@ describe('a class is led', () => {
   });
 });
 
-describe('who may lead, and what', () => {
-  test('not-instructor, not-entered: neither a student nor a stranger', async () => {
+describe('debrief permissions', () => {
+  test('neither a student nor a stranger can lead a debrief', async () => {
     const { session, one, other } = await finished();
     for (const cursor of [at(session, 1), null]) {
       expect(await one.request('lead', { cursor })).toMatchObject({ ok: false, code: 'not-instructor' });
@@ -194,7 +194,7 @@ describe('who may lead, and what', () => {
     expect(led(other)).toEqual([]);
   });
 
-  test('unknown-session, game-on: only a game of this class that is over', async () => {
+  test('only a finished game of this class can be debriefed', async () => {
     const here = await classroom();
     const there = await finished();
     const refusal = async (session: string) => here.instructor.request('lead', { cursor: at(session, 1) });
@@ -204,7 +204,7 @@ describe('who may lead, and what', () => {
     expect(led(here.one)).toEqual([]);
   });
 
-  test('a room of a class is led alone by its instructor, and by nobody else', async () => {
+  test('only the instructor can debrief a single room of a class, and the rest of the class is unaffected', async () => {
     const { instructor, room, session, one, other } = await finished();
     await one.enterRoom();
     expect(await one.request('lead', { cursor: at(session, 1), room })).toMatchObject({ ok: false, code: 'not-host' });
@@ -248,7 +248,7 @@ describe('who may lead, and what', () => {
   });
 });
 
-test('questions of that game come with it: all for the instructor, those that were shown for the class', async () => {
+test('a debrief includes the game’s questions: all for the instructor, and the revealed ones for students', async () => {
   const { instructor, room, session, one, other } = await classroom();
   const guess: Guess = { chosen: false, value: null, open: true, known: [] };
   // What is shown ends the game: it comes last.
@@ -283,7 +283,7 @@ test('questions of that game come with it: all for the instructor, those that we
   for (const ask of all.asks) expect(events.find(({ seq }) => seq > ask.seq)?.type).toBe('paused');
 });
 
-describe('by the clock', () => {
+describe('debrief timing', () => {
   let clock: FakeClock;
 
   beforeEach(async () => {
@@ -292,7 +292,7 @@ describe('by the clock', () => {
     server = await startServer({ store, clock });
   });
 
-  test('of many moves at once the first and the last one are shown', async () => {
+  test('of many quick cursor moves, only the first and the last are sent', async () => {
     const table = await seatTable(server);
     const { host } = table;
     const guest = table.at('A2');
@@ -306,7 +306,7 @@ describe('by the clock', () => {
     table.close();
   });
 
-  test('a leader who is gone for a minute leads no more; one who comes back in time does', async () => {
+  test('a debrief ends when its leader has been offline for a minute, but not if they return in time', async () => {
     const table = await seatTable(server);
     const { host } = table;
     const guest = table.at('A2');

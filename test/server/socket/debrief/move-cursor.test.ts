@@ -25,7 +25,7 @@ function leader() {
   return { presenter, move, found };
 }
 
-test('of two moves the one that was asked later holds, whichever game is found first', async () => {
+test('the later of two cursor moves wins, whichever game loads first', async () => {
   const { presenter, move, found } = leader();
   const [first, second] = [move(at('one')), move(at('two'))];
   found('two');
@@ -35,7 +35,7 @@ test('of two moves the one that was asked later holds, whichever game is found f
   expect(presenter.cursor).toEqual(at('two'));
 });
 
-test('nobody is led any more, though a game that was asked for before is found only now', async () => {
+test('an ended debrief stays ended when the game of an earlier cursor move finishes loading', async () => {
   const { presenter, move, found } = leader();
   const first = move(at('one'));
   await move(null);

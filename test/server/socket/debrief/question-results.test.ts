@@ -45,7 +45,7 @@ function asked() {
   return events.reduce(withEvent, NO_CLASS);
 }
 
-test('of a question in two rooms each game is told what was true in it, and what those in its room have said', () => {
+test('a question that was asked in two rooms gives each game its own right answer and tally', () => {
   const state = asked();
   expect(questionResults(state, 'one', true)).toEqual([
     {
@@ -71,11 +71,11 @@ test('of a question in two rooms each game is told what was true in it, and what
   ]);
 });
 
-test('another game of the same room has other questions', () => {
+test('each game of a room has only its own questions', () => {
   expect(questionResults(asked(), 'three', true)).toMatchObject([{ ask: 2, seq: 4, tally: { asked: 1, chosen: 0 } }]);
   expect(questionResults(asked(), 'four', true)).toEqual([]);
 });
 
-test('what the class was not shown is told to whoever may see all', () => {
+test('a question that was not revealed is left out for students', () => {
   expect(questionResults(asked(), 'one', false)).toEqual([]);
 });
