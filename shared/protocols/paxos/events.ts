@@ -1,6 +1,6 @@
 /**
- * The events of the protocol: what happened, in order, as the session record holds it (SPEC.md, "The record").
- * A game adds further types around these; whoever judges ignores them.
+ * The protocol's events, as the session record stores them (SPEC.md, "The record"). A game adds other event types, which
+ * the judge ignores.
  */
 import type * as Engine from '../../engine/game/events.ts';
 import type { Captured, Delivered, Ended, Stamp, Unstamped } from '../../engine/game/events.ts';
@@ -8,7 +8,7 @@ import type { AcceptLetter, AnnounceLetter, PrepareLetter, Reply } from './lette
 import type { Notebook } from './notebook.ts';
 import type { Acceptor, Proposer, Seat } from '../../engine/game/seats.ts';
 
-/** A letter that leaves without answering one. Replies leave inside `answered`. */
+/** A letter that is not a reply. Replies are sent as part of an `answered` event. */
 export type SentLetter = PrepareLetter | AcceptLetter | AnnounceLetter;
 
 export interface Sent extends Engine.Sent {
@@ -38,7 +38,7 @@ export interface Claimed extends Stamp {
 /** An army's order: attack at `value`, or hold (null). The last one counts. */
 export interface Ordered extends Stamp {
   readonly type: 'ordered';
-  /** At a fort, an army obeys a herald by itself, so this is no move of the player's. */
+  /** At a fort, an army obeys an announcement automatically, so this order is not the player's move. */
   readonly standing?: true;
   readonly army: number;
   readonly by: Seat;

@@ -7,7 +7,10 @@ import type { Seat } from '../../engine/game/seats.ts';
 export type Finding = Engine.Finding<RuleId>;
 export type Violation = Engine.Violation<RuleId>;
 
-/** Nobody is charged with the rain, or with what follows from it. `ruined`: the generals whose notebooks it erased. */
+/**
+ * Whether a finding is rain (an erased notebook) or its consequence, and so nobody's fault. `ruined`: the generals whose
+ * notebooks were erased.
+ */
 export function isExcused({ root }: Finding, event: ProtocolEvent, ruined: ReadonlySet<Seat>): boolean {
   return isRain(event) || (!root && 'by' in event && ruined.has(event.by));
 }

@@ -31,12 +31,12 @@ export function voteOf({ letter, before, after, reply }: GeneralAct): Pair | nul
 interface Case extends GeneralAct {
   readonly acceptor: AcceptorState;
   readonly vote: Pair | null;
-  /** The vote was not cast before. */
+  /** True if the general has not cast this vote before. */
   readonly fresh: boolean;
   readonly acceptRule: RuleSettings['acceptRule'];
 }
 
-/** Some ids have two halves, of which another id can hide one. */
+/** Some rules have two parts, and another violation may suppress just one of them (see `HIDES`). */
 type Half = 'vote' | 'entry' | 'promised';
 
 interface GeneralRule {
@@ -111,7 +111,7 @@ function writesForeignPair({ letter, before, after, acceptor }: Case): boolean {
   return !(letter?.kind === 'accept' && samePair(after.accepted, letter));
 }
 
-/** One mistake, one id: these ids imply others, which are then left out. */
+/** Each mistake is reported under one rule id: a violation in `by` suppresses the others that it implies. */
 const HIDES: readonly { by: readonly RuleId[]; hides: (rule: GeneralRule) => boolean }[] = [
   { by: ['G3'], hides: ({ id }) => id === 'G8' || id === 'G9' || id === 'G10' },
   { by: ['G1', 'G2', 'G9'], hides: ({ id, half }) => id === 'G10' && half === 'promised' },
@@ -148,7 +148,7 @@ export function judgeGeneral(
   return ids.map((rule) => ({ rule, severity: severityIn(c, rule), root: stillHolds(rule) }));
 }
 
-/** A lower promise is only odd while the notebook still forbids what it forbade before. */
+/** Promising a lower number (G1) is `odd` rather than unsafe, as long as the notebook keeps the higher promise. */
 function severityIn({ after, acceptor }: Case, id: RuleId): Severity {
   return id === 'G1' && after.promised >= acceptor.promised ? 'odd' : severityOf(id);
 }

@@ -14,7 +14,7 @@ export interface Knowledge {
   told: ReadonlyMap<string, number>;
 }
 
-/** Most seats of most games know nothing for most of the time: they share it. */
+/** One shared empty map, because most seats know nothing for most of a game. */
 const NOTHING: ReadonlyMap<string, number> = new Map();
 
 export function newKnowledge(): Knowledge {
@@ -34,7 +34,7 @@ export function hearOf(knowledge: Knowledge, value: string, seq: number): void {
   knowledge.told = withValue(knowledge.told, value, seq);
 }
 
-/** Evidence for this very pair, as a claim needs it. */
+/** Whether the seat has a quorum's evidence for exactly this number and value, which a claim requires. */
 export function canProve(knowledge: Knowledge, pair: Pair, quorum: number): boolean {
   return countIn(knowledge.evidence, pair) >= quorum;
 }
@@ -43,7 +43,7 @@ export function knowsOrWasTold({ known, told }: Knowledge, value: string): boole
   return known.has(value) || told.has(value);
 }
 
-/** O8: among announcements alone nothing is ever proven, and somebody has to name a time first. */
+/** Rule O8. An announcements-only game is exempt, because nothing can be proven in it and somebody has to name a time first. */
 export function mayAnnounce({ letters }: Pick<RuleSettings, 'letters'>, knowledge: Knowledge, value: string): boolean {
   return letters === 'announcements' || knowsOrWasTold(knowledge, value);
 }

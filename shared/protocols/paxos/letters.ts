@@ -67,9 +67,7 @@ export interface AnnounceLetter {
   readonly value: string;
 }
 
-/** What a general may answer. */
 export type Request = PrepareLetter | AcceptLetter;
-/** What a general may answer with. */
 export type Reply = PromiseLetter | AcceptedLetter | RejectLetter;
 export type Letter = Request | Reply | AnnounceLetter;
 export type LetterKind = Letter['kind'];
@@ -82,7 +80,7 @@ export function samePair(a: Pair | null, b: Pair | null): boolean {
   return a === b || (a !== null && b !== null && a.n === b.n && a.value === b.value);
 }
 
-/** A pair and nothing else, whatever object it came in. */
+/** Copies only `n` and `value`, dropping any other fields. */
 export function pairOf(pair: Pair | null): Pair | null {
   return pair && { n: pair.n, value: pair.value };
 }

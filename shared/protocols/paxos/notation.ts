@@ -41,7 +41,7 @@ export interface SpaceTime extends Diagram.SpaceTime {
   readonly reported: Map<Seat, number>;
 }
 
-/** In drawn milliseconds. */
+/** Minimum gaps, in milliseconds on the diagram's time axis. */
 const ROOM = {
   /** From an answer to the general's next acceptance, whose stamp is wide. */
   stamp: 5500,
@@ -58,7 +58,7 @@ const LINES: Readonly<Record<LetterKind, Diagram.LineStyle>> = {
   announce: 'dotted',
 };
 
-/** A promise's report binds the officer. */
+/** Whether the letter is a promise that reports a vote, which constrains the officer's proposal. */
 const isReport = (letter: Letter): boolean => letter.kind === 'promise' && letter.accepted !== null;
 
 export const notation = {
@@ -71,7 +71,7 @@ export const notation = {
 } as unknown as Diagram.Notation;
 
 function earliest({ folds, reported, replied }: SpaceTime, { event }: JudgedEvent): number {
-  // A label is no reason to distort a game that has been drawn to scale so far.
+  // Make room for a report's label only if the diagram is already not to scale.
   if (event.type === 'sent' && folds.length > 0) return roomAfter(reported.get(event.letter.from), ROOM.report);
   if (event.type !== 'answered' || event.reply?.kind !== 'accepted') return 0;
   return roomAfter(replied.get(event.by), ROOM.stamp);
@@ -98,7 +98,7 @@ function markOf(state: SpaceTime, event: GameEvent): Mark | null {
     case 'sent': {
       const { letter } = event;
       if (letter.kind !== 'announce') return null;
-      // One announcement, though each addressee gets a letter of its own.
+      // Draw one mark for an announcement, though each addressee gets a separate letter.
       const key = `${letter.from} ${letter.value}`;
       if (state.announced.has(key)) return null;
       state.announced.add(key);
@@ -123,7 +123,7 @@ function castVote(state: SpaceTime, seq: number, by: Seat, { n, value }: Pair, c
   const key = `${n} ${value}`;
   const votes = state.votes.get(key) ?? [];
   if (votes.length === 0) state.votes.set(key, votes);
-  // A vote may be repeated after a higher promise, where a second stamp would look like a broken rule.
+  // Don't draw a repeated vote. After a higher promise, a second stamp would look like a broken rule.
   if (votes.some(({ seat }) => seat === by)) return;
   const vote: VoteMark = { ...here(state, seq, by), type: 'vote', shape: 'stamp', n, value, golden: null };
   addMark(state, vote);

@@ -56,13 +56,13 @@ function hasSentOther(sent: ReadonlySet<string> | undefined, value: string | nul
   return sent !== undefined && sent.size > (value !== null && sent.has(value) ? 1 : 0);
 }
 
-/** Lamport's officer takes the highest of all reports; a smaller quorum among them may allow another value too. */
+/** Whether the value is allowed but is not the highest of all reports, as in Lamport's rule. A smaller quorum can allow it. */
 function isUnconventional({ reports, value }: Case): boolean {
   const highest = highestReported(reports);
   return highest.length > 0 && value !== null && !highest.includes(value);
 }
 
-/** One mistake, one id: these ids imply others, which are then left out. Applied in this order. */
+/** Each mistake is reported under one rule id: a violation in `by` suppresses those that it implies. Applied in this order. */
 const HIDES: readonly { by: readonly RuleId[]; hides: readonly RuleId[] }[] = [
   { by: ['O2'], hides: ['O1'] },
   { by: ['O1', 'O2', 'O5'], hides: ['O3', 'O4', 'D4'] },

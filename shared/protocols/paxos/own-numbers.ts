@@ -18,7 +18,7 @@ export function isOwnNumber(officer: Seat, among: Officers, n: number): boolean 
   return n % step === first % step;
 }
 
-/** The first three, which show how they go on. */
+/** The officer's first three numbers, which are enough to show the pattern. */
 export function firstOwnNumbers(officer: Seat, among: Officers): readonly number[] {
   const { first, step } = ownNumbers(officer, among);
   return [0, 1, 2].map((round) => first + round * step);

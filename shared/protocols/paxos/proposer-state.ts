@@ -1,12 +1,12 @@
-/** An officer's past, as its rules read it: what it sent, and which promises reached it. Owned by one fold. */
+/** The history that an officer's rules need: what it sent, and which promises reached it. Only the fold that owns it updates it. */
 import type { Pair, PromiseLetter } from './letters.ts';
 import { armyOf } from '../../engine/game/seats.ts';
 
 export interface ProposerState {
   readonly prepared: Set<number>;
-  /** Values sent in accepts, by number, in order of sending: the first one is the one that stands. */
+  /** The values sent in accepts, by number, in order of sending. The first one counts as that number's value. */
   readonly accepts: Map<number, Set<string>>;
-  /** Promises delivered, by their number: of each general (by army) the report delivered last. */
+  /** The delivered promises: by ballot number and then by army, the report that was delivered last. */
   readonly promises: Map<number, Map<number, Pair | null>>;
   /** Which generals promised it anything in any round, as a bit mask. */
   promisers: number;
@@ -41,7 +41,7 @@ export function notePromise(proposer: ProposerState, { n, from, accepted }: Prom
   proposer.promisers |= 1 << (armyOf(from) - 1);
 }
 
-/** The value that stands for n: of several, the first. Null while no accept for n was sent. */
+/** The first value that was sent in an accept numbered n. Null if there is none yet. */
 export function valueSent({ accepts }: ProposerState, n: number): string | null {
   for (const value of accepts.get(n) ?? []) return value;
   return null;

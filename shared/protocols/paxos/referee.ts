@@ -1,6 +1,6 @@
 /**
- * The referee: a fold over a game's events that says what each act broke. Every event costs the same, however long the
- * game is. `findings` only reads the state; `advance` changes it.
+ * The referee: a fold over a game's events that reports which rules each act broke. Every event costs the same, however
+ * long the game is. `findings` only reads the state; `advance` changes it.
  */
 import type { Round } from './choosable.ts';
 import { castVote, grant, newAcceptorState, type AcceptorState } from './acceptor-state.ts';
@@ -33,7 +33,7 @@ export interface GeneralState {
   readonly acceptor: AcceptorState;
   notebook: Notebook;
   readonly knowledge: Knowledge;
-  /** What it reported when it promised, by number; of several promises, the last. */
+  /** The vote that the general reported in its last promise for each number. */
   readonly reported: Map<number, Pair | null>;
 }
 
@@ -63,13 +63,13 @@ export interface Referee {
   /** Values of the accepts sent, by anyone, by number. */
   readonly proposed: Map<number, Set<string>>;
   readonly votes: Tally;
-  /** Every pair that ever had a quorum of votes, in that order: taken over the whole history. */
+  /** Every pair that has ever had a quorum of votes, in the order in which they got one. */
   readonly chosen: (Pair & { readonly seq: number })[];
-  /** Their values: more than one, and agreement is broken. */
+  /** The values in `chosen`. More than one means that agreement is broken. */
   readonly chosenValues: Set<string>;
   /** The last order of each army. */
   readonly orders: Map<number, Order>;
-  /** Unproven claims and announcements, which are said once. */
+  /** The unproven claims and announcements so far, so that each is reported only once. */
   readonly unproven: Set<string>;
 }
 
@@ -128,7 +128,7 @@ function at<T>(byArmy: readonly T[], army: number): T {
 
 const NOTHING: readonly Finding[] = [];
 
-/** What an event that is possible at this table breaks, judged by all that came before it. */
+/** The rules that an event breaks, given everything before it. The event must be possible in this game. */
 export function findings(referee: Referee, event: ProtocolAct): readonly Finding[] {
   switch (event.type) {
     case 'sent':

@@ -7,8 +7,9 @@ import { addTo, type Tally } from '../tally.ts';
 import type { CunningState } from './memory.ts';
 
 /**
- * A request that was sent more than once has the furthest of these. One that is lost, or whose reply is, has none. It is `refused`
- * for a higher promise, which is final, and `declined` by silence or without cause.
+ * The status of a request at one general, least advanced first. A request that was sent more than once has the most
+ * advanced status of its copies, and one that is lost, or whose reply is, has none. `refused` means rejected for a higher
+ * promise, which is final. `declined` means ignored, or rejected without cause.
  */
 const PROGRESS = ['declined', 'under-way', 'open', 'refused', 'granted'] as const;
 type Progress = (typeof PROGRESS)[number];
@@ -24,20 +25,20 @@ export interface Round {
   readonly promises: Map<Acceptor, PromiseLetter>;
 }
 
-/** A report of another time that arrives after the round's proposal would look as if it had been ignored. */
+/** Whether the promise reports a time other than the round's proposal. Delivered now, it would look as if it had been ignored. */
 export const contradictsProposal = (round: Round | undefined, { accepted }: PromiseLetter): boolean =>
   accepted !== null && (round?.value ?? accepted.value) !== accepted.value;
 
 export class Survey {
   /** Lowest number first. */
   readonly rounds: Round[] = [];
-  /** The letters that are walking or held. */
+  /** The letters in transit, including those that the red army holds. */
   readonly underWay: Letter[] = [];
   /** The requests that have arrived and have no answer yet. */
   readonly open: Request[] = [];
   /** For each army, the first time that one of its players announced. */
   readonly announced = new Map<number, string>();
-  /** The armies whose officer has sent a request since their last announcement, and so has second thoughts. */
+  /** The armies whose officer has sent a request since their last announcement, and so seems to doubt the announced time. */
   readonly doubting = new Set<number>();
   /** The generals who have refused a proposal. */
   readonly refusers = new Set<Acceptor>();
@@ -104,7 +105,7 @@ export class Survey {
     return generalIn(this.#state.referee, general).acceptor.promised;
   }
 
-  /** What the general will have promised once it has answered the letters in hand. */
+  /** The number that the general will have promised after answering the requests that have already arrived. */
   barOf(general: Acceptor): number {
     return Math.max(this.promisedBy(general), ...this.open.filter(({ to }) => to === general).map(({ n }) => n));
   }

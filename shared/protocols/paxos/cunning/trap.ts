@@ -24,9 +24,9 @@ interface Parts {
   readonly cue?: Proposer | undefined;
 }
 
-/** In company, people who are officers get this long to open the battle before a bot does. */
+/** With several people playing, those who are officers get this long (ms) to open the battle before a bot does. */
 const FIRST_MOVE = 15_000;
-/** How long a person is left with too few promises, and the longest that they wait for a slow general's report. */
+/** How long (ms) a person is left one promise short of a quorum, and the longest that they wait for a slow general's report. */
 const TEMPTATION = { least: 9000, most: 11_000 };
 const LAST_REPORT = 25_000;
 /** The longest that a person who has had their turn goes without a letter while the others have theirs. */
@@ -36,7 +36,7 @@ const RETRY = 18_000;
 
 const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.opening];
 
-/** Null once everyone has had their turn. */
+/** The plan for the current state: which letters to hold, and which bot to cue. Null once everyone has had their turn. */
 export function trap(field: Field): Plan | null {
   const { won } = field;
   const parts = won === undefined ? castOpening(field) : castFollower(field, won);
@@ -56,7 +56,10 @@ function preferring(field: Field, people: boolean, officers: readonly Proposer[]
   return preferred.length > 0 ? preferred : officers;
 }
 
-/** Friends are each other's rivals, so that both are busy from the start. A lone person's part depends on the opening. */
+/**
+ * Assigns the roles until a round has won. Several people are made each other's rivals, so that all are busy from the
+ * start. A lone person's role depends on the opening.
+ */
 function castOpening(field: Field): Parts | null {
   const { survey, state, activeOfficers } = field;
   const { few, many } = state.header.ambush;
@@ -83,7 +86,7 @@ function castOpening(field: Field): Parts | null {
   return { decoy, winner, follower: nextFollower(field, winner, activeOfficers) };
 }
 
-/** Every person who is an officer gets to follow the winner. If none does, a bot's round makes the generals report. */
+/** Picks the follower. Every person who is an officer gets a turn. If none follows, a bot's round makes the generals report. */
 function castFollower(field: Field, winner: Round): Parts | null {
   const { survey, state, activeOfficers } = field;
   const decoy = decoysIn(field).find(({ n }) => n < winner.n);
@@ -109,11 +112,11 @@ function castFollower(field: Field, winner: Round): Parts | null {
   return { decoy, winner, follower, cue: follower === undefined ? field.botFor(officers) : undefined };
 }
 
-/** Whether the winner's own officer gets a turn. They have to ask again soon after they are outbid. */
+/** Whether the winner's own officer gets a turn as follower. They have to send a new prepare soon after they are outbid. */
 function followsToo(field: Field, winner: Round): boolean {
   const { header, memory } = field.state;
   const { officer } = winner;
-  // In two battles of a set, the friend who adopts their time gets to finish instead.
+  // In a set's copy and capture battles, the one other person who adopts the winner's time gets to finish instead.
   const hasOneRival = field.activeOfficers.filter((one) => one !== officer && field.isPerson(one)).length === 1;
   if (hasOneRival && (header.ambush.trick === 'copy' || header.ambush.trick === 'capture')) return false;
   if (memory.raided.has(officer)) return field.isPerson(officer);
@@ -125,7 +128,7 @@ function followsToo(field: Field, winner: Round): boolean {
   return !field.isCurrent(winner) || (mayRetry && field.isPerson(officer));
 }
 
-/** The lowest round that can still hear both times. */
+/** The lowest round after the winner that can still receive reports of both times. */
 function nextFollower(field: Field, winner: Round, officers: readonly Proposer[]): Round | undefined {
   const { survey, state } = field;
   return survey.rounds.find(
@@ -171,13 +174,16 @@ function holds(field: Field, parts: Parts, letter: Letter): boolean {
 
 const isRaidAhead = ({ state, won }: Field): boolean => state.header.ambush.trick === 'raid' && won === undefined;
 
-/** A raided officer's proposal is one vote short. This general is kept free to cast it, should a follower propose another time. */
+/**
+ * Whether this general is kept free to cast the vote that a raided officer's proposal lacks, in case a follower proposes
+ * another time.
+ */
 function isInReserve({ state }: Field, general: Acceptor): boolean {
   const { trick, many, comeback } = state.header.ambush;
   return trick === 'raid' && !comeback && general === many[0];
 }
 
-/** Lower prepares arrive first, and a higher one waits until the general has cast its vote. */
+/** Whether to hold a prepare. Lower prepares arrive first, and a higher one waits until the general has voted. */
 function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: PrepareLetter): boolean {
   const { survey, state } = field;
   const { few, many, trick } = state.header.ambush;
@@ -196,7 +202,7 @@ function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: 
   return decoy?.value === null && !getsLatePrepare && survey.canPromise(decoy, to) && !decoy.promises.has(to);
 }
 
-/** The decoy's proposal reaches the few in time, and the winner's its voters. */
+/** Whether to hold an accept. The decoy's proposal reaches the few in time, and the winner's reaches its own voters. */
 function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLetter): boolean {
   const { survey, state } = field;
   const { few, many } = state.header.ambush;
@@ -205,7 +211,7 @@ function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLette
   if (round === decoy && few.includes(to)) return false;
   if (round === winner && field.voters.includes(to)) return few.includes(to) && field.owesVote(decoy, to);
   if (round !== decoy || winner === undefined) return field.holdsUntilLate(letter);
-  // If a general accepts this late proposal, the winner must already be past hearing of it.
+  // Hold this late proposal until it is too late for the winner to get a report of it, in case the general accepts it.
   const isReady =
     twistsOf(field).lateAfterVote && field.voters.includes(to)
       ? survey.hasVoted(winner, to)
@@ -228,13 +234,16 @@ function firstPromiseAt({ state }: Field, { promises }: Round): number {
   return Math.min(...[...promises.values()].map(({ id }) => state.memory.arrivedAt.get(id) ?? Infinity));
 }
 
-/** The follower hears of the wrong time first. It hears of the chosen one only if no quorum of promises leaves that out. */
+/**
+ * Whether to hold a promise to the follower. Reports of the wrong time arrive first. Reports of the chosen time arrive
+ * only if there is no quorum of promises without them.
+ */
 function holdsReport(field: Field, follower: Round, winner: Round, letter: PromiseLetter): boolean {
   const { survey, state, slowness } = field;
   const { few, many } = state.header.ambush;
   const isRight = reportsWinner(letter, winner);
   if (state.header.ambush.comeback || isMisled(field, follower, winner)) return isRight;
-  // If one report is to save the battle, it should be a person's. But one that completes a proof is held itself.
+  // If a single report decides the battle, prefer a person's to a bot's, unless it is itself held because it completes a proof.
   const isPersonsReport = (one: PromiseLetter): boolean =>
     field.isPerson(one.from) &&
     reportsWinner(one, winner) &&

@@ -8,7 +8,10 @@ import { OPENINGS } from './deal.ts';
 import type { Field } from './field.ts';
 import { DOWN, type CunningState } from './memory.ts';
 
-/** A copy makes too few promises look like enough. In a set, the generals' proposals come twice as well. */
+/**
+ * Adds a duplicate messenger where the opening calls for one. A duplicated promise makes too few promises look like a
+ * quorum. In a set's copy battle, the hero's proposals are duplicated too.
+ */
 export function withCopy({ header }: CunningState, letter: Letter, drawn: readonly Messenger[]): readonly Messenger[] {
   const { opening, trick, hero, few, many } = header.ambush;
   const [first] = drawn;
@@ -20,7 +23,7 @@ export function withCopy({ header }: CunningState, letter: Letter, drawn: readon
   return [...drawn, { ...first, copy: drawn.length + 1, due: first.due + header.valley.walk[0] }];
 }
 
-/** The capture or the raid that is due now, if any. `held` are the messengers in its hands. */
+/** The capture or the raid that is due now, if any. `held` are the messengers that the red army holds. */
 export function strike(field: Field, held: readonly Messenger[], at: number): Happening | null {
   const { header, isLossless } = field.state;
   const trick = isLossless ? undefined : header.ambush.trick;
@@ -29,8 +32,9 @@ export function strike(field: Field, held: readonly Messenger[], at: number): Ha
 }
 
 /**
- * Takes the winner's prepares that it has kept from the few, and the acceptances that would prove its time. Those are taken only
- * once another round has adopted the time. Until then, they are what would part the armies after a mistake.
+ * Captures the winner's prepares that were held back from the few, and the acceptances that would prove its time.
+ * Acceptances are captured only once another round has adopted the time. Until then, they are needed to split the armies
+ * after a mistake.
  */
 function captures({ state, survey, won }: Field, held: readonly Messenger[]): Happening['events'] {
   if (won === undefined) return [];
@@ -44,8 +48,9 @@ function captures({ state, survey, won }: Field, held: readonly Messenger[]): Ha
 }
 
 /**
- * Stops the winner's officer halfway, and leaves a person who has accepted its time with nothing but their notebook. The plans
- * don't allow for burnt requests or burnt evidence, so it spares a seat that has either.
+ * Raids the winner's officer halfway through its round, and any person who has accepted its time, who keeps only their
+ * notebook. The plans can't handle unanswered requests or evidence being lost in a raid, so a seat that has either is
+ * spared.
  */
 function raids(field: Field, at: number): Happening['events'] {
   const { state, survey, won, voters } = field;

@@ -1,4 +1,4 @@
-/** Dawn (SPEC.md, "The attack"): each army's last order counts. */
+/** Works out the battle's result at dawn from each army's last order (SPEC.md, "The attack"). */
 import type { Violation } from '../finding.ts';
 import type { Referee } from '../referee.ts';
 import { severityOf } from '../rules.ts';
@@ -27,7 +27,7 @@ function hourOfVictory(armies: readonly ArmyBattle[], quorum: number): string | 
   return null;
 }
 
-/** X1, which only an army's last order can break: so it is known once no order follows. */
+/** The violations of X1. Only an army's last order can break that rule, so it is checked after the last event. */
 export function unprovenOrders({ orders }: Referee): readonly Violation[] {
   return [...orders]
     .filter(([, { justified }]) => !justified)

@@ -9,7 +9,7 @@ import type { RuleSettings } from '../settings.ts';
 import { asPlayed, repair } from './repair.ts';
 import { smallestSubset } from '../../../engine/judge/smallest-subset.ts';
 
-/** How many events all replays together may play: a second or two. The games of a class need far fewer. */
+/** The budget of events for all replays together, which takes a second or two. A class's games need far fewer. */
 const MOST_EVENTS = 1_000_000;
 
 export function blameFor(
@@ -23,12 +23,12 @@ export function blameFor(
 
   const unsafe = violations.filter(({ severity }) => severity === 'unsafe');
   const roots = firstOfEachAct(unsafe.filter(({ root }) => root));
-  // An odd entry can make an unsafe act look like a consequence. Then the act itself is tried, too.
+  // An `odd` notebook entry can make an unsafe act look like a consequence. If the roots aren't enough, try every unsafe act.
   const suspects = agrees(roots) ? roots : firstOfEachAct(unsafe);
   return smallestSubset(suspects, agrees, Math.ceil(MOST_EVENTS / events.length));
 }
 
-/** Repairing an act mends all that is wrong with it, so one id stands for each act. */
+/** Keeps one violation for each act, because repairing an act fixes all of its violations. */
 function firstOfEachAct(violations: readonly Violation[]): readonly Violation[] {
   return violations.filter(({ seq }, i) => violations[i - 1]?.seq !== seq);
 }

@@ -16,7 +16,7 @@ export interface Gauge {
   readonly live: number[];
   /** What may be chosen in each of them. */
   readonly shares: Map<number, Allowed>;
-  /** In how many of them each value may be chosen, and in how many any value. */
+  /** For each value, the number of live rounds in which it may be chosen. `openCount` counts those that allow any value. */
   readonly counts: Map<string, number>;
   openCount: number;
   /** Each general's state at the last event. */
@@ -29,7 +29,7 @@ export function newGauge(): Gauge {
   return { live: [], shares: new Map(), counts: new Map(), openCount: 0, seen: [], reading: ['open'] };
 }
 
-/** Turns the gauge to what holds after an event that the referee has just carried out. */
+/** Updates the gauge for an event that the referee has just applied. */
 export function turnGauge(gauge: Gauge, referee: Referee, event: ProtocolEvent): void {
   const touched = numberTouched(referee, event);
   if (touched === null) return;
@@ -38,7 +38,7 @@ export function turnGauge(gauge: Gauge, referee: Referee, event: ProtocolEvent):
   gauge.reading = read(gauge, choosableLater(acceptors, referee.quorum), referee.chosenValues);
 }
 
-/** Only accepts that leave, promises and votes move the gauge; each concerns one number. */
+/** The ballot number that the event affects, or null. Only sent accepts, promises and votes change the gauge. */
 function numberTouched({ messages }: Referee, event: ProtocolEvent): number | null {
   if (event.type === 'sent') return event.letter.kind === 'accept' ? event.letter.n : null;
   if (event.type !== 'answered') return null;
@@ -59,7 +59,7 @@ function shaken({ live, seen }: Gauge, { proposed }: Referee, acceptors: readonl
   return found;
 }
 
-/** Takes a round's old share out of the counts, and its new one in. */
+/** Recomputes what may be chosen in round `n`, and updates the counts. */
 function weigh(gauge: Gauge, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
   const { quorum } = referee;
   count(gauge, gauge.shares.get(n), -1);
@@ -87,7 +87,7 @@ function count(gauge: Gauge, share: Allowed | undefined, by: 1 | -1): void {
   }
 }
 
-/** What has been chosen may be chosen again for ever. An unchanged reading stays the same array. */
+/** The values that may still be chosen, which always include those already chosen. Returns the same array if nothing changed. */
 function read({ counts, openCount, reading }: Gauge, later: Allowed, chosen: ReadonlySet<string>): readonly string[] {
   const values = [...new Set([...counts.keys(), ...later.values, ...chosen])].sort();
   const next = openCount > 0 || later.open ? [...values, 'open'] : values;

@@ -1,6 +1,6 @@
 /**
- * The judge (SPEC.md, "The judge"): one pass over a record, and the whole verdict. Its cost grows linearly with the
- * record; only blame, which a broken agreement asks for, replays the game.
+ * The judge (SPEC.md, "The judge"): computes the whole verdict in one pass over a record, in linear time. Only blame
+ * replays the game, and it is needed only if agreement is broken.
  */
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';

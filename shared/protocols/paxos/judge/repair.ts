@@ -19,7 +19,7 @@ import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
 
 /** What a repair has to know of the game as it was recorded. */
 export interface AsPlayed {
-  /** What the referee said of each act, by seq. */
+  /** The referee's findings for each act, by seq. */
   readonly said: ReadonlyMap<number, readonly Finding[]>;
   /** The answers that cast a vote, by seq. */
   readonly votes: ReadonlySet<number>;
@@ -41,7 +41,7 @@ export function asPlayed(settings: RuleSettings, events: readonly ProtocolEvent[
 export interface Repaired {
   /** The game as it would have gone; acts that could not happen any more are left out. Events keep their seq. */
   readonly events: readonly ProtocolEvent[];
-  /** What a referee holds at its end. */
+  /** The referee's state at the end of the repaired game. */
   readonly referee: Referee;
 }
 
@@ -64,16 +64,16 @@ export function repair(
   return { events: result, referee };
 }
 
-/** Of what is strange: whether it is mended, too. What is not is allowed by the tables of right acts. */
+/** Whether a repair corrects each D rule (unusual acts). Those that it doesn't are allowed by the tables of correct acts. */
 const MENDED: Readonly<Record<Extract<RuleId, `D${string}`>, boolean>> = { D1: true, D2: false, D3: false, D4: false };
 export const ALLOWED: ReadonlySet<string> = new Set(
   Object.entries(MENDED).flatMap(([rule, mended]) => (mended ? [] : [rule])),
 );
 
-/** Possible, and wrong in no way in which it was not wrong before. */
+/** Whether the act is still possible, and has no violation that it didn't have in the recorded game. */
 function staysRight(referee: Referee, event: ProtocolEvent, before: readonly Finding[]): boolean {
   if (impossible(referee.messages, event) !== null) return false;
-  // A consequence that is now a root has changed: the wrong notebook that explained it is gone.
+  // A consequence that has become a root counts as new, because the wrong notebook that explained it is gone.
   const isAsBefore = (now: Finding) =>
     before.some(({ rule, root, severity }) => rule === now.rule && root === now.root && severity === now.severity);
   return findings(referee, event).every((now) => ALLOWED.has(now.rule) || isAsBefore(now));
@@ -97,7 +97,7 @@ function mend(referee: Referee, event: ProtocolEvent, voted: boolean): ProtocolE
   }
 }
 
-/** The value that the letters in hand allow, or silence where they allow none. */
+/** The request, with a value that the officer's promises allow. Null if the officer should send nothing. */
 function repairedLetter(referee: Referee, event: Sent): Sent | null {
   const { letter } = event;
   if (letter.kind === 'announce') return null;

@@ -7,13 +7,13 @@ import type { RuleSettings } from '../settings.ts';
 import { unprovenOrders } from './battle.ts';
 
 export interface Review {
-  /** What the referee holds once the last event is played. */
+  /** The referee's state after the last event. */
   readonly referee: Referee;
-  /** All that it said, in seq order, then in table order. */
+  /** All violations, ordered by seq and then as in the table of rules. */
   readonly violations: readonly Violation[];
 }
 
-/** Plays a whole game before a referee. */
+/** Runs the referee over a whole game. */
 export function review(settings: RuleSettings, events: readonly ProtocolEvent[]): Review {
   const referee = newReferee(settings);
   const violations: Violation[] = [];

@@ -1,4 +1,4 @@
-/** `--timeline`: what held right after each event. */
+/** The output of `--timeline`: the state of the game after each event. */
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { firstKnownAt } from '../knowledge.ts';
@@ -11,7 +11,7 @@ import type { Moment } from './verdict.ts';
 type State = Omit<Moment, 'seq' | 'violations'>;
 
 /**
- * Yields what holds after each event, one event at a time, because the whole may be far larger than the record. Events
+ * Yields the state after each event, one at a time, because the whole timeline may be far larger than the record. Events
  * that the judge ignores change nothing.
  */
 export function* timeline({ header, events }: SessionRecord): Generator<Moment> {

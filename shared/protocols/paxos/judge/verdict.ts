@@ -5,7 +5,7 @@ import type { Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import type { Violation } from '../finding.ts';
 
-/** A value and the seq of the event that made it so. */
+/** A value, and the seq of the event since which it applies. */
 export interface Since {
   readonly value: string;
   readonly seq: number;
@@ -26,7 +26,7 @@ export interface ArmyBattle {
 
 export interface Battle {
   readonly outcome: 'victory' | 'defeat' | 'stalemate';
-  /** The hour of a victory, else null. */
+  /** The time of the attack in a victory, otherwise null. */
   readonly value: string | null;
   /** A victory at a chosen time by armies that knew or had been told; else it was luck. */
   readonly earned: boolean;
@@ -49,7 +49,7 @@ export interface Verdict {
   readonly battle: Battle;
 }
 
-/** One event of `--timeline`: what held right after it. */
+/** One entry of `--timeline`: the state right after an event. */
 export interface Moment {
   readonly seq: number;
   readonly duty: Readonly<Record<Acceptor, { readonly promised: number; readonly accepted: Pair | null }>>;

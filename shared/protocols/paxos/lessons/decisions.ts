@@ -48,7 +48,7 @@ export function missionDecisions(armies: number): readonly Decision[] {
   ]);
 }
 
-/** Whether the referee has nothing to hold against the move. An odd move, or one that only may be wrong, passes. */
+/** Whether the move counts as correct, given its hints. An odd move passes, and so does one that is not certainly wrong. */
 export function isSound(hints: readonly Pick<Hint, 'severity' | 'certain'>[]): boolean {
   return hints.every(({ severity, certain }) => severity === 'odd' || !certain);
 }

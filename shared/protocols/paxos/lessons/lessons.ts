@@ -97,7 +97,7 @@ function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdi
   return stopped === null ? null : stopped <= budget;
 }
 
-/** A room knows a saboteur as a seat with a secret order. */
+/** Converts the lesson's `saboteur` to the room's form of it: a seat with a secret order to break a rule. */
 function impliedSettings({ saboteur }: SceneLesson): object {
   return saboteur === undefined ? {} : { stage: { [saboteur.seat]: { breaks: saboteur.rule } } };
 }

@@ -1,4 +1,4 @@
-/** The account of a night. It composes the ordinary accounts of its forts, and adds only what lies between them. */
+/** The account of a night. It combines the ordinary accounts of its forts, and adds only what spans several forts. */
 import { seatsOf } from '../../../engine/game/seats.ts';
 import { partiesIn, seatingAt, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
 import type { SessionIndex } from '../../../engine/replay/session-index.ts';
@@ -19,17 +19,17 @@ import { treasonIn, type Treason } from './treason.ts';
 export interface FortAccount {
   readonly number: number;
   readonly status: FortStatus;
-  /** It counts the fort's own events. */
+  /** Its seqs number the fort's own events, not the night's. */
   readonly account: Paxos.Account;
-  /** The night's number for each of the fort's events that broke a rule. */
+  /** Maps the fort's seq to the night's seq, for each event that broke a rule. */
   readonly seqs: ReadonlyMap<number, number>;
-  /** The order that took the fort. Null if it stands. */
+  /** The order that took the fort. Null if it wasn't taken. */
   readonly taker: Move | null;
-  /** How an unsafe move that did no harm could have split it. */
+  /** How an unsafe move that did no harm could have split the fort. */
   readonly nearMiss: NearMiss | null;
 }
 
-/** Its moves have the night's numbers, or 0 if only the record would tell. It has deeds even if the armies fell short. */
+/** Its moves use the night's seqs, or 0 where that needs the record. It lists deeds even if the armies missed their goal. */
 export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goals' | 'taken' | 'stopped' | 'edition'> {
   readonly armies: number;
   readonly forts: readonly FortAccount[];
@@ -41,13 +41,13 @@ export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goa
   readonly cutShort: Halt | null;
   /** The night's rules allow long letters. */
   readonly isLong: boolean;
-  /** Null unless they do, and without the record. */
+  /** Null if the night has no long letters, or if the record is unavailable. */
   readonly longLetters: LongLetters | null;
   /** The order that won the race for the citadel, if the army got that far. */
   readonly citadel: Move | null;
   readonly treason: Treason | null;
   readonly deeds: readonly NightDeed[];
-  /** Bots made moves, and no person did. Only the record tells. */
+  /** Bots made moves, and no person did. Always false without the record. */
   readonly isBotsOnly: boolean;
 }
 
@@ -86,7 +86,7 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
     fort.account.mistakes.map((one) => ({ ...one, sequels: renumbered(fort, one.sequels) })),
   );
   const parties = partiesIn(index, []);
-  // Nobody in the room made the vanguard's moves.
+  // The vanguard's moves are attributed to no player.
   const vanguard = record ? seatsOf(table.armies).map((seat) => ({ seat, seq: 0, player: null })) : [];
   return {
     ...{ outcome, night, goals, taken, armies, stopped, stars, forts, treason, isLong },
@@ -109,7 +109,7 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
   };
 }
 
-/** The vanguard moves before anybody is seated, and a signal is only talk. */
+/** Whether only bots made moves. The vanguard's moves, which precede all seating, and signals don't count. */
 function isPlayedByBots(events: readonly MarchEvent[], parties: Pick<Account, 'seatings'>): boolean {
   const movers = events.flatMap((event) => {
     const letter = event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
@@ -132,7 +132,7 @@ function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortA
   return new Map(violations.filter((one) => one.fort === fort).map(({ seq }, i) => [own[i]?.seq ?? 0, seq]));
 }
 
-/** Each one takes a search. */
+/** Limited because each near miss takes a search. */
 const MOST_NEAR_MISSES = 3;
 
 function nearMissIn(game: Game, { mistakes }: Paxos.Account): NearMiss | null {
@@ -162,7 +162,7 @@ function byEnvelope(mistakes: readonly Mistake[], { violations }: MarchVerdict):
   }));
 }
 
-/** Such a dawn comes at the very moment of an order or an answer, and before the clock's. */
+/** The split fort that ended the night early, if any. Such a dawn coincides with an order or an answer, before the deadline. */
 function cutShortIn(record: NightRecord, { forts }: MarchVerdict): Halt | null {
   const events = record.events as readonly MarchEvent[];
   const dawn = events.find(({ type }) => type === 'dawn');

@@ -1,4 +1,4 @@
-/** Players who keep the rules and see only their own view. A `Way` sets the choices that the rules leave open. */
+/** The march's bots, which follow the rules and see only their own view. A `Way` sets the choices that the rules leave open. */
 import {
   acceptorsOf,
   armyOf,
@@ -64,7 +64,7 @@ export function nextMove(view: MarchView, now: number, way: Way = USUAL): MarchM
   return view.isTurncoat ? turncoatMove(view, now, way) : officerMove(view, now, way);
 }
 
-/** Whether answering can't bring the fort any nearer: the vanguard no longer waits, so only a vote for it counts. */
+/** Whether answering can't help to take the fort. The vanguard awaits no replies, so its request matters only if it gets a vote. */
 export function isMoot({ pages }: MarchView, { fort, letter }: Pending): boolean {
   return isVanguards(letter.id) && adviceOn(atFort(pages, fort).view, letter.id).reply?.kind !== 'accepted';
 }
@@ -76,7 +76,7 @@ function generalMove(view: MarchView, now: number, { triage, horse }: Way): Marc
     if (page.view.received.get(one.letter.id)?.answered) return 100;
     return page.signal?.say === 'help' ? one.fort - 3 : one.fort;
   };
-  // Lower numbers go first, because a higher promise would bar them.
+  // Answer lower numbers first, because a higher promise would force the general to refuse them.
   const [first] = triage ? view.pending.toSorted((a, b) => rank(a) - rank(b) || a.letter.n - b.letter.n) : view.pending;
   if (first === undefined) return null;
   const { fort, letter } = first;
@@ -90,7 +90,7 @@ function generalMove(view: MarchView, now: number, { triage, horse }: Way): Marc
     answers.length > 1
       ? ({ type: 'long-answer', answers } as const)
       : ({ type: 'answer', ...answerTo(first) } as const);
-  // A promise to the vanguard would only stand in a friend's way.
+  // Promising the vanguard would only block tonight's officers.
   if (isVanguards(letter.id))
     return triage && letter.kind === 'prepare'
       ? { type: 'answer', fort, re: letter.id, entry: {}, reply: null }
@@ -143,7 +143,7 @@ function officerMove(view: MarchView, now: number, way: Way, skips?: (page: Page
       reachOf(view, way) !== 'road' && ballot === null && (ownerOf(view.header, fort) ?? view.seat) !== view.seat;
     if (isBorrowed && signal?.by !== view.seat && view.signalAt <= now) return { type: 'signal', fort, say: 'mine' };
     const request = ballot === null ? ask(view, page, now, way) : pressOn(view, page, ballot, now, way);
-    // A later fort doesn't get the messengers that this one is waiting for.
+    // If too few messengers are home for this fort, wait for them instead of using them on a later fort.
     if (request !== null) return request.to.length <= messengersHome(view, now) ? request : null;
   }
   return null;
@@ -159,7 +159,7 @@ function waitsForPerson({ header: { march }, pending }: MarchView, now: number, 
   return people.some((person) => recent.filter(({ letter }) => letter.to === person).length >= 2);
 }
 
-/** An older client would have to answer a long letter page by page. */
+/** What one prepare covers. It is one fort in the first edition, whose clients would have to answer a long letter page by page. */
 const reachOf = ({ header: { march } }: MarchView, { leads }: Way): Way['leads'] =>
   hasLongLetters(march) && march.edition !== undefined ? leads : 'fort';
 
@@ -197,7 +197,7 @@ function isOurs(view: MarchView, page: Page, now: number, way: Way): boolean {
   const overtakenAt = Math.min(...pages.slice(fort).map(({ order }) => order?.at ?? Infinity));
   const needsHelp = signal?.say === 'help' || signal?.say === 'unproven';
   const isPersons = people.includes(owner) && !needsHelp;
-  // A person's first fort may be their first ever.
+  // Wait longer at a person's first fort, because they may be new to the game.
   if (isPersons && before === undefined && now < 2.5 * wait) return false;
   if (now - Math.max(doneAt, reachedAt) > (wait * turn) / (isPersons ? 1.5 : 6)) return true;
   const lateSince = Math.min(Math.max(reachedAt - wait / 2, overtakenAt), reachedAt + wait);
@@ -247,7 +247,7 @@ function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, n
   const kind = value === null ? 'prepare' : 'accept';
   const asked = view.pending.filter((one) => one.fort === fort && one.letter.n === n && one.letter.kind === kind);
   if (willing.length < quorumOf(armies) || (refusers.length > 0 && tries === 1 && value === null)) {
-    // A first refusal is usually the vanguard's doing. After that there is a rival, who needs time to finish.
+    // A first refusal is usually caused by the vanguard's number. A later one means a rival, who needs time to finish.
     const isDuel = tries > 1 || value !== null || march.night === 'first';
     const backOff = ownerOf(view.header, fort) === view.seat ? 15_000 : 25_000 + 6000 * armyOf(view.seat);
     return isDuel && now - at < backOff * LEEWAY[march.clock] ? null : ask(view, page, now, way);

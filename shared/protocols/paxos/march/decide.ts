@@ -15,7 +15,7 @@ import type { MarchState } from './world.ts';
 
 type Decided = readonly MarchAct[] | Refusal;
 
-/** A page's clock may run a little ahead, and a button must work as soon as it is offered. */
+/** Tolerance for a client's clock running slightly ahead, so that a button works as soon as it is enabled. */
 const CLOCK_SKEW_MS = 750;
 
 export function mayMove({ march }: MarchHeader, seat: Seat, type: string): boolean {
@@ -59,13 +59,13 @@ export function decide(state: MarchState, move: MarchMove, by: Seat, at: number)
   const obstacle = obstacleTo(viewAt(state, by), move, at);
   if (obstacle !== null) return obstacle;
   if (move.type === 'accuse') return vote(state, by, move.seat);
-  // The turncoat may delay Paxos, but never break it. Guidance alone would let another officer's number pass.
+  // The turncoat may delay Paxos, but never break it. The guided level alone would not block another officer's number.
   const isTurncoat = state.header.turncoat?.seat === by;
   if (isTurncoat && 'to' in move && !isOwnNumber(by, state.header, move.n))
     return { code: 'blocked', params: { rule: 'O6' } };
   if (move.type !== 'attack') return carryOut(state, move, by, isTurncoat);
 
-  // The armies check an order as a learner does.
+  // The armies obey an order only if the officer can prove it, like a Paxos learner.
   const { referee } = atFort(state.referee.forts, move.fort);
   if (canProve(knowledgeOf(referee, by), move, referee.quorum)) return carryOut(state, move, by, isTurncoat);
   const claim = takeSteps(state, stepsOf(move), by, isTurncoat);
@@ -111,7 +111,10 @@ function placed(act: Act, fort: number): MarchAct {
   return { ...act, fort } as MarchAct;
 }
 
-/** The letters that one move sends to one seat draw the same chance, so they share their fate as well as this id. */
+/**
+ * Adds the `envelope` id. The letters that one move sends to one seat share a random draw, and so have the same fate and
+ * envelope.
+ */
 function enclosed(state: MarchState, act: MarchAct): MarchAct {
   const marked = <L extends Pick<Letter, 'from' | 'to'>>(letter: L): L => ({
     ...letter,

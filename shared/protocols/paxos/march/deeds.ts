@@ -44,7 +44,10 @@ export interface NightDeed extends Deed {
   readonly fort: number | null;
 }
 
-/** A fort beyond the gap scores nothing, but those who took it did their part. Nobody is praised where they slipped. */
+/**
+ * The deeds at one fort. They count even beyond the gap, where the fort scores nothing. A player gets none where they
+ * made a mistake.
+ */
 export function deedsAt(game: Game, account: Account, owner: Proposer | null): readonly Deed[] {
   const victory = account.won ? [...conquest(game, owner), ...leadership(game), ...support(game, account)] : [];
   return [...victory, ...refusals(game), ...service(game)].filter(
@@ -103,8 +106,8 @@ function refusals({ index, verdict, vanguard }: Game): readonly Deed[] {
 }
 
 /**
- * Whether the night's event `seq` begins the refusal of a whole letter. A general who promises a long letter has its barred
- * pages refused for them, and one who refuses it has refused only one letter.
+ * Whether the night's event `seq` begins the refusal of a whole letter, which counts once however many pages it has.
+ * Pages that are refused automatically, when a general promises the rest of a long letter, don't count.
  */
 export function refusesLetter(events: readonly MarchEvent[], seq: number): boolean {
   const replies = events.flatMap((event) =>

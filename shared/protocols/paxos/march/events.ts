@@ -31,7 +31,7 @@ export type MarchMove =
   /** Claims the time. If the claim is proven, it also announces the time and gives the officer's own army its order. */
   | (AtFort & Omit<PaxosMove<'claim'>, 'type'> & { readonly type: 'attack' })
   | (AtFort & { readonly type: 'signal'; readonly say: Say })
-  /** A vote, which replaces the player's last one. */
+  /** A vote for a suspected turncoat, which replaces the player's last one. */
   | { readonly type: 'accuse'; readonly seat: Seat };
 
 /** A signal carries no time or number, so it is no part of any fort's record. */
@@ -81,7 +81,10 @@ export interface Step extends AtFort {
   readonly command: PlayerCommand;
 }
 
-/** The decisions in a move. An attack is one tap, so its claim stands for its heralds and its order. */
+/**
+ * Splits a move into Paxos moves at single forts. An attack is one tap, so its claim stands for its announcements and its
+ * order.
+ */
 export function stepsOf(move: MarchMove): readonly Step[] {
   switch (move.type) {
     case 'long-prepare':

@@ -1,4 +1,4 @@
-/** What sets a fort's game apart from other games of Paxos, for those who tell it. */
+/** What sets a fort's game apart from other games of Paxos, for the code that displays or explains it. */
 import { isObject, isPositive } from '../../../engine/game/record-validation.ts';
 import type { Move } from '../../../engine/replay/account.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -19,12 +19,12 @@ export interface FortMove extends Move {
   readonly fort: number;
 }
 
-/** A page of a long letter, or of its answer. */
+/** Whether the letter is a page of a long letter, or of its answer. */
 export const isPage = (letter: Letter): boolean => 'envelope' in letter;
 
 export const fortNote = ({ forts, night }: MarchRules, number: number): FortNote => ({ number, of: forts, night });
 
-/** Null for any other game. The record's reader hasn't checked the note. */
+/** The header's fort note, or null for any other game. It is validated here, because the record's reader doesn't check it. */
 export function fortIn(header: object): FortNote | null {
   if (!('fort' in header) || !isObject(header.fort)) return null;
   const { number, of, night: named } = header.fort;
@@ -34,14 +34,17 @@ export function fortIn(header: object): FortNote | null {
     : null;
 }
 
-/** It goes by the letter's id, so it also works in a player's log and in a fork, where nobody sits down at the start. */
+/**
+ * Whether the event is the vanguard's. It checks the letter's id, so it also works in a player's log and in a fork, which
+ * have no `seated` events at the start.
+ */
 export function isYesterdays(event: GameEvent): boolean {
   const letter = event.type === 'answered' ? event.reply : 'letter' in event ? event.letter : null;
   const id: unknown = typeof letter === 'string' ? letter : letter?.id;
   return event.at === 0 && event.type !== 'diverted' && typeof id === 'string' && isVanguards(id);
 }
 
-/** The vanguard has left, so tonight's replies to its late letters reach nobody. They are no loss to tonight's officers. */
+/** Whether this is a reply to the vanguard's late letter. It reaches nobody, but that is no loss to tonight's officers. */
 export const isToVanguard = (letter: Letter): boolean => 're' in letter && isVanguards(letter.re);
 
 /** The seq of the vanguard's last event, or 0 if it was never here. */

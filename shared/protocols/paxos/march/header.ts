@@ -1,4 +1,4 @@
-/** The headers of a night of the march, and the figures that every night shares. Times are milliseconds of game time. */
+/** The headers of a night of the march, and the constants that all nights share. Times are milliseconds of game time. */
 import * as Engine from '../../../engine/game/header.ts';
 import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import type { NightId, Settings } from './outline.ts';
@@ -9,26 +9,26 @@ export type Clock = NonNullable<Settings['clock']>;
 export const LEEWAY: Readonly<Record<Clock, number>> = { brisk: 1, relaxed: 2, none: 5 };
 
 export const MOST_FORTS = 12;
-/** A messenger who hasn't come home by then is replaced. */
+/** A messenger who hasn't returned after this long is replaced. */
 export const REPLACED_MS = 15_000;
 export const HORSE_REST_MS = 12_000;
 export const RAID_MS = 8000;
 export const SIGNAL_REST_MS = 3000;
-/** Before then, a vote would be a blind guess. */
+/** Accusations are allowed from this time on. An earlier vote would be a blind guess. */
 export const ACCUSE_FROM_MS = 75_000;
 /** The time to talk and vote, if the clock runs out with the turncoat still at large. */
 export const COUNCIL_MS = 60_000;
-/** The game outlasts its clock by this much, so that the heralds of a last order arrive. */
+/** The game outlasts its clock by this much, so that the announcements of a last order can arrive. */
 export const HERALDS_MS = 3000;
 
-/** Enough to work on two forts, with one to spare. */
+/** How many messengers an officer has: enough to work on two forts, with one to spare. */
 export const messengersOf = (armies: number): number => 2 * quorumOf(armies) + 1;
 
 /** What everyone may know about the night. */
 export interface MarchRules {
   readonly night: NightId;
   readonly forts: number;
-  /** The forts in a row that earn the first star, and the second. */
+  /** How many forts in a row earn the first star, and how many the second. */
   readonly goals: readonly [number, number];
   readonly clock: Clock;
   /** Selects the rules. A night without it has those of the first edition, which are in shared/compat/march. */
@@ -92,7 +92,7 @@ export function atFort<T>(byFort: readonly T[], fort: number): T {
   return found;
 }
 
-/** What makes a fort an ordinary game of Paxos. Its id is the night's, then a dot and the fort's number. */
+/** The header fields that make a fort an ordinary game of Paxos. Its id is the night's, then a dot and the fort's number. */
 export function fortSetting({ id, armies, level }: Pick<PlayerHeader, 'id' | 'armies' | 'level'>, fort: number) {
   const format = Engine.RECORD_FORMAT;
   return { format, id: `${id}.${fort}`, armies, acceptRule: 'textbook', tent: 'separate', level } as const;

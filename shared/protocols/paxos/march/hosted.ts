@@ -47,7 +47,7 @@ export const hosting: HostingDefinition<Types> = {
         const view = viewAt(state, one);
         if (isTooLate(view, now)) return false;
         if (isAcceptor(one)) return view.pending.some((letter) => !isMoot(view, letter));
-        // Stalling is one of the turncoat's moves, and nobody has to take over a friend's fort.
+        // A move is never due from the turncoat, who may stall, and nobody is obliged to take over a friend's fort.
         return !view.isTurncoat && nextMove(view, now, { ...USUAL, takeOver: Infinity }) !== null;
       },
       coverAfter: { idle: (night === 'first' ? 90_000 : 45_000) * LEEWAY[clock], absent: 5000 },

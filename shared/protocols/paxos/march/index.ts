@@ -1,4 +1,4 @@
-/** The march, with all its parts. In a class, it has Paxos's questions and puzzles. */
+/** The march's full protocol object. In a class, it uses Paxos's questions and puzzles. */
 import { defineFullProtocol } from '../../../full-protocol.ts';
 import { puzzles } from '../puzzles/model.ts';
 import { questions } from '../questions/generate.ts';

@@ -25,7 +25,7 @@ export interface MarchVerdict extends Verdict, Pick<MarchRules, 'night' | 'goals
   readonly road: string;
   /** The host or the class ended the night before dawn. */
   readonly stopped: boolean;
-  /** The unbroken run of taken forts. */
+  /** How many forts in a row were taken, from the first. */
   readonly taken: number;
   readonly forts: readonly FortVerdict[];
   /** For each army, army 1 first: the forts of that run for which its officer gave the order. */

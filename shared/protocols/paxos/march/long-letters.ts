@@ -1,4 +1,4 @@
-/** What a night's long letters did: who led where, how many letters that saved, and whom it outbid. */
+/** Summarises a night's long letters: who led at which fort, how many letters that saved, and who was outbid. */
 import { quorumOf } from '../../../engine/game/seats.ts';
 import type { Ballot, Game } from '../account/ballots.ts';
 import { outbidIn } from '../account/cause.ts';
@@ -27,13 +27,13 @@ export interface LongLetters {
 
 const isLong = ({ trails }: Ballot): boolean => trails.some(({ letter }) => isPage(letter));
 
-/** An older client answers a long letter page by page, so it is the prepare that tells. */
+/** Counts the promises to a long letter. It checks the prepare, because an older client answers a long letter page by page. */
 const longPromises = ({ trails, promises }: Ballot): number =>
   promises.filter(({ letter: { re } }) => trails.some(({ letter }) => letter.id === re && isPage(letter))).length;
 
 /**
- * Each officer's last round that put a long letter's promises to use: in a proposal, or in an order that their reports
- * proved. A proposal that a higher number overtook before it was chosen led nowhere.
+ * Each officer's last round that used a long letter's promises: in a proposal, or in an order that their reports proved.
+ * A proposal that a higher number overtook before it was chosen doesn't count.
  */
 export function leadsAt({ tonight, quorum, verdict, index }: Game): readonly Ballot[] {
   function isUsed({ n, officer, proposal, seq }: Ballot): boolean {

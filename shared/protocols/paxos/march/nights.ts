@@ -1,4 +1,4 @@
-/** Deals the five nights of a march. `bench -- march` measures the effect of these figures. */
+/** Generates the five nights of a march. `bench -- march` measures the effect of these parameters. */
 import { Dice } from '../../../engine/game/dice.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
@@ -9,7 +9,7 @@ import { outline, type NightId, type Settings } from './outline.ts';
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
 
-/** The figures in which the editions differ. */
+/** The parameters in which the editions differ. */
 export interface Recipe extends Pick<MarchRules, 'edition'> {
   readonly nights: Readonly<Record<Exclude<NightId, 'first'>, Pick<MarchRules, 'goals'> & { readonly length: number }>>;
   readonly storm: Partial<NetworkSettings>;
@@ -18,9 +18,9 @@ export interface Recipe extends Pick<MarchRules, 'edition'> {
   readonly turnsAt: (secret: Dice) => number;
 }
 
-/** The turncoat is told before anybody has had time to move. */
+/** The turncoat learns their role before anybody has had time to move. */
 export const TURNS_AT_MS = 500;
-/** New players have to read as they go. */
+/** The first night is longer, because new players have to read as they go. */
 const FIRST_NIGHT_MS = 300_000;
 
 const RECIPE: Recipe = {
@@ -42,7 +42,7 @@ const RECIPE: Recipe = {
   turnsAt: () => TURNS_AT_MS,
 };
 
-/** `secret` decides what a known road must not give away. */
+/** Generates one night. `secret` draws what players must not be able to work out from the road's seed, such as the turncoat. */
 export function dealNight(table: NightTable, secret: Dice, recipe = RECIPE): DealtNight & Plot {
   const { armies, previous } = table;
   const night = table.id as NightId;
@@ -80,7 +80,7 @@ function floodsOn(armies: number, dice: Dice, { rounds, length }: Recipe['floods
   return seats.map((seat, i) => ({ seat, at: 10_000 + i * length, until: 10_000 + (i + 1) * length }));
 }
 
-/** A small company stays together, and faces a bot. One person among bots would be no mystery. */
+/** The candidates for turncoat. A small group plays together against a bot, because one person among bots would be obvious. */
 function suspects({ armies, people }: NightTable): readonly Seat[] {
   const officers = proposersOf(armies);
   const isLarge = people.length >= FEWEST_WITH_RED;

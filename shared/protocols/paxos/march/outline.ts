@@ -14,7 +14,7 @@ export const outline = {
   noRedSeat: true,
   settings: {
     clock: { is: CLOCKS, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
-    /** The seed that friends pass on. Left out: a new one for each march. */
+    /** A seed that friends can share. If omitted, each march gets a new one. */
     road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
   },
 } as const satisfies Outline;

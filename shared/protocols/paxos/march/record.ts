@@ -1,4 +1,4 @@
-/** Which lines a night's record may have, and how it falls into one ordinary record for each fort. */
+/** Validates a night's record, and splits it into one ordinary record for each fort. */
 import type { MessageLog } from '../../../engine/game/message-log.ts';
 import { impossible as impossibleAnywhere } from '../../../engine/game/possible.ts';
 import { recordFormat } from '../../../engine/game/record-format.ts';
@@ -38,7 +38,7 @@ export type NightRecord = SessionRecord<MarchHeader>;
 
 const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };
 
-/** Paxos checks the rest of its own events. An id that named another fort would leave a hole in a fort's record. */
+/** Paxos validates its own events. This also refuses a reply whose id names another fort, which would leave a gap in a record. */
 function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
   if (event.type === 'sent' && event.letter.kind === 'signal' && fortOf(event) === null) {
     return impossibleAnywhere(routing, messages, event);
@@ -49,7 +49,7 @@ function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
   return fortOfLetter(id) === fortOf(event) ? null : { code: 'reply-misaddressed', params: { id, want: event.re } };
 }
 
-/** A move that belongs to no fort of the road would be judged by nobody. Only signals travel without one. */
+/** Refuses a move that belongs to no fort of the road, since no referee would judge it. Only a signal's id may name no fort. */
 function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wrote' }): Fault | null {
   const fault = { code: 'unknown-fort', params: { forts: march.forts } } as const;
   if (event.type === 'wrote') return fault;

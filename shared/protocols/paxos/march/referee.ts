@@ -23,7 +23,7 @@ export interface MarchReferee {
   turncoat: Seat | null;
 }
 
-/** A watcher's header will do. It has no seed, which only new letters need. */
+/** A spectator's header is enough. It lacks the seed, but only new letters need that. */
 export function newReferee(header: MarchHeader): MarchReferee {
   const forts = fortsOf(header.march).map((fort) =>
     newGame({ ...fortSetting(header, fort), seed: `${header.seed} ${fort}`, valley: CALM_VALLEY, wishes: {} }),
@@ -83,7 +83,7 @@ export const statusesIn = ({ forts }: MarchReferee, isOver = false): readonly Fo
     return status === 'routed' && isGathering && !isOver ? 'chosen' : status;
   });
 
-/** The army stops at the first fort left standing. */
+/** How many forts in a row are taken. The army stops at the first one that isn't. */
 export function runOf(statuses: readonly FortStatus[]): number {
   const gap = statuses.findIndex((status) => status !== 'taken');
   return gap === -1 ? statuses.length : gap;

@@ -36,7 +36,7 @@ const marking: typeof paxos.marking = {
     const move = paxos.marking.moveIn(event, view);
     return move === null || followsFromClaim(move) ? null : move;
   },
-  // The page picks a prepare's number.
+  // The client fills in a prepare's number for the player.
   isPrompted: (_header, _view, { type }) => type === 'prepare',
 };
 
@@ -49,13 +49,13 @@ const discussing: typeof paxos.discussing = {
       .turnsIn(header, events)
       .filter(({ seq, move }) => seq >= vanguards && !followsFromClaim(move));
   },
-  // Armies obey a herald by themselves, so none chooses to attack alone.
+  // Armies obey an announcement automatically, so none chooses to attack alone.
   upsetIn: (header, events, verdict) =>
     verdict.outcome === 'broken' ? paxos.discussing.upsetIn(header, events, verdict) : null,
 };
 
 const playing: Playing<MarchView, MarchMove> = {
-  // Bots give people a head start at the citadel. Students race for it.
+  // Unlike bots, which give people a head start, simulated students race for the citadel.
   nextMove: (view, now) => nextMove(view, now, { ...USUAL, races: true }),
   variantsOf(view, move) {
     if (move.type === 'attack') return [{ ...move, evidence: move.evidence.slice(0, 1) }];

@@ -1,4 +1,4 @@
-/** The turncoat's night, as the record shows it. It lists what they did, and can't know what they meant by it. */
+/** Lists the turncoat's suspicious moves in a night's record. It can't tell whether they were deliberate. */
 import type { Proposer, Seat } from '../../../engine/game/seats.ts';
 import type { Move } from '../../../engine/replay/account.ts';
 import type { Ballot, Game } from '../account/ballots.ts';
@@ -33,7 +33,7 @@ export interface Treason extends Move {
   readonly at: number;
   /** Only the first edition has ambushes. */
   readonly catches: number;
-  /** Up to a right accusation, or the council. Null without the record. */
+  /** The tricks up to a correct accusation or the council. Null without the record. */
   readonly tricks: readonly Trick[] | null;
   /** Each voter's last vote. */
   readonly votes: readonly Vote[];
@@ -58,7 +58,7 @@ export function treasonIn(
   const until = events.find(({ type }) => type === 'council')?.at ?? (isRight ? accusation.at : Infinity);
   const tricks = games.flatMap((game, i) => {
     const owner = ownerOf({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
-    // It is only right to leave a friend's fort after a refusal.
+    // Leaving a friend's fort after a refusal is correct play, so `dropped` counts only at the turncoat's own forts.
     const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until).filter(
       ({ type }) => type !== 'dropped' || owner === turncoat.seat,
     );
@@ -84,7 +84,7 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   const { index, tonight, quorum, verdict } = game;
   const timeOf = (seq: number): number => (index.events[seq - 1] ?? index.events.at(-1))?.at ?? 0;
   const fell = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
-  /** The next move was open from the event `from`, and was made at `to`. A raid or the fort's fall ends the wait. */
+  /** Whether a move that was possible from the event `from` was withheld until `to`. A raid or the fort's fall ends the wait. */
   const stalled = (from: number, to = Infinity): boolean =>
     Math.min(until, timeOf(Math.min(to, fell, raidOn(game, seat, from)?.seq ?? Infinity))) - timeOf(from) >= STALLED_MS;
   const own = tonight.filter(({ officer, seq }) => officer === seat && timeOf(seq) < until);
@@ -100,7 +100,7 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   const satOnPromises = ({ promises }: Ballot): boolean =>
     promises.length >= quorum && stalled(Math.max(...promises.map(({ arrived = 0 }) => arrived)));
   const proof = verdict.knows[seat];
-  // Matching reports are a proof too, but the desk asks for a proposal then, so only acceptances can be held back.
+  // Matching reports are a proof too, but the desk then asks for a proposal. So only a proof by acceptances counts as withheld.
   const isAccepted = !!proof && (own.findLast(({ seq }) => seq < proof.seq)?.proposal?.seq ?? Infinity) < proof.seq;
   const refusal = own.at(-1)?.trails.find(({ letter, arrived }) => letter.kind === 'reject' && arrived !== undefined);
   const done = {

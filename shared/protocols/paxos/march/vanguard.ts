@@ -36,7 +36,7 @@ export type Leftover = (ground: Ground) => readonly Sending[];
 
 const nothing: Leftover = () => [];
 
-/** Every general holds a vote under another number. All but one share a time, which proves nothing. */
+/** Each general holds a vote under a different number. All but one are for the same time, which proves nothing. */
 const conflict: Leftover = ({ generals, quorum, one, other }) =>
   generals.flatMap((general, i) => [
     { n: i + 1, to: generals.toSpliced(i === 1 ? 0 : 1, 1).slice(0, quorum) },
@@ -52,7 +52,7 @@ const chosen: Leftover = ({ generals, quorum, low, one }) => [
   { n: low, value: one, to: generals.slice(0, quorum) },
 ];
 
-/** The same, and a majority must refuse the officer's first number. */
+/** Like `chosen`, and a majority must also refuse the officer's first number. */
 const outbid: Leftover = (ground) => [...chosen(ground), { n: ground.high, to: ground.generals.slice(-ground.quorum) }];
 
 /** Every general must refuse the officer's first number. One has a vote to report. */
@@ -70,7 +70,7 @@ export const half: Leftover = ({ generals, quorum, low, one }) => [
   { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
 ];
 
-/** What lies beyond each officer's first fort. The other forts are untouched. */
+/** The leftovers for the forts after each officer's first one, by night. Any remaining forts start empty. */
 const BEYOND: Readonly<Record<NightId, readonly Leftover[]>> = {
   first: [],
   road: [half, conflict, outbid, outbid, outbid, barred, barred],
@@ -79,7 +79,7 @@ const BEYOND: Readonly<Record<NightId, readonly Leftover[]>> = {
   turncoat: [conflict, chosen, barred],
 };
 
-/** A player's first fort may fall on any night, and it always has a report. */
+/** The leftover at each fort. Each officer's first fort always has a vote to report, because a player may be new on any night. */
 function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Leftover[] {
   const others = fortsOf(march)
     .slice(armies)

@@ -27,16 +27,16 @@ import {
   type PlayerHeader,
 } from './header.ts';
 
-/** An officer's latest number at a fort. A raid burns only its replies. */
+/** An officer's latest round at a fort. A raid clears only its `replies`. */
 export interface Ballot {
   readonly n: number;
   /** The first envelope that carried it. */
   readonly envelope: string;
   /** Null until a time is proposed. */
   value: string | null;
-  /** Each general's last word on this number. */
+  /** Each general's latest reply to this number. */
   readonly replies: Map<Acceptor, Reply>;
-  /** When the officer last wrote under it. */
+  /** When the officer last sent a request with this number. */
   at: number;
   /** How many numbers the officer has tried here tonight. */
   readonly tries: number;
@@ -155,7 +155,7 @@ function noteLetter(view: MarchView, letter: Letter | SignalLetter): void {
   else if (!isVanguards(letter.id)) noteRequest(view, page, letter);
 }
 
-/** When two claims to a fort cross, the lower army keeps it. Otherwise each officer would leave it to the other. */
+/** If two officers claim a fort at nearly the same time, the lower army keeps it. Otherwise each would leave it to the other. */
 function noteSignal(view: MarchView, { fort, say, from }: SignalLetter): void {
   const [{ at, seat }, page] = [view, atFort(view.pages, fort)];
   const { signal } = page;
@@ -215,7 +215,7 @@ export function envelopesIn({ pending }: MarchView): readonly Pending[] {
   return [...firsts.values()];
 }
 
-/** No letter sent now could still take a fort. */
+/** Whether it is too late for a letter sent now to take a fort. */
 export const isTooLate = ({ ended, ends, councilAt }: MarchView, now: number): boolean =>
   ended || councilAt !== null || now >= (ends ?? Infinity) - HERALDS_MS;
 
@@ -238,10 +238,10 @@ export function messengersHome(view: MarchView, now: number): number {
 /** The first fort for which this player knows of no order. */
 export const gapIn = ({ pages }: MarchView): Page | undefined => pages.find(({ order }) => order === null);
 
-/** Each officer's first number was the vanguard's to use. */
+/** The officer's next number at this fort. It skips each officer's first number, which is reserved for the vanguard. */
 export const newNumber = ({ view }: Page): number => nextNumber(view, view.header.armies);
 
-/** The generals whose last word on the ballot is of this kind. */
+/** The generals whose latest reply to the ballot is of this kind. */
 export function whoSaid({ ballot, view }: Page, kind: Reply['kind']): readonly Acceptor[] {
   return acceptorsOf(view.header.armies).filter((general) => ballot?.replies.get(general)?.kind === kind);
 }

@@ -56,7 +56,7 @@ export function isFlooded({ floods }: MarchHeader, { from, to }: Letter | Signal
   return floods.some((one) => [from, to].includes(one.seat) && one.at <= at && at < one.until);
 }
 
-/** Heralds and horses always get through. The vanguard has moved on, so no reply reaches it. */
+/** Decides how a letter travels. Announcements and replies by horse always arrive. Replies to the vanguard never do. */
 export function dispatch(
   { header }: Pick<MarchState, 'header'>,
   letter: Letter | SignalLetter,
@@ -142,8 +142,9 @@ function planned(state: MarchState): Happening<MarchAct>[] {
 }
 
 /**
- * An army obeys the first herald that reaches it. A late letter of the vanguard arrives with tonight's letter of the
- * other phase, which is when the order of the general's answers matters.
+ * The automatic reaction to a delivered letter. An army obeys the first announcement that reaches it. A late letter of
+ * the vanguard is delivered with tonight's letter of the other phase, because the order of the general's answers then
+ * matters.
  */
 function reactionTo({ referee, at }: MarchState, id: string): MarchAct | null {
   const fort = fortOfLetter(id);

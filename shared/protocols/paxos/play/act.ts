@@ -40,7 +40,7 @@ function reasonAgainst(state: GameState, act: Act): Refusal | null {
   const tooHigh: Refusal | null = most === null ? null : { code: 'number-too-high', params: { most } };
   const reason = RECORD.faultInEvent(referee.messages, act) ?? tooHigh;
   if (reason !== null || header.level !== 'guided') return reason;
-  // A general may follow a notebook that the rain has erased, but not a number that it raised by itself.
+  // Don't block an act that follows a notebook erased by rain. Do block one that follows a promise the general raised unasked.
   const wrong = findings(referee, act).find(
     ({ rule, severity, root }) =>
       isBlocked(header.level, { severity, certain: causeOf(rule) !== 'hidden' }) && (root || hasRaised(state, act)),

@@ -16,16 +16,16 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly rival?: Proposer;
   /** In a battle against the cunning red army. */
   readonly ambush?: Ambush;
-  /** With either of these settings, the room needs to know who has met which moment. */
+  /** If this or `standingOrders` is set, the battle's result lists which seats met each teaching moment (see `notesMoments`). */
   readonly drawn?: true;
   readonly standingOrders?: true;
   /** The seats that order the attack without a move, once they have been told a single time. */
   readonly obeying?: readonly Seat[];
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached?: readonly Seat[];
-  /** If this is given, they still get the warnings about every rule that isn't listed for their seat. */
+  /** The rules that each uncoached seat has learnt. If this is given, those seats still get the warnings about all other rules. */
   readonly learnt?: Readonly<Partial<Record<Seat, readonly string[]>>>;
-  /** How long a bot thinks, shortest and longest. The oldest headers don't say. */
+  /** A bot's shortest and longest thinking time. Missing from the oldest headers. */
   readonly pace?: readonly [number, number];
 }
 
@@ -34,7 +34,7 @@ export interface Ambush {
   /** The generals, divided into a bare quorum and the rest. */
   readonly many: readonly Acceptor[];
   readonly few: readonly Acceptor[];
-  /** The order in which bots are given a vacant part. */
+  /** The order in which bots are picked for a role in the red army's plan that nobody has filled. */
   readonly officers: readonly Proposer[];
   /** In a set: the battle's trick, and the officer whose own time is to win. */
   readonly trick?: Trick;
@@ -53,7 +53,7 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
   readonly officers?: readonly Proposer[];
   /** The server plays the red army, which reads letters and delays them. */
   readonly cunning?: true;
-  /** What it does in this battle of a set. */
+  /** The red army's trick in this battle of a set. */
   readonly trick?: Trick;
   /** The room has moved on from the first opening. Which one it plays instead is secret. */
   readonly varied?: true;

@@ -53,7 +53,7 @@ export function adviceOn(view: PlayerView, letterId: string): { entry: NotebookC
   const letter = view.received.get(letterId)?.letter;
   if (letter === undefined || !isRequest(letter)) return { entry: {}, reply: null };
   const { notebook, reply } = dutifulAnswer(view.acceptor, letter);
-  // A general who voted twice under one number must not correct the pair with this letter. That would be another vote.
+  // If the general has voted for another value under this number, keep the pair. Overwriting it would be another vote.
   const votes = letter.kind === 'accept' && hasVotedOther(view.acceptor, letter.n, letter.value);
   return { entry: votes ? { promised: notebook.promised } : notebook, reply };
 }

@@ -21,6 +21,9 @@ export interface Hint {
   /** The move is correct Paxos, only unusual. It is sent at once, and the hint follows. */
   readonly passes?: boolean;
   readonly sentence: Sentence;
-  /** Facts for every sentence. Those that an act does not have are 0 or empty, and its sentence does not use them. */
+  /**
+   * The values that fill in the sentences. Those that don't apply to this act are 0 or empty, and its sentence doesn't
+   * use them.
+   */
   readonly facts: Facts;
 }

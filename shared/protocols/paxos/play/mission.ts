@@ -16,7 +16,7 @@ export function noteProgress(state: GameState, event: GameEvent): void {
     state.decidedAt ??= event.at;
 }
 
-/** Long enough to see the last order on the desk, in milliseconds of game time. */
+/** The delay before a decided battle ends, in milliseconds of game time: long enough to see the last order on the desk. */
 const LAST_LOOK = 1500;
 
 /** A battle ends once every army has an order, whatever it is. A scene ends with its last step instead. */
@@ -26,7 +26,7 @@ export function endOfBattle({ decidedAt, referee }: GameState): Happening<{ read
     : { at: decidedAt + LAST_LOOK, events: [{ type: 'ended' }] };
 }
 
-/** The order of a seat in `obeying` that has just been told the time. One who has heard of two times must choose for themselves. */
+/** The automatic order of a seat in `obeying` that has just been told the time. A seat that has heard of two times must choose. */
 export function standingOrder({ header, referee, at }: GameState): Happening<UnstampedEvent> | null {
   if (referee.messages.ended || !Array.isArray(header.obeying)) return null;
   for (const by of header.obeying as readonly Seat[]) {

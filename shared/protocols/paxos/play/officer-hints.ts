@@ -52,7 +52,7 @@ function sentenceFor(rule: RuleId, { proposer }: PlayerView, n: number): Sentenc
 function factsOf({ seat, proposer, header }: PlayerView, n: number, time: string, general: number): Facts {
   const reports = proposer.promises.get(n) ?? new Map<number, Pair | null>();
   const highest = Math.max(0, ...[...reports.values()].map((report) => report?.n ?? 0));
-  // The majority that allows a time has a report of it, if any general made one, and otherwise the lowest reports.
+  // Find a majority that allows this time: one report of the time, if there is any, and then the lowest-numbered reports.
   const byNumber = [...reports].sort(([, a], [, b]) => (a?.n ?? 0) - (b?.n ?? 0));
   const own = byNumber.findLast(([, report]) => report?.value === time);
   const allowing = [...new Set([...(own ? [own] : []), ...byNumber])].slice(0, quorumOf(header.armies));

@@ -24,7 +24,7 @@ const MISSION_SILENCE = 65_000;
 /** In a mission or a battle, each army backs off this much longer than the previous one after a rejection. */
 const BACKOFF = 20_000;
 
-/** For how long a general who has been told the time leaves the order to a person who is their officer. */
+/** How long a general who has been told the time waits for their officer, if that is a person, to give the order. */
 export const OFFICERS_ORDER_MS = 15_000;
 
 export function patienceOf(view: PlayerView): number {
@@ -50,8 +50,8 @@ export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): num
 }
 
 /**
- * A resend doesn't restart the wait, and nor does a reply that repeats an earlier one, belongs to an older round, or comes
- * after the round has failed.
+ * When the round last made progress. Resends don't count, nor do replies that repeat an earlier one, belong to an older
+ * round, or come after the round has failed.
  */
 function lastProgressAt(view: PlayerView): number {
   const replies = [...view.received.values()]
@@ -63,7 +63,10 @@ function lastProgressAt(view: PlayerView): number {
   return Math.max(view.asked.at, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
 }
 
-/** Against a friend there is a deadline. A reply takes about 15 seconds, and the rest of a rival's round about twice that. */
+/**
+ * The waits when a person plays the red army, which sets a deadline. A reply takes about 15 seconds, and the rest of a
+ * rival's round about twice that.
+ */
 const FRIEND = { silence: 20_000, rival: 35_000, stagger: 5000 };
 
 function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {
@@ -75,7 +78,7 @@ function patienceWithFriend(view: PlayerView, hasRivalPerson: boolean): number {
 const CUNNING = { outbid: 10_000, silence: 30_000 };
 /** The cunning red army lets one round through at a time, so nobody backs off for this many rounds. */
 const FREE_ROUNDS = 4;
-/** It keeps a refused officer's turn for less than a minute. */
+/** Capped because the cunning red army holds a refused officer's turn open for less than a minute. */
 const LONGEST_BACK_OFF = 20_000;
 
 function patienceWithCunning(view: PlayerView): number {
@@ -89,8 +92,9 @@ function patienceWithCunning(view: PlayerView): number {
 }
 
 /**
- * If a majority last took longer to reply than the usual wait allows, each new round would spoil the one that they are still
- * answering. The officer then waits twice as long as they took. That is settled when the officer asks, so no later letter adds to it.
+ * The wait for slow generals: twice as long as a majority last took to reply, if that exceeded the usual wait, or else 0.
+ * Without it, each new round would preempt the one that they are still answering. Only replies from before the officer's
+ * request count.
  */
 function waitForSlowGenerals({ received, sentAt, asked, header }: PlayerView): number {
   const took = new Map<number, number>();

@@ -71,7 +71,7 @@ export function reveal(event: GameEvent, seat: Seat, around: RedactionContext): 
     }
     case 'ordered': {
       const { army, by, value, standing } = event;
-      // On the march, an army obeys an announcement without its players' being told.
+      // On the march, an army obeys an announcement automatically, and its players don't see that order.
       const isSeen = army === armyOf(seat) && (!standing || 'battle' in around.settings);
       return isSeen ? { at, type: 'ordered', by, value, ...(standing && { standing }) } : null;
     }

@@ -1,4 +1,4 @@
-/** What a lesson asks of single seats. Neither `decide` nor the referee reads it. */
+/** A lesson's instructions for individual seats. Neither `decide` nor the referee reads them. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { RuleId } from '../rules.ts';
 

@@ -58,11 +58,11 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
       noteAnswer(view, before, event);
       break;
     case 'wrote':
-      // After rain, the general's past is whatever the notebook says.
+      // After rain, the general remembers only what the notebook says.
       if (event.world === true) view.acceptor = dutyByNotebook(view.acceptor, view.notebook);
       break;
     case 'crashed':
-      // The promises and the evidence that the player held are burnt with the letters.
+      // A raid destroys the player's letters, and with them its promises and evidence.
       view.proposer.promises.clear();
       view.proposer.promisers = 0;
       view.knowledge = newKnowledge();

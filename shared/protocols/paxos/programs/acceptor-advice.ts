@@ -11,7 +11,7 @@ const granted = ({ input, output: { reply } }: Exchange): number =>
 const voteIn = ({ input, output: { reply, notebook } }: Exchange): Pair | null =>
   input.type === 'accept' && (reply?.kind === 'accepted' || samePair(notebook?.accepted ?? null, input)) ? input : null;
 
-/** Sentences about the cause. None if the rule's own words say all that is known. */
+/** Sentences that explain the cause. Empty if nothing is known beyond the rule's description. */
 export function acceptorAdvice(rule: RuleId, { exchanges }: Trial): readonly string[] {
   const last = exchanges.at(-1);
   if (last === undefined) return [];
@@ -24,7 +24,10 @@ export function acceptorAdvice(rule: RuleId, { exchanges }: Trial): readonly str
   const vote = votes.toSorted((a, b) => a.n - b.n).at(-1) ?? null;
   const report = reply?.kind === 'promise' ? reply.accepted : null;
 
-  /** Shrinking drops every crash that the failure doesn't need, so one that follows the fact has erased it. */
+  /**
+   * Advice if a restart followed the exchange that `isFact` finds. Shrinking drops needless crashes, so that restart lost
+   * the field.
+   */
   function forgot(field: string, isFact: (one: Exchange) => boolean): readonly string[] | null {
     const crash = exchanges.slice(past.findLastIndex(isFact) + 1).findLast((one) => one.input.type === 'init')?.input;
     if (crash?.type !== 'init') return null;

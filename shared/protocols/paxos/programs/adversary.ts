@@ -6,14 +6,14 @@ import { officerIn } from '../referee.ts';
 import { reaches, timeout } from './scenes.ts';
 import { MOST_TIMEOUTS, type Message, type Step, type Trial } from './trial.ts';
 
-/** What the program has sent since the game had this many messages. */
+/** The messages that the program has sent, from index `start` of `trial.messages` on. */
 export const sentSince = (trial: Trial, start: number): readonly Message[] =>
   trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
 
 /**
- * Repeats a step until the program acts on it, so that it can't sit a scene out. That is every timeout of a proposer,
- * and an acceptor's requests until it has granted one of that phase since its last crash. A program that waits longer
- * than this fails the test of progress.
+ * Repeats a step until the program acts on it, so that it can't pass a scene by doing nothing. This applies to every
+ * timeout of a proposer, and to an acceptor's requests until it has granted one of that phase since its last crash. A
+ * program that waits longer than this fails the test of progress.
  */
 export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
   const { seat } = trial.setup;
@@ -34,7 +34,7 @@ export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> 
   }
 }
 
-/** Goes after a proposer whenever it comes back to a number under which it has already sent a value. */
+/** Whenever a proposer reuses a number under which it has already sent a value, delivers promises that call for another value. */
 export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
   const { seat } = trial.setup;
   if (!isProposer(seat)) {

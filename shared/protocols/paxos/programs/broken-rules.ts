@@ -2,7 +2,7 @@ import type { RuleId } from '../rules.ts';
 import { stallOf } from './stall.ts';
 import type { Trial } from './trial.ts';
 
-/** The root violations. A program can break a rule without any root (SPEC.md names the loophole), and then that counts. */
+/** The rules of the root violations. If none is a root (SPEC.md describes how that can happen), all violations count. */
 export function brokenRules(trial: Trial): readonly RuleId[] {
   const { violations, stalledAt } = trial;
   const cause = stalledAt === null ? undefined : stallOf(trial).rule;

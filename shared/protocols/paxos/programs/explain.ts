@@ -94,7 +94,7 @@ const REMARKS: Readonly<Partial<Record<RuleId, string>>> = {
   D4: 'It sometimes takes a value that a majority of the promises allows, although another promise reported a higher-numbered one. The textbook takes the highest.',
 };
 
-/** A stalled game repeats itself, so its beginning is enough. */
+/** How many lines of a stalled game to show. It repeats itself, so the beginning is enough. */
 const STALLED_LINES = 10;
 
 export const explainRemark = (id: Remark): string =>
@@ -109,7 +109,7 @@ const ignoredIn = ({ exchanges }: Trial): readonly string[] =>
     FIELDS,
   );
 
-/** The game that leads to a breakdown, down to the input that got no valid answer. */
+/** Describes the game that led to a breakdown, up to the input that got no valid answer. */
 export function explainBreakdown(trial: Trial): string {
   const { exchanges, breakdown } = trial;
   const isUnanswered = breakdown !== null && breakdown.input !== exchanges.at(-1)?.input;

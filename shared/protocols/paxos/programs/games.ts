@@ -32,11 +32,11 @@ type Game = LabGame<Trial>;
 
 const SIZES = [3, 5, 4, 2, 6, 7];
 const TIMES = ['05:30', '06:00', '07:15', '08:45', '09:00'];
-/** Values that a loose comparison takes for false, for nothing or for each other. The record format has no empty value. */
+/** Values that a loose comparison treats as false, as null or as equal to each other. The record format has no empty value. */
 const LOOKALIKES = ['false', '0', 'null', '00', '0.0'];
 /**
- * Numbers soon outgrow a digit, a byte, two bytes and a float. They stay far below 2³¹, so any integer type will do, and
- * so will a loop that counts up to a rival's number.
+ * First ballot numbers, chosen to soon overflow a digit, a byte, two bytes and a float's precision. They stay far below
+ * 2³¹, so any integer type works, and so does a loop that counts up to a rival's number.
  */
 const LOWEST = [9, 99, 255, 65_535, 2 ** 24];
 
@@ -65,7 +65,7 @@ export function scenes(role: Role): readonly Game[] {
   const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
   const each = (setup: Setup, play: (setup: Setup, scene: Steps) => Game | readonly Game[]): readonly Game[] =>
     scenesFor(setup).flatMap((scene) => play(setup, scene));
-  // An acceptor is made to act with five armies only, because every request that it rightly refuses is then repeated.
+  // Repeat an acceptor's requests (`insisting`) only with five armies, because correctly refused ones are repeated too.
   const unhurried = (setup: Setup, scene: Steps): Game =>
     gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
   const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
@@ -101,7 +101,7 @@ function playing(trial: Trial, scene: Steps, insists: boolean): Iterable<Step> {
   return punishingReuse(trial, insists ? insisting(trial, steps()) : steps());
 }
 
-/** A proposer needs an unbroken round to show most bugs, so it crashes only beforehand. */
+/** Adds crashes to a scene. A proposer crashes only beforehand, because most of its bugs need an unbroken round to show. */
 function withCrashes(scene: Steps, seat: Seat): Steps {
   if (isProposer(seat)) return [timeout(seat), CRASH, ...scene];
   return scene.flatMap((step) => (reaches(step, seat) ? [step, CRASH] : [step]));
@@ -121,7 +121,7 @@ function withEachCrash(setup: Setup, scene: Steps): readonly Game[] {
   });
 }
 
-/** More inputs than a program can get in a test of progress. Nothing is chosen, so any scene can follow. */
+/** A prelude with more inputs than a program can get in a test of progress. Nothing is chosen in it, so any scene can follow. */
 function warmUp({ seat, armies }: Setup): Steps {
   const round = isProposer(seat)
     ? phase1(seat, acceptorsOf(armies))
@@ -129,7 +129,10 @@ function warmUp({ seat, armies }: Setup): Steps {
   return Array.from({ length: MOST_TIMEOUTS * 1.3 }, () => round).flat();
 }
 
-/** Every choice of as many acceptors as may be down. To an acceptor they all look alike, so it gets one for each size. */
+/**
+ * Tests of progress with each largest possible set of acceptors down. An acceptor can't tell them apart, so it gets one
+ * per size.
+ */
 function progressGames(role: Role): readonly Game[] {
   return SIZES.flatMap((armies) => {
     const setup = setupOf(role, armies);
@@ -139,7 +142,7 @@ function progressGames(role: Role): readonly Game[] {
   });
 }
 
-/** A third of the random games are scenes in a random setup, so a program that behaves only at first meets them too. */
+/** A third of the random games are scenes in a random setup, which catches a program that is correct only in its first games. */
 export function randomGame(role: Role, seed: string): Game {
   const dice = new Dice(seed);
   const armies = dice.pick([3, 3, 5, ...SIZES]);
@@ -169,7 +172,10 @@ export function randomGame(role: Role, seed: string): Game {
  */
 const MOST_ROUNDS = 16;
 
-/** Faults, a test of progress, and more faults. Each game draws its own rates, in percent, because bugs need different weather. */
+/**
+ * Faults, a test of progress, and more faults. Each game draws its own rates, in percent, as different bugs need
+ * different ones.
+ */
 function* storm(trial: Trial, dice: Dice): Iterable<Step> {
   const { seat, armies } = trial.setup;
   const proposers = proposersOf(trial.setup.proposers);

@@ -62,7 +62,7 @@ function repliedWithoutStoring(trial: Trial): boolean {
   return isUnstored && brokenRules(trial).some((rule) => rule === 'G2' || rule === 'G8');
 }
 
-/** The hardest fault that a shrunk game needs. Without rivals, it can only have needed letters to be lost or late. */
+/** The scoring area of a shrunk game: the hardest fault that it needs. Without rivals, that can only be lost or late letters. */
 function areaOf(trial: Trial): keyof typeof AREAS {
   const { steps, stalledAt, setup } = trial;
   if (steps.some((step) => step.do === 'crash')) return 'crashes';

@@ -79,7 +79,10 @@ export function inputFor(letter: Request | Reply): Input {
   }
 }
 
-/** Reads the answer to `input` in the life that began with `init`. A string says what was expected instead. */
+/**
+ * Parses the answer to `input`, from a program that was last started with `init`. A string result says what was expected
+ * instead.
+ */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   return readAnswer(line, FIELDS, (answer) =>
     isAcceptor(init.id) ? acceptorOutput(answer, input) : proposerOutput(answer, init),

@@ -11,7 +11,7 @@ import type { Output } from './lines.ts';
 import { Trial, type Message, type Step, type Subject } from './trial.ts';
 
 const MOST_TRIES = 1500;
-/** The first game that is found may be a detour, so the search goes on for this many tries. */
+/** The first harmful game found may be needlessly long, so the search goes on for this many more tries. */
 const EXTRA_TRIES = 25;
 /** After this many tries, every other one also puts a rival's round in before the violation. */
 const PLAIN_TRIES = 150;
@@ -57,7 +57,7 @@ export async function playOn(failed: Trial, subject: Subject, isLate: () => bool
       if (best === null || found.steps.length < best.steps.length) best = found;
     }
   } catch {
-    // A program may well crash or talk nonsense once it has broken a rule. That must not change its result.
+    // A program may well crash or give invalid output once it has broken a rule. That must not change its result.
   }
   return best;
 }
@@ -68,7 +68,7 @@ interface Answers {
   readonly next: Map<string, Answers>;
 }
 
-/** Most tries differ only in what the bots do, so the program is asked only when its own inputs take a new turn. */
+/** Caches the program's answers. Most tries differ only in what the bots do, so it is asked only for a new sequence of inputs. */
 function remembering(subject: Subject, root: Answers): Subject {
   let known = root;
   const skipped: (() => Promise<void>)[] = [];
@@ -98,14 +98,14 @@ function remembering(subject: Subject, root: Answers): Subject {
   };
 }
 
-/** The violation, and then random phases. They favour majorities that know nothing of the value that stands. */
+/** Replays the violation, and then random phases. They favour majorities that don't know the chosen or decided value. */
 function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts: boolean): Iterable<Step> {
   const { setup, referee, messages } = trial;
   const { seat } = setup;
   const proposers = proposersOf(setup.proposers);
   const duty = (one: Acceptor) => generalIn(referee, one).acceptor;
 
-  /** Bots that would refuse number `n` are left out, but the program may grant anything. The lowest ranks go first. */
+  /** Picks a quorum, lowest ranks first. Bots that would refuse number `n` are left out, but the program may grant anything. */
   function majority(n: number, rank: (one: Acceptor) => number, isIn: (one: Acceptor) => boolean): Acceptor[] {
     const willing = acceptorsOf(setup.armies).filter((one) => one === seat || isIn(one) || duty(one).promised <= n);
     const shuffled = dice.shuffled(willing);

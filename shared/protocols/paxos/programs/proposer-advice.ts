@@ -26,7 +26,7 @@ const sends =
 const senders = (replies: readonly { readonly from: string }[]): Set<string> =>
   new Set(replies.map(({ from }) => from));
 
-/** Sentences about the cause. None if the rule's own words say all that is known. */
+/** Sentences that explain the cause. Empty if nothing is known beyond the rule's description. */
 export function proposerAdvice(rule: RuleId, trial: Trial): Advice {
   const { exchanges, setup } = trial;
   const last = exchanges.at(-1);
@@ -71,7 +71,7 @@ function earlyDecision(trial: Trial, decided: Pair): Advice {
   return miscount(trial, 'accepted', decided.n, Math.max(0, exchanges.findIndex(sends('accept', decided.n))));
 }
 
-/** What it counted in place of a majority of replies to the request that it first sent in exchange `start`. */
+/** Explains what the proposer miscounted as a majority of replies to the request that it first sent in exchange `start`. */
 function miscount({ exchanges, setup }: Trial, type: 'promise' | 'accepted', n: number, start: number): Advice {
   const [{ armies }, quorum] = [setup, quorumOf(setup.armies)];
   const noun = type === 'promise' ? 'promise' : 'vote';
@@ -94,7 +94,7 @@ function miscount({ exchanges, setup }: Trial, type: 'promise' | 'accepted', n: 
   const causes = suspects.filter(([extras]) => extras.length > 0);
   const counted = causes.reduce((sum, [extras]) => sum + extras.length, had.size);
   const advice = causes.map(([, words]) => words);
-  // An earlier round's replies may be there only to get it this far, so they are blamed only if they fill the gap.
+  // An earlier round's replies may only have been needed to reach this round. Blame them only if they complete the quorum.
   if (counted < quorum && counted + kept.length >= quorum) {
     advice.push(`It still counted ${noun}s from round ${numbers(kept)}. Start each round with none.`);
   }

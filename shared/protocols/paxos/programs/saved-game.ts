@@ -7,7 +7,7 @@ import { readRecord } from '../play/record.ts';
 import type { Role } from './games.ts';
 import type { Trial } from './trial.ts';
 
-/** The record goes on to the harm, but the steps end with the mistake. */
+/** The saved record continues until the harm is done, but the steps for --replay end with the mistake. */
 export function saveGame(trial: Trial, name: string, longer: Trial | null): string {
   const { header, events } = (longer ?? trial).record(name);
   const withSteps = { ...header, check: { setup: trial.setup, steps: trial.steps } };

@@ -163,7 +163,7 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
     // An earlier round has brought a report that is older, or newer, than those of the majority.
     [...rival('P1', outsiders), ...rival('P2', last.slice(-1)), ...phase1(me, ['A1']), ...round(last)],
     [...rival('P1', outsiders), ...rival('P2', last.slice(-1)), ...phase1(me, last.slice(-1)), ...round(majority)],
-    // It goes on after a decision.
+    // The game continues after the program has decided.
     [...hidden, ...round(majority), ...roundTrip(me, 1, last), ...rival('P1', last), ...round(last)],
     ...waysToPropose(me, armies).map((way) => [...hidden, ...way, CRASH]),
   ];
@@ -182,7 +182,7 @@ function proposerRestarts(me: Proposer, armies: number): readonly Steps[] {
   ];
   return [
     ...probed.map((way) => [...hiddenVote(me, armies), ...way, CRASH]),
-    // Promises, and then votes, reach a process that didn't ask for them.
+    // Promises, and then votes, reach a restarted process that didn't ask for them.
     [...hiddenVote(me, armies), timeout(me), ...interrupted(1), ...round, ...interrupted(2)],
   ];
 }

@@ -48,7 +48,7 @@ export class ProgramSeat {
   #saving: Saved | null = null;
   /** The request that the program is answering, and whether the server has refused that answer. */
   #answering: { readonly letter: Request; isRefused: boolean } | null = null;
-  /** Null until the program's first timeout in this life. */
+  /** Null until the program's first timeout since it last started. */
   #timedOutAt: number | null = null;
   #timedOutFor: Cue | null = null;
   #decision: Pair | null = null;
@@ -91,7 +91,7 @@ export class ProgramSeat {
     return this.#onBehalf(this.#closingMove()) ?? this.#nextLetter() ?? this.#timeout(now, company);
   }
 
-  /** False if a raid or a bot has overtaken a move while it waited to be sent. */
+  /** False if a raid or a bot has made the move obsolete while it waited to be sent. */
   isCurrent(move: Move): boolean {
     if (this.view.ended) return false;
     if (move.type === 'choose') return true;
@@ -156,7 +156,7 @@ export class ProgramSeat {
     return notebook ?? {};
   }
 
-  /** An acceptor may also store in answer to `init`. If that were refused, a restart would only repeat it. */
+  /** Handles a `store` in answer to `init`. A refused write isn't retried, because a restart would only repeat it. */
   #write({ store, notebook }: Output): readonly Move[] {
     if (notebook === null) return [];
     if (sameNotebook(notebook, this.view.notebook)) {

@@ -60,7 +60,7 @@ function proposerStall(trial: Trial, calm: readonly Exchange[]): Stall {
     };
   }
 
-  /** The first reply that completed a majority, and left the program idle for good. */
+  /** The first reply that completed a majority, although the program never acted on it. */
   function unused(type: 'promise' | 'accepted'): { shownBy: Exchange; who: string } | null {
     const byNumber = new Map<number, Set<string>>();
     for (const shownBy of calm) {

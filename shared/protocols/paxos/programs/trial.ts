@@ -97,7 +97,7 @@ function seriesOf({ proposers, lowest = 1, step = proposers }: Setup, seat: Prop
   return { first: lowest + armyOf(seat) - 1, step };
 }
 
-/** A number that lies between all the series goes to a bot. */
+/** The proposer who owns number `n`. A number that is in nobody's series goes to a bot. */
 function ownerOf(setup: Setup, n: number): Proposer {
   const owner = proposersOf(setup.proposers).find((seat) => {
     const { first, step } = seriesOf(setup, seat);
@@ -211,7 +211,7 @@ export class Trial {
       case 'settle': {
         const start = this.steps.length;
         await this.#settle(step.down);
-        // A violation or a breakdown has nothing to do with progress, so it keeps the single steps, which can be shrunk.
+        // Collapse the steps into one `settle`. After a violation or a breakdown, keep the single steps so that they can be shrunk.
         if (this.violations.length === 0) this.steps.splice(start, Infinity, step);
         return true;
       }
@@ -325,7 +325,7 @@ export class Trial {
     this.#hasDecided = true;
   }
 
-  /** An acceptor gets a bot as its proposer, and must be among those that vote for the decision. */
+  /** Runs the test of progress. An acceptor gets a bot as its proposer, and must be among those that vote for the decision. */
   async #settle(down: readonly Seat[]): Promise<void> {
     const { seat } = this.setup;
     const leader = isProposer(seat) ? seat : 'P1';

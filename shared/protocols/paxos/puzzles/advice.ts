@@ -49,7 +49,7 @@ export function hintsFor(challenge: Challenge, from: Position, solution: readonl
   return [...hints, ...solution.slice(0, 1).map((move) => ({ kind: 'move', move }) as const)];
 }
 
-/** A rule at work, which keeps an officer from getting a new time chosen. */
+/** An effect of the rules that keeps an officer from getting a new time chosen. */
 export type Obstacle = { readonly officer: number } & (
   | { readonly kind: 'adopted' | 'will-adopt'; readonly value: string }
   /** These generals refuse its letters, and the others are too few. */
@@ -82,7 +82,7 @@ function obstacleOf(setup: Setup, before: Position, officer: number): Obstacle |
   return isBound ? { kind: 'will-adopt', officer, value: only } : null;
 }
 
-/** The times that an officer proposes if its remaining questions arrive now, in any order. */
+/** The times that an officer would propose if its remaining prepares arrived now, in any order. */
 function proposalsAfter(setup: Setup, position: Position, officer: number): readonly string[] {
   const { value, held } = officerIn(position, officer);
   if (value !== null) return [value];
@@ -103,7 +103,10 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
   return null;
 }
 
-/** The unmatched votes that could pass for a choice. Officers who sit out the game go on seeing them as they first were. */
+/**
+ * The unmatched votes that could be mistaken for a chosen time. Officers who sit out the game still see them as they
+ * first were.
+ */
 export function misleadingVotes({ cast }: Setup, positions: readonly Position[]): readonly Pair[] {
   const seen = cast.only === undefined ? positions.slice(-1) : positions;
   return seen.map(unmatchedVotes).find((votes) => votes !== null) ?? [];
@@ -121,7 +124,7 @@ export interface StaleAccept {
   readonly n: number;
 }
 
-/** The first in a game. Every win against a plan that asks a majority but makes no promises has one. */
+/** The first stale acceptance in a game. Every win against a plan that asks a majority but makes no promises has one. */
 export function staleAcceptIn(positions: readonly Position[]): StaleAccept | null {
   for (const [at, position] of positions.entries()) {
     const { move, reply } = position.last ?? {};

@@ -42,8 +42,9 @@ export function isWon(challenge: Challenge, position: Position): boolean {
 }
 
 /**
- * How a time gets chosen once the valley is left alone, or null if it never can. One officer at a time is enough to try,
- * because officers only get in each other's way. It either finishes its round or, after a time-out, starts a higher one.
+ * How a time gets chosen once the red army stops interfering, or null if it never can. Trying one officer at a time is
+ * enough, because officers only get in each other's way. It either finishes its round or, after a time-out, starts a
+ * higher one.
  */
 export function wayToAgree(setup: Setup, position: Position): readonly Position[] | null {
   if (position.chosen.length > 0) return [];

@@ -1,4 +1,4 @@
-/** A design is a plan in the words of the workshop, of links and of `explore --design`: one choice for each line. */
+/** A design is a plan in the form that the workshop, links and `explore --design` use: one choice for each line. */
 import { changedLines, hasChoice } from '../../../learning/puzzles/workshop.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
@@ -84,7 +84,7 @@ export function powersAgainst({ numbers, count, store }: Design): Readonly<Recor
 /** The challenge of getting two times chosen. Each ballot has its own officer, unless one may have to start again. */
 export function attackOn(design: Design): Challenge {
   const { raid, copy, restart, timeout } = powersAgainst(design);
-  // Raids break any design in two ballots, and a reused number needs no copies. More would only slow the search down.
+  // A raid breaks a design in two ballots, and a reused number needs no copies. More powers would only slow the search down.
   const powers = raid > 0 ? { raid } : restart > 0 ? { restart } : { copy, timeout };
   const officers = raid + restart + timeout > 0 ? BALLOTS - 1 : BALLOTS;
   return { plan: planOf(design), cast: { generals: 3, officers, powers }, goal: { kind: 'split' } };

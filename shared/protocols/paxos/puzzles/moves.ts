@@ -49,7 +49,7 @@ export function legalMoves(setup: Setup, position: Position): readonly Move[] {
     for (const { general } of stragglers) if (isReachable(general)) moves.push({ kind: 'late', officer, general });
     if (restarts > 0 && n > 0) moves.push({ kind: 'raid', officer });
     if (copy > 0 && value === null) {
-      // A straggler's sender may be heard while this round's prepare still takes up the road.
+      // Skip generals for whom this round's prepare is still held. They were heard only through a straggler from the last round.
       const senders = heard.map((one) => one.general).filter((general) => !held.includes(general));
       for (const general of new Set(senders)) moves.push({ kind: 'copy', officer, general });
     }

@@ -66,7 +66,10 @@ export function hasPromises(plan: Plan): boolean {
   return hasPhaseOne(plan) && plan.promise !== 'none';
 }
 
-/** A design gives counting, reporting and raising a line each, where a puzzle's plan folds them into other lines. */
+/**
+ * Whether the plan is a design, with a line each for counting, reporting and raising. A puzzle's plan folds them into
+ * other lines.
+ */
 export function isSpelledOut({ report }: Plan): boolean {
   return report !== undefined;
 }
@@ -79,7 +82,7 @@ export function heedsLatePrepares({ accept, report }: Plan): boolean {
   return accept === 'promised' || report === 'promised';
 }
 
-/** Every letter in a record has a number, but the earliest plans never look at it. */
+/** Whether the plan uses ballot numbers. Every letter in a record has one, but the earliest plans ignore it. */
 export function hasNumbers(plan: Plan): boolean {
   return hasPhaseOne(plan) || !['all', 'first', 'same-time', 'later-time', 'earlier-time'].includes(plan.accept);
 }

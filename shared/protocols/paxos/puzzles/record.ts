@@ -18,9 +18,10 @@ function recordable(draft: ReplyDraft): ReplyDraft {
 }
 
 /**
- * An officer who got a time chosen orders its army to attack then. If that is the only chosen time, the officer also
- * announces it, and the other armies get the same order. A general gives it where there is no officer to do so. An army
- * whose general is cut off stays. An officer who took unmatched votes for a choice hears no better, and attacks alone.
+ * The orders that end the game. An officer who got a time chosen orders its army to attack then. If that is the only
+ * chosen time, the officer also announces it, and the other armies get the same order, from their general if they have no
+ * officer. An army whose general is cut off doesn't attack. An officer who mistook unmatched votes for a chosen time is
+ * never corrected, and attacks alone.
  */
 function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => string): readonly ProtocolAct[] {
   const { cast } = setup;

@@ -5,8 +5,8 @@ import { legalMove, moveId, play, positionsOf } from './moves.ts';
 import { generalIn, officerIn, opening, type Move, type Position, type Setup } from './position.ts';
 
 /**
- * Moves that the repair has made impossible are left out. If an officer now needs more replies before it proposes, its
- * extra questions get through, first to the generals who have something to report.
+ * Replays an attack against the repaired plan, leaving out moves that have become impossible. If an officer needs more
+ * replies than before to propose, its extra prepares are delivered, first to the generals who have something to report.
  */
 export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
   let position = opening(repaired);
@@ -14,7 +14,7 @@ export function rematch(original: Challenge, attack: readonly Move[], repaired: 
   let turnsAt: number | undefined;
   for (const before of positionsOf(original, attack)) {
     if (before.last === null) continue;
-    // A choice ends the attempt at a deadlock. Further moves could show the repair's own flaw, which is a later puzzle.
+    // Once a time is chosen, the deadlock has failed. Further moves could show the repair's own flaw, which is a later puzzle.
     if (original.goal.kind === 'deadlock' && position.chosen.length > 0) break;
     const { move, request } = before.last;
     const attempt = (next: Move): void => {

@@ -1,4 +1,4 @@
-/** Paxos's workshop: the course's finale, and three challenges that each lock a line away from Paxos. */
+/** Paxos's workshop: the course's finale, and three challenges that each lock one line to a choice that differs from Paxos. */
 import type { Workshop } from '../../../learning/puzzles/workshop.ts';
 import { freshRounds } from './challenge.ts';
 import { attackOn, CHOICES, lineAtFault, outageOf, TEXTBOOK, type Design } from './design.ts';

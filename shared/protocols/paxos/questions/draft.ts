@@ -31,7 +31,7 @@ export function verdictDraft(
   return { prompt, position, candidates: verdicts(key, misconceptions), reason, witnesses };
 }
 
-/** A position from a real game may allow several answers, or none. */
+/** Whether exactly one option is right. A position from a real game may allow several answers, or none. */
 export function hasOneKey({ candidates }: Draft): boolean {
   return usable(candidates, idOf).filter(({ right }) => right).length === 1;
 }

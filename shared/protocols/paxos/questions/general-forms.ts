@@ -26,7 +26,7 @@ function judgedMoves(referee: Referee, request: Request, moves: readonly Move[])
   }));
 }
 
-/** Notebooks that might go with one reply. */
+/** The options for the notebook that goes with a given reply, each judged by the referee. */
 function judgedNotebooks(
   referee: Referee,
   request: Request,

@@ -125,7 +125,7 @@ export function timesLeft(position: Position): { readonly values: readonly strin
   return { values: named.filter(mayBeProposed), chosen: findGame(outline, true, QUICK_STEPS) === null };
 }
 
-/** The outline in which the value is proposed next. */
+/** The outline, assuming that `value` is proposed next, under a new highest number. */
 function proposing(outline: Outline, value: string): Outline {
   const everyone = (1 << outline.armies) - 1;
   return assuming(outline, outline.slots.at(-1)?.n ?? 0, { value, mayPromise: everyone, future: true });

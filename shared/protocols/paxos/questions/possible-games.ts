@@ -15,7 +15,7 @@ import type { Position, Witness } from './question.ts';
 /** What is settled about one number, and what may still be assumed. */
 export interface Slot {
   readonly n: number;
-  /** The seat's own number: it knows what was proposed, and why. */
+  /** The number is the seat's own, so the seat knows what was proposed under it, and why. */
   own: boolean;
   value: string | null;
   voters: number;

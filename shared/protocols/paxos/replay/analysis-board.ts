@@ -21,7 +21,7 @@ import { newView, type PlayerView } from '../play/view.ts';
 import { protocol } from '../protocol.ts';
 import { SETTINGS } from '../settings.ts';
 
-/** Changed in place by whatever plays on it. */
+/** A game in progress, which the functions below change in place. */
 export interface Board {
   readonly state: GameState;
   readonly views: ReadonlyMap<Seat, PlayerView>;
@@ -59,7 +59,7 @@ function rulesOf(header: Header, at: number): GameHeader {
   };
 }
 
-/** Stops every messenger, and finds one for each letter under way that the record gave none. */
+/** Holds every messenger, and adds one for each letter in transit that has none in the record. */
 function holdLetters(board: Board, past: readonly GameEvent[]): void {
   const { messengers, referee } = board.state;
   const carried = new Set(past.map((event) => 'letter' in event && event.letter));
@@ -76,7 +76,7 @@ function apply({ state, views }: Board, event: GameEvent): void {
 
 export function add(board: Board, happened: UnstampedEvent): void {
   const stamp = { seq: board.events.length + 1, at: board.state.at };
-  // The stamp comes first in a record's line, and replaces any that the event has.
+  // `seq` and `at` come first in a record's line, and replace any that the event has.
   const event = { ...stamp, ...withoutClock(happened), ...stamp };
   board.events.push(event);
   apply(board, event);
@@ -98,7 +98,7 @@ export function run(board: Board, command: Command, actor: Actor = { role: 'host
 export const messengerOf = ({ state }: Board, id: string): Messenger | undefined =>
   [...state.messengers.values()].find(({ letter }) => letter === id);
 
-/** The clock makes the arrivals, so a messenger who walks into a raided camp is captured as in any game. */
+/** Delivers through the clock's `arrive` command, so that a messenger who reaches a raided camp is captured as in any game. */
 export function deliver(board: Board, messengers: Iterable<Messenger>): null {
   const { state } = board;
   for (const messenger of Array.from(messengers)) {
@@ -115,7 +115,7 @@ export function play(board: Board, seat: Seat, move: PlayerCommand): Refusal | n
   return refusal;
 }
 
-/** Whatever happens next is another move. */
+/** Advances the game time by one step, so that whatever happens next counts as a separate move. */
 export function passTime({ state, events }: Board): void {
   state.at = (events.at(-1)?.at ?? 0) + STEP;
 }

@@ -15,7 +15,7 @@ export type CheckedLesson =
 
 /** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
 export const LARGEST_LESSON = 12 * 1024;
-/** JSON can write a character as a six-byte escape. A text with more than that, besides its spaces, isn't parsed. */
+/** A text longer than this, not counting whitespace, isn't parsed. The factor allows for JSON's six-byte escapes. */
 const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
 /** A version of the lesson file: its schema, and the checks of its plot. */

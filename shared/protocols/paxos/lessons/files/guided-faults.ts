@@ -1,4 +1,4 @@
-/** Finds mistakes that a guided lesson asks for. The guided level blocks wrong acts on every seat. */
+/** Finds rule violations that a guided lesson expects but can't get, because the guided level blocks wrong acts on every seat. */
 import { isBlocked } from '../../../../engine/game/header.ts';
 import { causeOf, severityOf, type RuleId } from '../../rules.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
@@ -19,7 +19,7 @@ export function guidedFaults(
   for (const [i, goal] of there('goals') ? goals.entries() : []) {
     if (sound(`goals.${i}`) && goal.kind === 'break') sayRule(`goals.${i}`, goal.rule);
   }
-  // The violations that follow from rain are the world's, so they aren't blocked.
+  // Violations that follow from rain are not the player's fault, so they aren't blocked.
   const rains =
     lesson.scene !== undefined && (!sound('scene') || stepsIn(lesson.scene).some(([, step]) => step.do === 'rain'));
   for (const [i, rule] of there('expect.breaks') && !rains ? (expect.breaks ?? []).entries() : []) {

@@ -1,4 +1,4 @@
-/** Finds seats that the lesson's armies do not have, impossible addressees, and moments that never come. */
+/** Finds references in a lesson to seats that don't exist, impossible addressees, and moments that can never occur. */
 import type { LetterMatch, Until } from '../../../../engine/game/network.ts';
 import { armyOf, isAcceptor, isProposer, type Seat } from '../../../../engine/game/seats.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
@@ -21,7 +21,7 @@ export function wayFaults(match: LetterMatch, path: string, armies: number | nul
   return faults;
 }
 
-/** Whether there is any letter that it matches. */
+/** Whether any letter could match this pattern. */
 function goes({ from, to, kind, n }: LetterMatch): boolean {
   switch (kind) {
     case 'prepare':

@@ -118,7 +118,7 @@ export const LESSONS_IN_ROOM = [
 export const LESSON_FIELDS = {
   ...PLAYER_FIELDS,
   seats: listOf(playable, 1, 10),
-  // A stored lesson has its valley before the other settings.
+  // Listed first to keep the key order of stored lessons, in which `valley` precedes the other settings.
   ...{ valley },
   ...GAME_SETTINGS,
   wishes: v.array(time),

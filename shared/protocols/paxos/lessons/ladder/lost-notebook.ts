@@ -44,7 +44,7 @@ export const lostNotebook = courseLesson('lost-notebook', {
       },
       prepare('P3', 'A2', 'A3'),
       accept('P3', 'A2', 'A3'),
-      // A person can report from memory what the notebook has lost. Then the storm moves on to generals who can't.
+      // A person may report the erased vote from memory. If so, the rain also hits the other generals, who can't.
       { do: 'rain', on: 'A1', unless: 'broken' },
       { do: 'rain', on: 'A3', unless: 'broken' },
       { ...prepare('P2', 'A1', 'A3'), unless: 'broken' },

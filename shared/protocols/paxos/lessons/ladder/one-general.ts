@@ -1,4 +1,4 @@
-/** What a promise is: the story's second scene as general 2 lives it. */
+/** Teaches what a promise is: the story's second scene, from general 2's seat. */
 import { announce, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, text } from './notation.ts';
 
 export const oneGeneral = courseLesson('one-general', {

@@ -1,4 +1,4 @@
-/** The raid that blocks two-phase commit, under Paxos: only general 1 gets the second letter, and two camps fall. */
+/** The raid that blocks two-phase commit, under Paxos: only general 1 gets the accept, and then two camps are raided. */
 import { accept, announce, ask, card, claim, courseLesson, prepare, text } from './notation.ts';
 
 export const sameRaid = courseLesson('same-raid', {

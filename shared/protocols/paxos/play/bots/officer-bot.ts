@@ -47,7 +47,7 @@ export function officerBot(view: PlayerView, temper: OfficerTemper, now: number)
   return Number.isSafeInteger(next) ? { type: 'prepare', to: generals, n: next } : null;
 }
 
-/** The lowest of its own numbers above all that it has seen or `used`. */
+/** The officer's lowest own number above every number that it has seen, and above `used`. */
 export function nextNumber({ seat, header, proposer, highestSeen }: PlayerView, used = 0): number {
   return numberAbove(seat, header, Math.max(proposer.highest, highestSeen, used));
 }

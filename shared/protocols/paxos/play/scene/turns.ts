@@ -25,7 +25,7 @@ const MOST_TRIES = 10;
  */
 export const MOST_MESSENGERS = 400;
 
-/** Free play ends after this many, or bots in a fast valley that loses every letter would retry faster than the clock runs. */
+/** Free play ends after this many messengers. Otherwise bots on a fast network that loses every letter would outrun the clock. */
 const MOST_FREE_MESSENGERS = 2000;
 
 export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
@@ -68,7 +68,7 @@ function playFreely(state: GameState, scene: SceneState): Direction {
     : play(view, inCharacter(state, view, move));
 }
 
-/** A person who has neither written nor been asked to. */
+/** Whether the seat is a person who has neither sent a letter nor been cued to. */
 function isIdle(scene: SceneState, seat: Seat): boolean {
   const { cue: asked, sent, down } = viewAt(scene, seat);
   return scene.people.has(seat) && asked === null && sent.length === 0 && !down;
